@@ -3,26 +3,15 @@ package dev.bookpost.bootstrap;
 import static java.util.Objects.requireNonNullElse;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.bookpost.application.booking.Approvals;
-import dev.bookpost.application.booking.Bookings;
-import dev.bookpost.application.booking.Branding;
-import dev.bookpost.application.booking.Reminders;
-import dev.bookpost.application.booking.Resources;
-import dev.bookpost.application.desk.Mails;
-import dev.bookpost.application.member.Accounts;
-import dev.bookpost.application.member.Members;
-import dev.bookpost.application.member.Staff;
 import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.application.outbox.Dispatcher;
 import dev.bookpost.bootstrap.Settings.ProcessRole;
 import dev.bookpost.db.Migrations;
 import dev.bookpost.domain.Transactions;
-import dev.bookpost.domain.member.Passwords;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.http.HttpServer;
 import dev.bookpost.http.Monitoring;
-import dev.bookpost.http.UseCases;
 import dev.bookpost.http.pages.InboxPages.Inbox;
 import dev.bookpost.kafka.outbox.KafkaMailConsumer;
 import dev.bookpost.kafka.outbox.KafkaMailPublisher;
@@ -33,13 +22,9 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The whole program, put together. */
 public final class Bookpost implements AutoCloseable {
-
-    private static final Logger log = LoggerFactory.getLogger(Bookpost.class);
 
     private final Running running = new Running();
     private HttpServer http;
@@ -66,27 +51,11 @@ public final class Bookpost implements AutoCloseable {
                 .toList();
 
         Transactions transactions = database.transactions(() -> dispatchers.forEach(Dispatcher::wakeUp));
-        Passwords passwords = new Argon2Passwords();
-        Reminders reminders = new Reminders(clock);
-        Approvals approvals = new Approvals(
-                transactions, reminders, settings.operatorsMail,
-                requireNonNullElse(settings.requireConfirmedEmail, true), clock);
-        Branding branding = new Branding(transactions, composer);
-        Runnable readLogo = () -> logo.set(branding.logo().orElse(null));
+        BookingService bookings = new BookingService(settings, transactions, composer, clock, running);
+        Runnable readLogo = () -> logo.set(bookings.useCases().branding().logo().orElse(null));
         readLogo.run(); // before the first mail leaves
-        UseCases useCases = new UseCases(
-                new Members(transactions, approvals, passwords, clock),
-                new Accounts(transactions, reminders, passwords, clock),
-                new Resources(transactions, reminders, clock),
-                new Bookings(transactions, approvals, reminders, clock), approvals,
-                new Mails(transactions, composer, settings.relayCheck()), branding, clock);
-        addFirstOperator(settings, new Staff(transactions, passwords));
-        running.every(Duration.ofSeconds(5), () -> transactions.run(approvals::expireHolds));
         running.every(Duration.ofSeconds(5), readLogo);
-        running.every(Duration.ofHours(1), useCases.accounts()::forget);
-        running.every(Duration.ofHours(1), () ->
-                useCases.mails().forget(clock.instant().minus(settings.historyRetention)));
-        answer(settings, useCases, new Monitoring(metrics::canReadDatabase, metrics.registry), inbox);
+        answer(settings, bookings, new Monitoring(metrics::canReadDatabase, metrics.registry), inbox);
         dispatchers.forEach(Dispatcher::start); // after what can fail: a start in vain must leave no mail in hand
     }
 
@@ -110,19 +79,12 @@ public final class Bookpost implements AutoCloseable {
     }
 
     /** Comes last: a process that answers must be complete. */
-    private void answer(Settings settings, UseCases useCases, Monitoring monitoring, Inbox inbox) {
+    private void answer(Settings settings, BookingService bookings, Monitoring monitoring, Inbox inbox) {
         if (settings.managementPort != null) {
             running.add(monitoring.serve(settings.httpHost, settings.managementPort));
         }
         if (settings.roles.contains(ProcessRole.HTTP)) {
-            http = running.add(new HttpServer(settings.http(), useCases, monitoring, inbox));
-        }
-    }
-
-    private static void addFirstOperator(Settings settings, Staff staff) {
-        if (settings.adminEmail != null && !staff.addFirst(settings.adminEmail, settings.adminPassword)) {
-            log.warn("BOOKPOST_ADMIN_EMAIL has another password than BOOKPOST_ADMIN_PASSWORD.");
-            log.warn("Change it with: bookpost operator password ADDRESS");
+            http = bookings.serve(monitoring, inbox);
         }
     }
 

@@ -12,14 +12,14 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /** For what happens on other threads. */
-final class Eventually {
+public final class Eventually {
 
     private static final Duration LONGEST = Duration.ofSeconds(15);
 
     private Eventually() {}
 
     /** @return what each of so many threads got */
-    static <T> List<T> atOnce(int threads, IntFunction<T> work) throws InterruptedException {
+    public static <T> List<T> atOnce(int threads, IntFunction<T> work) throws InterruptedException {
         try (ExecutorService people = Executors.newFixedThreadPool(threads)) {
             List<Callable<T>> tasks =
                     IntStream.range(0, threads).<Callable<T>>mapToObj(i -> () -> work.apply(i)).toList();
@@ -27,11 +27,11 @@ final class Eventually {
         }
     }
 
-    static void until(BooleanSupplier condition) {
+    public static void until(BooleanSupplier condition) {
         within(LONGEST, condition);
     }
 
-    static void within(Duration longest, BooleanSupplier condition) {
+    public static void within(Duration longest, BooleanSupplier condition) {
         long end = System.nanoTime() + longest.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - end > 0) {

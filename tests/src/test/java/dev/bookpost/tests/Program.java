@@ -25,23 +25,23 @@ import org.jooq.SQLDialect;
 import org.jooq.impl.DSL;
 
 /** The whole program with the sample studio, started once for all tests that see it from outside. */
-final class Program {
+public final class Program {
 
-    static final String DATABASE = TestDatabase.create("program");
-    static final String INBOX_SECRET = "open";
+    public static final String DATABASE = TestDatabase.create("program");
+    public static final String INBOX_SECRET = "open";
     private static final Inbox INBOX = new Inbox();
     private static int managementPort;
-    static final Bookpost BOOKPOST = start(DATABASE, INBOX, settings -> {
+    public static final Bookpost BOOKPOST = start(DATABASE, INBOX, settings -> {
         settings.requireConfirmedEmail = false;
         settings.throttleFactor = 100;
         managementPort = settings.managementPort = freePort();
     });
 
-    static final DSLContext DB = DSL.using(TestDatabase.pool(DATABASE), SQLDialect.POSTGRES);
-    static final Client NOBODY = new Client("http://127.0.0.1:" + BOOKPOST.httpPort(), null);
+    public static final DSLContext DB = DSL.using(TestDatabase.pool(DATABASE), SQLDialect.POSTGRES);
+    public static final Client NOBODY = new Client("http://127.0.0.1:" + BOOKPOST.httpPort(), null);
 
     /** Where health and metrics are. */
-    static final Client MONITOR = new Client("http://127.0.0.1:" + managementPort, null);
+    public static final Client MONITOR = new Client("http://127.0.0.1:" + managementPort, null);
 
     private static final AtomicInteger MEMBERS = new AtomicInteger();
     private static final ZoneId SEOUL = ZoneId.of("Asia/Seoul");
@@ -52,7 +52,7 @@ final class Program {
 
     private Program() {}
 
-    static int freePort() {
+    public static int freePort() {
         try (ServerSocket socket = new ServerSocket(0)) {
             return socket.getLocalPort();
         } catch (IOException e) {
@@ -61,7 +61,7 @@ final class Program {
     }
 
     /** Another one, for a test that needs other settings. */
-    static Bookpost start(String databaseUrl, Inbox inbox, Consumer<Settings> change) {
+    public static Bookpost start(String databaseUrl, Inbox inbox, Consumer<Settings> change) {
         Settings settings = new Settings();
         settings.httpPort = 0;
         settings.publicUrl = "https://hangang.example";
@@ -78,55 +78,55 @@ final class Program {
     }
 
     /** Of nobody yet. */
-    static String newEmail() {
+    public static String newEmail() {
         return "member" + MEMBERS.incrementAndGet() + "@mail.example";
     }
 
-    static Client signUp(String email) {
+    public static Client signUp(String email) {
         NOBODY.post("/api/members", signUpAs(email)).expect(201);
         return signIn(email);
     }
 
-    static Client signIn(String email) {
+    public static Client signIn(String email) {
         return new Client(NOBODY.url(), NOBODY.post(
                 "/api/sessions", "{'email': '%s', 'password': 'long enough'}".formatted(email)).text("token"));
     }
 
-    static String signUpAs(String email) {
+    public static String signUpAs(String email) {
         return "{'email': '%s', 'name': 'Min-ji', 'password': 'long enough'}".formatted(email);
     }
 
     /** @param role {@code OPERATOR} or {@code VIEWER} */
-    static Client staff(String email, String role) {
+    public static Client staff(String email, String role) {
         Client staff = signUp(email);
         DB.execute("update member set role = ? where email = ?", role, email);
         return staff;
     }
 
     /** @return the id of a resource of the sample */
-    static String resource(String koreanName) {
+    public static String resource(String koreanName) {
         return DB.fetchValue("select id from resource where names->>'ko' = ?", koreanName).toString();
     }
 
-    static String booking(String resource, String times) {
+    public static String booking(String resource, String times) {
         return times.replace("{", "{'resourceId': '" + resource + "', ");
     }
 
     /** @param hour on a Monday in Seoul, or of the days after it */
-    static String slot(int hour) {
+    public static String slot(int hour) {
         return slot(hour, 50);
     }
 
-    static String slot(int hour, int minutes) {
+    public static String slot(int hour, int minutes) {
         return "{'start': '%s', 'end': '%s'}".formatted(at(hour), at(hour).plus(Duration.ofMinutes(minutes)));
     }
 
-    static Instant at(int hour) {
+    public static Instant at(int hour) {
         return MONDAY.atStartOfDay(SEOUL).plusHours(hour).toInstant();
     }
 
     /** Waits until so many mails have reached the address, and shows them in the order in which they were written. */
-    static List<CaughtMail> mails(String email, int expected) {
+    public static List<CaughtMail> mails(String email, int expected) {
         Eventually.until(() -> mailsSoFar(email).size() >= expected);
         List<?> ids = DB.fetchValues("select id::text from email where recipient = ? order by seq", email);
         return mailsSoFar(email).stream()
@@ -135,7 +135,7 @@ final class Program {
     }
 
     /** @return the secret in the latest link to this page, as soon as there is one */
-    static String token(String email, String page) {
+    public static String token(String email, String page) {
         Pattern link = Pattern.compile("/" + page + "\\?token=([\\w-]{43})");
         Eventually.until(() -> mailsSoFar(email).stream().anyMatch(mail -> link.matcher(textOf(mail)).find()));
         return mailsSoFar(email).reversed().stream()

@@ -1,0 +1,82 @@
+package dev.bookpost.bootstrap;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.bookpost.application.booking.Approvals;
+import dev.bookpost.application.booking.Bookings;
+import dev.bookpost.application.booking.Branding;
+import dev.bookpost.application.booking.Reminders;
+import dev.bookpost.application.booking.Resources;
+import dev.bookpost.application.desk.Mails;
+import dev.bookpost.application.member.Accounts;
+import dev.bookpost.application.member.Members;
+import dev.bookpost.application.member.Staff;
+import dev.bookpost.domain.Transactions;
+import dev.bookpost.domain.member.Passwords;
+import dev.bookpost.domain.outbox.MailPreview;
+import dev.bookpost.http.HttpServer;
+import dev.bookpost.http.Monitoring;
+import dev.bookpost.http.UseCases;
+import dev.bookpost.http.pages.InboxPages;
+import java.time.Clock;
+import java.time.Duration;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Wires the booking and account use cases, their scheduled jobs and the HTTP server. */
+@NullMarked
+final class BookingService {
+
+    private static final Logger log = LoggerFactory.getLogger(BookingService.class);
+
+    private final Settings settings;
+    private final Running running;
+    private final UseCases useCases;
+
+    BookingService(Settings settings, Transactions transactions, MailPreview preview, Clock clock, Running running) {
+        this.settings = settings;
+        this.running = running;
+        Passwords passwords = new Argon2Passwords();
+        Reminders reminders = new Reminders(clock);
+        Approvals approvals = new Approvals(
+                transactions,
+                reminders,
+                settings.operatorsMail,
+                requireNonNullElse(settings.requireConfirmedEmail, true),
+                clock);
+        Branding branding = new Branding(transactions, preview);
+        useCases = new UseCases(
+                new Members(transactions, approvals, passwords, clock),
+                new Accounts(transactions, reminders, passwords, clock),
+                new Resources(transactions, reminders, clock),
+                new Bookings(transactions, approvals, reminders, clock),
+                approvals,
+                new Mails(transactions, preview, settings.relayCheck()),
+                branding,
+                clock);
+        addFirstOperator(settings, new Staff(transactions, passwords));
+        running.every(Duration.ofSeconds(5), () -> transactions.run(approvals::expireHolds));
+        running.every(Duration.ofHours(1), useCases.accounts()::forget);
+        running.every(
+                Duration.ofHours(1),
+                () -> useCases.mails().forget(clock.instant().minus(settings.historyRetention)));
+    }
+
+    UseCases useCases() {
+        return useCases;
+    }
+
+    /** Starts answering requests. Call it last, when everything else is ready. */
+    HttpServer serve(Monitoring monitoring, InboxPages.@Nullable Inbox inbox) {
+        return running.add(new HttpServer(settings.http(), useCases, monitoring, inbox));
+    }
+
+    private static void addFirstOperator(Settings settings, Staff staff) {
+        if (settings.adminEmail != null && !staff.addFirst(settings.adminEmail, settings.adminPassword)) {
+            log.warn("BOOKPOST_ADMIN_EMAIL has another password than BOOKPOST_ADMIN_PASSWORD.");
+            log.warn("Change it with: bookpost operator password ADDRESS");
+        }
+    }
+}
