@@ -59,6 +59,12 @@ public record JooqOutbox(DSLContext db, AtomicBoolean newMail) implements Outbox
     }
 
     @Override
+    public int withdrawWaiting(String kind, UUID reference) {
+        Condition isMeant = EMAIL_OUTBOX.REFERENCE.eq(reference).and(EMAIL_OUTBOX.KIND.eq(kind));
+        return History.receive(db, isMeant.and(EMAIL_OUTBOX.LEASE.isNull()), MailState.WITHDRAWN, null);
+    }
+
+    @Override
     public void redirect(Collection<UUID> references, EmailAddress from, EmailAddress to) {
         db.update(EMAIL_OUTBOX)
                 .set(EMAIL_OUTBOX.RECIPIENT, to.value())

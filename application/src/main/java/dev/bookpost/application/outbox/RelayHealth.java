@@ -48,7 +48,7 @@ final class RelayHealth {
             }
             case Rejected rejection -> {
                 pause = 0;
-                lastError = rejection.reply().text();
+                lastError = rejection.reply().withoutAddresses();
                 yield isOneOfMany(mailId, rejection);
             }
             case Unreachable unreachable -> {
@@ -87,7 +87,7 @@ final class RelayHealth {
 
     private void pause(RelayState why, Reply reply) {
         trouble = why;
-        lastError = reply.text();
+        lastError = why == RelayState.SENDER_REFUSED ? reply.text() : reply.withoutAddresses();
         if (!isPaused()) { // several senders notice the same outage
             pause = Math.clamp(2 * pause, SHORTEST_PAUSE, LONGEST_PAUSE);
             pauseEnds = System.nanoTime() + pause;

@@ -3,7 +3,9 @@ package dev.bookpost.domain.outbox;
 import dev.bookpost.domain.Page;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -41,6 +43,27 @@ public interface MailDesk {
 
     /** In the order of enqueueing. */
     List<DeadMail> findDead(DeadFilter filter, long afterSeq, int limit);
+
+    /** Exact numbers of dead emails: all that match, and those of them that cannot be requeued. */
+    record DeadCount(int total, Map<Objection, Integer> byObjection) {
+
+        public int requeueable() {
+            return total - byObjection.values().stream().mapToInt(Integer::intValue).sum();
+        }
+    }
+
+    /** Counts without a limit, reading one batch at a time. */
+    default DeadCount countDead(DeadFilter filter) {
+        Map<Objection, Integer> byObjection = new EnumMap<>(Objection.class);
+        int total = 0;
+        List<DeadMail> batch = findDead(filter, 0, MOST_COUNTED);
+        while (!batch.isEmpty()) {
+            total += batch.size();
+            batch.forEach(mail -> mail.objection().ifPresent(why -> byObjection.merge(why, 1, Integer::sum)));
+            batch = findDead(filter, batch.getLast().seq(), MOST_COUNTED);
+        }
+        return new DeadCount(total, byObjection);
+    }
 
     /**
      * Makes dead mails as good as new, and due now. Their addresses are no longer suppressed.

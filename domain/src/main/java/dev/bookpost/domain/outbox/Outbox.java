@@ -15,6 +15,18 @@ public interface Outbox {
     /** Takes back mails that have no group; one that is being sent at this moment may still arrive. */
     int withdraw(String kind, UUID reference);
 
+    /**
+     * Like {@link #withdraw}, but leaves emails that are in flight. Use it when the email will be replaced, because
+     * the recipient would otherwise get both.
+     *
+     * @return how many emails were withdrawn
+     */
+    default int withdrawWaiting(String kind, UUID reference) {
+        boolean inFlight = about(List.of(reference)).stream()
+                .anyMatch(mail -> mail.kind().equals(kind) && mail.state() == MailState.SENDING);
+        return inFlight ? 0 : withdraw(kind, reference);
+    }
+
     /** Sends what still waits, and has one of these references, to another address. */
     void redirect(Collection<UUID> references, EmailAddress from, EmailAddress to);
 

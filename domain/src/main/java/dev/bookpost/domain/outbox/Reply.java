@@ -13,4 +13,9 @@ public record Reply(int code, String text) {
     public Reply {
         text = text.substring(0, Math.min(text.length(), MAX_LENGTH)).replaceAll("[\\p{Cc}\\p{Cs}]+", " ").strip();
     }
+
+    /** The text for places that outlive the email, where erasing a member could not find their address. */
+    public String withoutAddresses() {
+        return text.replaceAll("[^\\s<>]+@[^\\s<>]*", "…");
+    }
 }
