@@ -103,6 +103,9 @@ public final class Settings extends DatabaseSettings {
     @Option(names = "--admin-password", description = "The first password of that operator.")
     public String adminPassword;
 
+    @Option(names = "--secret-key", description = "Encrypts the links in queued emails. At least 32 characters.")
+    public String secretKey;
+
     @Option(names = "--log-format", description = "How the log is written: ${COMPLETION-CANDIDATES}.")
     public LogFormat logFormat = LogFormat.TEXT;
 
