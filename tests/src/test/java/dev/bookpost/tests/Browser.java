@@ -15,7 +15,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Somebody who reads pages and sends their forms: it keeps cookies and goes where it is sent. */
-final class Browser {
+public final class Browser {
 
     private static final Pattern FOCUSABLE =
             Pattern.compile("<(a|button|select|summary|textarea|input(?! type=\"hidden))\\b[^>]*>");
@@ -25,20 +25,20 @@ final class Browser {
     private String path;
     private int status;
 
-    Browser() {
+    public Browser() {
         this(Program.NOBODY);
     }
 
-    Browser(Client client) {
+    public Browser(Client client) {
         this.client = client;
     }
 
-    String open(String link) {
+    public String open(String link) {
         return read(link, client.request(link));
     }
 
     /** @param fields such as {@code name=Min-ji} */
-    String send(String link, String... fields) {
+    public String send(String link, String... fields) {
         String form = Arrays.stream(fields)
                 .map(field -> field.split("=", 2))
                 .map(field -> field[0] + "=" + URLEncoder.encode(field[1], UTF_8))
@@ -49,12 +49,12 @@ final class Browser {
     }
 
     /** Of the first field with this name. */
-    static String valueOf(String field, String page) {
+    public static String valueOf(String field, String page) {
         return page.replaceFirst("(?s).*? name=\"" + field + "\" value=\"", "").replaceFirst("(?s)\".*", "");
     }
 
     /** Links, buttons and fields after this place: htmx gives the focus back to what has an id. */
-    static List<String> losingFocus(String page, String renewed) {
+    public static List<String> losingFocus(String page, String renewed) {
         return FOCUSABLE.matcher(page.substring(page.indexOf(renewed), page.indexOf("</main>"))).results()
                 .map(MatchResult::group)
                 .filter(tag -> !tag.contains(" id=\""))
@@ -76,11 +76,11 @@ final class Browser {
     }
 
     /** Of the page that was read last. */
-    String path() {
+    public String path() {
         return path;
     }
 
-    int status() {
+    public int status() {
         return status;
     }
 }

@@ -19,20 +19,20 @@ import java.time.Duration;
  *
  * @param token null: nobody is signed in
  */
-record Client(String url, String token) {
+public record Client(String url, String token) {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final Duration LONGEST = Duration.ofSeconds(10);
     private static final JsonMapper JSON = new JsonMapper();
 
     /** @param json missing if there was none */
-    record Answer(int status, JsonNode json, HttpResponse<String> response) {
+    public record Answer(int status, JsonNode json, HttpResponse<String> response) {
 
-        String text(String field) {
+        public String text(String field) {
             return json.path(field).asText(null);
         }
 
-        Answer expect(int expected) {
+        public Answer expect(int expected) {
             if (status != expected) {
                 throw new AssertionError("Not " + expected + " but " + status + " " + json);
             }
@@ -40,18 +40,18 @@ record Client(String url, String token) {
         }
 
         /** The last part of a problem's type. */
-        String problem() {
+        public String problem() {
             return text("type").replaceFirst(".*:", "");
         }
     }
 
     /** @param json with single quotes */
-    Answer post(String path, String json) {
+    public Answer post(String path, String json) {
         return send("POST", path, json);
     }
 
     /** @param json with single quotes */
-    Answer send(String method, String path, String json) {
+    public Answer send(String method, String path, String json) {
         String body = json.replace('\'', '"');
         Answer answer = send(request(path).method(method, BodyPublishers.ofString(body)));
         OpenApi.checkRequest(body, answer.response());
@@ -59,23 +59,23 @@ record Client(String url, String token) {
     }
 
     /** The form of a page. */
-    Answer sendForm(String path, String form) {
+    public Answer sendForm(String path, String form) {
         return send(request(path)
                 .header("Content-Type", "application/x-www-form-urlencoded")
                 .POST(BodyPublishers.ofString(form)));
     }
 
-    Answer get(String path) {
+    public Answer get(String path) {
         return send(request(path));
     }
 
-    HttpRequest.Builder request(String path) {
+    public HttpRequest.Builder request(String path) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + path)).timeout(LONGEST);
         return token == null ? request
                 : request.header("Authorization", "Bearer " + token).header("Cookie", "session=" + token);
     }
 
-    static Answer send(HttpRequest.Builder request) {
+    public static Answer send(HttpRequest.Builder request) {
         try {
             HttpResponse<String> response = HTTP.send(request.build(), BodyHandlers.ofString());
             OpenApi.check(response);
