@@ -13,14 +13,14 @@ import org.jooq.SQLDialect;
 import org.jooq.impl.DSL;
 
 /** One PostgreSQL for all tests; it ends with their process. */
-final class TestDatabase {
+public final class TestDatabase {
 
     private static final EmbeddedPostgres SERVER = start();
 
     /** Shared by tests that need no program around it. */
     private static final HikariDataSource POOL = pool(create("shared"));
 
-    static final Database DATABASE = new Database(POOL);
+    public static final Database DATABASE = new Database(POOL);
 
     private TestDatabase() {}
 
@@ -32,7 +32,7 @@ final class TestDatabase {
         }
     }
 
-    static HikariDataSource pool(String url) {
+    public static HikariDataSource pool(String url) {
         HikariConfig config = new HikariConfig();
         config.setJdbcUrl(url);
         config.setMaximumPoolSize(20);
@@ -40,7 +40,7 @@ final class TestDatabase {
     }
 
     /** @return the URL of a new database with the sample studio */
-    static String create(String name) {
+    public static String create(String name) {
         String url = createEmpty(name);
         DataSource database = SERVER.getDatabase("postgres", name);
         Migrations.migrate(database);
@@ -48,18 +48,18 @@ final class TestDatabase {
         return url;
     }
 
-    static String createEmpty(String name) {
+    public static String createEmpty(String name) {
         DSL.using(SERVER.getPostgresDatabase(), SQLDialect.POSTGRES).createDatabase(name).execute();
         return SERVER.getJdbcUrl("postgres", name);
     }
 
-    static void run(String sql) {
+    public static void run(String sql) {
         DSL.using(POOL, SQLDialect.POSTGRES).execute(sql);
     }
 
     /** @return the first column */
     @SuppressWarnings("unchecked")
-    static <T> List<T> get(String sql) {
+    public static <T> List<T> get(String sql) {
         return (List<T>) DSL.using(POOL, SQLDialect.POSTGRES).fetchValues(sql);
     }
 }
