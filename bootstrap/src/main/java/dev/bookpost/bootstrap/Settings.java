@@ -1,6 +1,7 @@
 package dev.bookpost.bootstrap;
 
 import dev.bookpost.application.outbox.DispatcherSettings;
+import dev.bookpost.bootstrap.legacy.LegacySettings;
 import dev.bookpost.domain.member.Passwords;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.RelayCheck;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
@@ -108,6 +110,9 @@ public final class Settings extends DatabaseSettings {
 
     @Option(names = "--log-format", description = "How the log is written: ${COMPLETION-CANDIDATES}.")
     public LogFormat logFormat = LogFormat.TEXT;
+
+    @Mixin
+    public LegacySettings legacy = new LegacySettings();
 
     @Spec(Target.MIXEE)
     CommandSpec command;
