@@ -1,0 +1,127 @@
+package dev.bookpost.persistence.jdbc;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import javax.sql.DataSource;
+import org.jooq.Configuration;
+import org.jooq.DSLContext;
+import org.jooq.SQLDialect;
+import org.jooq.exception.DataAccessException;
+import org.jooq.impl.DSL;
+import org.jooq.impl.DefaultConfiguration;
+import org.jooq.impl.DefaultConnectionProvider;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs transactions on a data source that may be shared with other code or sit behind a transaction pooler. Nothing is
+ * changed for the session or the role, and a call returns only if PostgreSQL has committed the work.
+ */
+@NullMarked
+public final class JdbcTransactions {
+
+    private static final Configuration POSTGRES = new DefaultConfiguration().set(SQLDialect.POSTGRES);
+    private static final Set<String> DEADLOCK_OR_CONFLICT = Set.of("40P01", "40001");
+    private static final int MAX_ATTEMPTS = 5;
+    private static final int NETWORK_TIMEOUT_MILLIS = 30_000;
+
+    private final DataSource dataSource;
+    private final List<String> settings = new ArrayList<>();
+
+    /** Uses the search path of the data source. */
+    public JdbcTransactions(DataSource dataSource) {
+        this(dataSource, null);
+    }
+
+    /** Looks up tables and functions in the given schema, or on the data source's search path if it is null. */
+    public JdbcTransactions(DataSource dataSource, @Nullable String schema) {
+        this.dataSource = dataSource;
+        // Code that takes a lock and then reads must see what the previous holder committed.
+        settings.add("set transaction isolation level read committed");
+        // A frozen process must not keep its locks.
+        settings.add("set local idle_in_transaction_session_timeout = '10s'");
+        settings.add("set local lock_timeout = '10s'");
+        if (schema != null) {
+            settings.add("set local search_path = " + POSTGRES.dsl().render(DSL.quotedName(schema)));
+        }
+    }
+
+    /**
+     * Commits when the work returns and rolls back when it throws. After a deadlock the work runs again.
+     *
+     * @throws DataAccessException if the commit was not confirmed; after a lost connection it may still have happened
+     */
+    public <R extends @Nullable Object> R call(Function<DSLContext, R> work) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return callOnce(work);
+            } catch (DataAccessException e) {
+                if (attempt == MAX_ATTEMPTS || !DEADLOCK_OR_CONFLICT.contains(String.valueOf(e.sqlState()))) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** Avoids jOOQ's own transactions, which ask the server for the isolation level each time. */
+    private <R extends @Nullable Object> R callOnce(Function<DSLContext, R> work) {
+        try (Connection connection = dataSource.getConnection();
+                OpenTransaction transaction = new OpenTransaction(connection)) {
+            Configuration configuration =
+                    POSTGRES.derive(new DefaultConnectionProvider(connection)).set(new TransactionSettings(settings));
+            R result = work.apply(configuration.dsl());
+            transaction.commit();
+            return result;
+        } catch (SQLException e) {
+            throw new DataAccessException("Transaction failed", e);
+        }
+    }
+
+    /** Closing it rolls back uncommitted work and leaves the connection as it was found. */
+    private static final class OpenTransaction implements AutoCloseable {
+
+        private final Connection connection;
+        private final boolean autoCommit;
+        private final int networkTimeout;
+
+        OpenTransaction(Connection connection) throws SQLException {
+            this.connection = connection;
+            autoCommit = connection.getAutoCommit();
+            networkTimeout = connection.getNetworkTimeout();
+            if (networkTimeout == 0) {
+                connection.setNetworkTimeout(Runnable::run, NETWORK_TIMEOUT_MILLIS);
+            }
+            connection.setAutoCommit(false);
+        }
+
+        /**
+         * PostgreSQL answers COMMIT in an aborted transaction with a rollback and no error, and the driver reports
+         * success. The driver can even cause this: if its prepared COMMIT is missing on the server, as it is behind a
+         * pooler, the first try aborts the transaction and the automatic retry "succeeds". The SELECT fails in an
+         * aborted transaction, and shares the round trip of the COMMIT.
+         */
+        void commit() throws SQLException {
+            try (Statement statement = connection.createStatement()) {
+                statement.execute("select 1; commit");
+            }
+            connection.commit(); // Sends nothing, but pools and tracing wrappers expect the call.
+        }
+
+        @Override
+        public void close() throws SQLException {
+            if (connection.isClosed()) {
+                return;
+            }
+            connection.rollback(); // Sends nothing after a commit.
+            connection.setAutoCommit(autoCommit);
+            if (networkTimeout == 0) {
+                connection.setNetworkTimeout(Runnable::run, 0);
+            }
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package dev.bookpost.persistence.jdbc;
+
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Objects;
+import org.jooq.ExecuteContext;
+import org.jooq.ExecuteListener;
+import org.jooq.ExecuteType;
+import org.jooq.exception.DataAccessException;
+import org.jooq.tools.jdbc.DefaultPreparedStatement;
+import org.jspecify.annotations.NullMarked;
+
+/** Sends the SET commands of one transaction together with its first statement, which saves a round trip. */
+@NullMarked
+final class TransactionSettings implements ExecuteListener {
+
+    private final List<String> commands;
+    private boolean sent;
+
+    TransactionSettings(List<String> commands) {
+        this.commands = commands;
+    }
+
+    @Override
+    public void prepareStart(ExecuteContext context) {
+        if (sent) {
+            return;
+        }
+        String sql = String.join("; ", commands);
+        if (context.type() == ExecuteType.BATCH || context.type() == ExecuteType.ROUTINE) {
+            sendSeparately(context, sql); // JDBC batches and calls cannot hold several statements.
+        } else {
+            context.sql(sql + "; " + context.sql());
+        }
+    }
+
+    private void sendSeparately(ExecuteContext context, String sql) {
+        try (Statement statement = context.connection().createStatement()) {
+            statement.execute(sql);
+            sent = true;
+        } catch (SQLException e) {
+            throw new DataAccessException("Could not begin the transaction", e);
+        }
+    }
+
+    @Override
+    public void prepareEnd(ExecuteContext context) {
+        if (!sent) {
+            context.statement(new PrefixedStatement(Objects.requireNonNull(context.statement()), commands.size()));
+            sent = true;
+        }
+    }
+
+    /** Hides the results of the SET commands from jOOQ. */
+    @SuppressWarnings("deprecation") // The superclass implements deprecated JDBC methods.
+    private static final class PrefixedStatement extends DefaultPreparedStatement {
+
+        private final int hiddenResults;
+
+        PrefixedStatement(PreparedStatement statement, int hiddenResults) {
+            super(statement);
+            this.hiddenResults = hiddenResults;
+        }
+
+        @Override
+        public boolean execute() throws SQLException {
+            boolean hasRows = super.execute();
+            for (int i = 0; i < hiddenResults; i++) {
+                hasRows = getMoreResults();
+            }
+            return hasRows;
+        }
+
+        @Override
+        public ResultSet executeQuery() throws SQLException {
+            execute();
+            return getResultSet();
+        }
+
+        @Override
+        public int executeUpdate() throws SQLException {
+            execute();
+            return getUpdateCount();
+        }
+    }
+}
