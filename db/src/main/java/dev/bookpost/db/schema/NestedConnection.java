@@ -1,0 +1,67 @@
+package dev.bookpost.db.schema;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Savepoint;
+import javax.sql.DataSource;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets Flyway work inside our transaction by turning its commits and rollbacks into savepoint operations.
+ *
+ * <p>On its own, Flyway holds its lock on a second connection that idles in a transaction. That fails with a pool of
+ * one connection and with idle timeouts, and it cannot be combined atomically with a restore or a data conversion.
+ */
+@NullMarked
+final class NestedConnection implements InvocationHandler {
+
+    private final Connection connection;
+    private Savepoint lastCommit;
+
+    private NestedConnection(Connection connection) throws SQLException {
+        this.connection = connection;
+        lastCommit = connection.setSavepoint();
+    }
+
+    /** Returns a data source whose connections all join the open transaction of the given one. */
+    static DataSource dataSource(Connection connection) throws SQLException {
+        Connection nested = proxy(Connection.class, new NestedConnection(connection));
+        return proxy(DataSource.class, (self, method, arguments) -> switch (method.getName()) {
+            case "getConnection" -> nested;
+            case "toString", "hashCode", "equals" -> method.invoke(connection, arguments);
+            default -> throw new UnsupportedOperationException(method.getName());
+        });
+    }
+
+    private static <T> T proxy(Class<T> type, InvocationHandler handler) {
+        return type.cast(
+                Proxy.newProxyInstance(NestedConnection.class.getClassLoader(), new Class<?>[] {type}, handler));
+    }
+
+    @Override
+    public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments) throws Throwable {
+        switch (method.getName()) {
+            case "close", "setAutoCommit" -> {
+                // The enclosing transaction owns the connection.
+            }
+            case "commit" -> {
+                connection.releaseSavepoint(lastCommit);
+                lastCommit = connection.setSavepoint();
+            }
+            case "rollback" -> connection.rollback(lastCommit);
+            default -> {
+                try {
+                    return method.invoke(connection, arguments);
+                } catch (InvocationTargetException e) {
+                    throw e.getTargetException();
+                }
+            }
+        }
+        return null;
+    }
+}

@@ -1,0 +1,82 @@
+package dev.bookpost.db.schema;
+
+import java.sql.SQLException;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.configuration.FluentConfiguration;
+import org.jspecify.annotations.NullMarked;
+
+/** A folder of migrations with its own Flyway history. The parts are listed in the order in which they are applied. */
+@NullMarked
+public enum SchemaPart {
+    OUTBOX,
+    BOOKPOST,
+    SAMPLE;
+
+    /** Returns the name of the folder under {@code db/}. */
+    public String folder() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the name of Flyway's history table. */
+    public String historyTable() {
+        return "flyway_" + folder();
+    }
+
+    /** Returns the last version applied to the current schema, if any. */
+    public Optional<String> version(MaintenanceTransaction transaction) throws SQLException {
+        if (!transaction.hasTable(historyTable())) {
+            return Optional.empty();
+        }
+        String sql = "select version from %s where success and version <> '0' order by installed_rank desc";
+        return transaction.query(sql.formatted(historyTable())).stream().findFirst();
+    }
+
+    /** Returns whether this release includes the migration with the given version. */
+    public boolean includes(MaintenanceTransaction transaction, String version) throws SQLException {
+        return Stream.of(flyway(transaction).load().info().all())
+                .anyMatch(migration ->
+                        migration.getState().isResolved() && version.equals(String.valueOf(migration.getVersion())));
+    }
+
+    /** Applies all pending migrations to the current schema. */
+    public void migrate(MaintenanceTransaction transaction) throws SQLException {
+        migrateTo(transaction, "latest");
+    }
+
+    /** Applies the pending migrations up to and including the given version. */
+    public void migrateTo(MaintenanceTransaction transaction, String version) throws SQLException {
+        if (this != SAMPLE && version(transaction).isEmpty()) {
+            flyway(transaction).target("1").skipExecutingMigrations(true).load().migrate();
+            transaction.execute(this == OUTBOX ? firstOutboxScript() : firstBookingScript(transaction));
+        }
+        flyway(transaction).target(version).load().migrate();
+    }
+
+    // The first two scripts are released, so their checksums cannot change. Flyway records them as they are, and they
+    // run with the corrections below.
+
+    /** Leaves out ALTER ROLE, which would impose our timeout on every application that uses the role. */
+    private static String firstOutboxScript() {
+        return Scripts.read("db/outbox/V1__outbox.sql").replaceFirst("(?s)do \\$\\$.*?end \\$\\$;", "");
+    }
+
+    /** Uses btree_gist in whichever schema it is installed. Default operator classes are found in any schema. */
+    private static String firstBookingScript(MaintenanceTransaction transaction) throws SQLException {
+        String script = Scripts.read("db/bookpost/V1__bookings.sql").replaceAll("extensions\\.gist_\\w+_ops", "");
+        boolean installed = transaction.exists("select from pg_extension where extname = 'btree_gist'");
+        return installed ? script.replaceAll("create (schema|extension) if not exists .*;", "") : script;
+    }
+
+    private FluentConfiguration flyway(MaintenanceTransaction transaction) throws SQLException {
+        return Flyway.configure(SchemaPart.class.getClassLoader())
+                .dataSource(NestedConnection.dataSource(transaction.connection()))
+                .locations("classpath:db/" + folder())
+                .table(historyTable())
+                .baselineOnMigrate(true) // Other parts share the schema.
+                .baselineVersion("0")
+                .loggers("slf4j");
+    }
+}
