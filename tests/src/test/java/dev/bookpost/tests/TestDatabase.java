@@ -4,18 +4,16 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.db.Migrations;
 import dev.bookpost.persistence.Database;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.bookpost.tests.database.DatabaseServer;
 import java.util.List;
-import javax.sql.DataSource;
 import org.jooq.SQLDialect;
 import org.jooq.impl.DSL;
+import org.postgresql.ds.PGSimpleDataSource;
 
 /** One PostgreSQL for all tests; it ends with their process. */
 public final class TestDatabase {
 
-    private static final EmbeddedPostgres SERVER = start();
+    private static final DatabaseServer SERVER = DatabaseServer.start();
 
     /** Shared by tests that need no program around it. */
     private static final HikariDataSource POOL = pool(create("shared"));
@@ -23,14 +21,6 @@ public final class TestDatabase {
     public static final Database DATABASE = new Database(POOL);
 
     private TestDatabase() {}
-
-    private static EmbeddedPostgres start() {
-        try {
-            return EmbeddedPostgres.start();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
 
     public static HikariDataSource pool(String url) {
         HikariConfig config = new HikariConfig();
@@ -42,15 +32,15 @@ public final class TestDatabase {
     /** @return the URL of a new database with the sample studio */
     public static String create(String name) {
         String url = createEmpty(name);
-        DataSource database = SERVER.getDatabase("postgres", name);
+        PGSimpleDataSource database = new PGSimpleDataSource();
+        database.setUrl(url);
         Migrations.migrate(database);
         Migrations.addSample(database);
         return url;
     }
 
     public static String createEmpty(String name) {
-        DSL.using(SERVER.getPostgresDatabase(), SQLDialect.POSTGRES).createDatabase(name).execute();
-        return SERVER.getJdbcUrl("postgres", name);
+        return SERVER.createDatabase(name);
     }
 
     public static void run(String sql) {

@@ -1,0 +1,100 @@
+package dev.bookpost.tests.database;
+
+import dev.bookpost.db.LocalPostgres;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URL;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
+import org.jooq.impl.DSL;
+import org.testcontainers.DockerClientFactory;
+import org.testcontainers.postgresql.PostgreSQLContainer;
+
+/**
+ * The PostgreSQL server that the tests use. It stops when the JVM exits, unless it was given as a URL.
+ *
+ * @param url connects as a superuser
+ */
+public record DatabaseServer(Kind kind, String url) {
+
+    private static final String IMAGE = System.getProperty("test.database.image", "postgres:17-alpine");
+    private static final Pattern URL = Pattern.compile("(jdbc:postgresql://[^/]+/)[^?]*(.*)");
+
+    /** Where the server comes from. */
+    public enum Kind {
+        TESTCONTAINERS,
+        EMBEDDED,
+        EXTERNAL
+    }
+
+    /** Starts the server that the property {@code test.database} selects, and prints which one it is. */
+    public static DatabaseServer start() {
+        String choice = System.getProperty("test.database", "auto");
+        Kind kind = choose(choice, () -> DockerClientFactory.instance().isDockerAvailable());
+        String url = switch (kind) {
+            case TESTCONTAINERS -> startContainer();
+            case EMBEDDED -> startEmbedded();
+            case EXTERNAL -> choice;
+        };
+        try (var sql = DSL.using(url)) {
+            System.out.printf(
+                    "Test database: %s, PostgreSQL %s%n",
+                    kind.name().toLowerCase(Locale.ROOT), sql.fetchValue("show server_version"));
+        }
+        return new DatabaseServer(kind, url);
+    }
+
+    static Kind choose(String choice, BooleanSupplier dockerAvailable) {
+        if (URL.matcher(choice).matches()) {
+            return Kind.EXTERNAL;
+        }
+        return switch (choice) {
+            case "auto" -> dockerAvailable.getAsBoolean() ? Kind.TESTCONTAINERS : Kind.EMBEDDED;
+            case "testcontainers" -> Kind.TESTCONTAINERS;
+            case "embedded" -> Kind.EMBEDDED;
+            default ->
+                throw new IllegalArgumentException(
+                        "test.database must be auto, testcontainers, embedded or jdbc:postgresql://HOST/DB?user=NAME");
+        };
+    }
+
+    /** Creates an empty database and returns its URL. */
+    public String createDatabase(String name) {
+        // An external server is shared with other test processes, and outlives them.
+        String unique = kind == Kind.EXTERNAL
+                ? name + "_" + UUID.randomUUID().toString().substring(0, 8)
+                : name;
+        execute("create database {0}", unique);
+        if (kind == Kind.EXTERNAL) {
+            Runtime.getRuntime()
+                    .addShutdownHook(new Thread(() -> execute("drop database if exists {0} with (force)", unique)));
+        }
+        return URL.matcher(url).replaceFirst("$1" + unique + "$2");
+    }
+
+    private void execute(String statement, String database) {
+        try (var sql = DSL.using(url)) {
+            sql.execute(statement, DSL.name(database));
+        }
+    }
+
+    private static String startContainer() {
+        PostgreSQLContainer container = new PostgreSQLContainer(IMAGE)
+                .withUsername("postgres")
+                .withPassword(UUID.randomUUID().toString())
+                .withCommand("postgres", "-c", "fsync=off", "-c", "max_connections=300");
+        container.start();
+        return "jdbc:postgresql://%s:%d/postgres?user=postgres&password=%s"
+                .formatted(container.getHost(), container.getFirstMappedPort(), container.getPassword());
+    }
+
+    private static String startEmbedded() {
+        try {
+            return LocalPostgres.temporary().url("postgres");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
