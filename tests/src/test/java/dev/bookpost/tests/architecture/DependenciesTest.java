@@ -1,0 +1,49 @@
+package dev.bookpost.tests.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+class DependenciesTest {
+
+    private static final Predicate<String> OUTBOX = name -> name.contains(".outbox.");
+    private static final Predicate<String> BOOKING = Pattern.compile(
+                    "\\.(booking|member)\\.|\\.generated\\..*\\.(Booking|Member|Resource|Studio)")
+            .asPredicate();
+
+    @Test
+    void outbox_code_does_not_reach_booking_code_even_indirectly() {
+        assertThat(DependencyGraph.of(ProductionClasses.ALL, JavaClass::getName).paths(OUTBOX, BOOKING))
+                .isEmpty();
+    }
+
+    @Test
+    void there_are_no_new_package_cycles() throws IOException {
+        List<String> released = Files.readAllLines(Path.of("src/test/resources/released/package-cycles.txt"));
+        assertThat(DependencyGraph.of(ProductionClasses.ALL, JavaClass::getPackageName)
+                        .cyclicEdges())
+                .filteredOn(edge -> !released.contains(edge))
+                .as("new dependencies that are part of a cycle")
+                .isEmpty();
+    }
+
+    @Test
+    void an_indirect_dependency_is_reported_with_its_path() {
+        var graph = new DependencyGraph().add("x.outbox.A", "x.Shared").add("x.Shared", "x.booking.B");
+        assertThat(graph.paths(OUTBOX, BOOKING)).containsExactly("x.outbox.A -> x.Shared -> x.booking.B");
+    }
+
+    @Test
+    void only_the_edges_of_a_cycle_are_reported() {
+        var graph =
+                new DependencyGraph().add("a", "b").add("b", "c").add("c", "a").add("c", "d");
+        assertThat(graph.cyclicEdges()).containsExactly("a -> b", "b -> c", "c -> a");
+    }
+}

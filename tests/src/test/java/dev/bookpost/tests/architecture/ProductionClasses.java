@@ -1,0 +1,20 @@
+package dev.bookpost.tests.architecture;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+
+/** Bookpost's compiled classes without the tests. They are imported once, because that takes seconds. */
+public final class ProductionClasses {
+    public static final JavaClasses ALL = new ClassFileImporter()
+            .withImportOption(new ImportOption.DoNotIncludeTests())
+            .importPackages("dev.bookpost");
+
+    private ProductionClasses() {}
+
+    /** Tells whether jOOQ or jte generated the class. */
+    public static boolean isGenerated(JavaClass type) {
+        return type.getName().matches(".*(\\.generated\\.|\\.Jte\\w+Generated).*");
+    }
+}

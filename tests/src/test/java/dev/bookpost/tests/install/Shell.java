@@ -1,0 +1,45 @@
+package dev.bookpost.tests.install;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** Runs commands in a directory, without the Bookpost settings of the person who runs the tests. */
+public record Shell(Path directory, Map<String, String> environment) {
+
+    /** The root of the checkout. */
+    public static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
+
+    /** The exit status of a command, and its standard output and error together. */
+    public record Result(int status, String output) {
+        /** Asserts the exit status and returns the output. */
+        public String expect(int expected) {
+            assertThat(status).as("exit status after:%n%s", output).isEqualTo(expected);
+            return output;
+        }
+    }
+
+    public Result run(String... command) throws IOException, InterruptedException {
+        Path output = Files.createTempFile(directory, "output", ".log");
+        var builder = new ProcessBuilder(command)
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile());
+        builder.environment().keySet().removeIf(name -> name.startsWith("BOOKPOST_"));
+        builder.environment().putAll(environment);
+        Process process = builder.start();
+        try {
+            process.getOutputStream().close();
+            assertThat(process.waitFor(5, TimeUnit.MINUTES))
+                    .as("%s finishes", command[0])
+                    .isTrue();
+            return new Result(process.exitValue(), Files.readString(output));
+        } finally {
+            process.destroy();
+        }
+    }
+}
