@@ -1,0 +1,161 @@
+package dev.bookpost.domain.booking;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.booking.OpeningHours.Span;
+import java.text.Normalizer;
+import java.time.LocalTime;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
+/** Reads one day's opening hours as people write them, and asks when they have more than one likely meaning. */
+@NullMarked
+final class HoursParser {
+    private static final Pattern TIME =
+            Pattern.compile("(?:[ap]\\.?m\\.?)? ?(\\d{1,2})(?:[:.시] ?(\\d\\d)?분?)? ?(?:[ap]\\.?m\\.?)?");
+    private static final Pattern HOUR_OF_24 = Pattern.compile("(?<![\\d:.])(0\\d|1[3-9]|2\\d)(?!분)");
+    private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("H:mm");
+    private static final Set<String> CLOSED = Set.of("", "closed", "휴무");
+    private static final LocalTime DAWN = LocalTime.of(6, 0);
+    private static final int MAX_SPANS = 24;
+
+    private enum Notation {
+        /** Such as {@code 7pm}. */
+        AM_PM,
+        /** Such as {@code 07} or {@code 19:00}. */
+        CLOCK_24,
+        /** From {@code 10:00} to {@code 12:59}, which both clocks write alike. */
+        FOUR_DIGITS,
+        /** Such as {@code 7} or {@code 7:30}. */
+        BARE
+    }
+
+    private record TypedTime(LocalTime literal, Notation notation) {
+        /** Lists what this time can mean, given the other end of its span. The literal meaning comes first. */
+        List<LocalTime> meanings(TypedTime other) {
+            boolean ambiguous = switch (notation) {
+                case AM_PM, CLOCK_24 -> false;
+                case FOUR_DIGITS -> other.notation == Notation.AM_PM;
+                case BARE ->
+                    other.notation == Notation.AM_PM || (other.notation != Notation.CLOCK_24 && literal.getHour() < 12);
+            };
+            return ambiguous ? List.of(literal, literal.plusHours(12)) : List.of(literal);
+        }
+    }
+
+    private HoursParser() {}
+
+    static List<Span> parse(String typed) {
+        String hours = Normalizer.normalize(typed, Normalizer.Form.NFKC)
+                .strip()
+                .toLowerCase(Locale.ROOT)
+                .replace("오전", "am")
+                .replace("오후", "pm")
+                .replaceAll("from|까지", "");
+        if (CLOSED.contains(hours)) {
+            return List.of();
+        }
+        boolean uses24Hours = HOUR_OF_24.matcher(hours).find();
+        List<Span> spans = new ArrayList<>();
+        for (String part : hours.split("[,、과와]|and", MAX_SPANS)) {
+            // "8-10" is in the morning in "8-10, 17-20", but could be in the evening in "9-13, 8-10".
+            LocalTime earliest = spans.stream()
+                    .map(Span::to)
+                    .filter(DAWN::isBefore)
+                    .max(Comparator.naturalOrder())
+                    .orElse(DAWN);
+            spans.addAll(parseSpan(part, span -> uses24Hours && !span.from().isBefore(earliest)));
+        }
+        if (spans.size() > MAX_SPANS) {
+            throw new IllegalArgumentException("Too many openings in one day");
+        }
+        return spans;
+    }
+
+    private static List<Span> parseSpan(String typed, Predicate<Span> fitsContext) {
+        String[] ends = typed.split("[\\p{Pd}~∼−]|부터|to", 2);
+        TypedTime from = parseTime(ends[0]);
+        if (ends.length == 1) {
+            throw ask("fault.hours.end|" + from.literal() + "|" + from.literal().plusHours(1));
+        }
+        TypedTime to = parseTime(ends[1]);
+        Span literal = new Span(from.literal(), to.literal());
+        List<Span> likely = likelyMeanings(from, to);
+        if (likely.isEmpty()) {
+            return longOvernight(literal, from.notation() == Notation.AM_PM && to.notation() == Notation.AM_PM);
+        }
+        if (likely.size() == 1) {
+            return likely;
+        }
+        if (literal.isShort() && fitsContext.test(literal)) {
+            return List.of(literal);
+        }
+        throw ask("fault.hours.unclear|" + Span.write(likely));
+    }
+
+    private static List<Span> likelyMeanings(TypedTime from, TypedTime to) {
+        List<Span> all = from.meanings(to).stream()
+                .flatMap(start -> to.meanings(from).stream().map(end -> new Span(start, end)))
+                .toList();
+        Span literal = all.getFirst();
+        boolean explicit = all.size() == 1 || (from.notation() != Notation.BARE && to.notation() != Notation.BARE);
+        boolean sameDay = literal.to().isAfter(literal.from()) || literal.to().equals(LocalTime.MIDNIGHT);
+        return all.stream()
+                .filter(span -> span.isShort() || (span.equals(literal) && explicit && sameDay))
+                .toList();
+    }
+
+    /**
+     * More than 12 hours across midnight is usually a typo unless am and pm are spelled out. Such hours are stored as
+     * two adjacent spans, which is the only form that earlier releases can read.
+     */
+    private static List<Span> longOvernight(Span span, boolean explicit) {
+        String reversed = "fault.hours.reversed|" + span.from() + "|" + span.to() + "|";
+        if (span.from().equals(span.to())) {
+            throw ask(reversed + "00:00-24:00");
+        }
+        LocalTime split = span.from().withHour(23);
+        List<Span> parts = List.of(new Span(span.from(), split), new Span(split, span.to()));
+        if (explicit && parts.getLast().isShort()) {
+            return parts;
+        }
+        if (span.to().isAfter(DAWN)) {
+            throw ask(reversed + new Span(span.to(), span.from()));
+        }
+        throw ask("fault.hours.overnight|" + new Span(span.from(), span.to().plusHours(12)) + "|" + Span.write(parts));
+    }
+
+    private static TypedTime parseTime(String typed) {
+        Matcher parts = TIME.matcher(typed.strip());
+        if (!parts.matches()) {
+            throw new IllegalArgumentException("Not a time: " + typed);
+        }
+        String digits = parts.group(1);
+        int hour = Integer.parseInt(digits);
+        Notation notation = Notation.BARE;
+        if (typed.contains("m")) {
+            notation = Notation.AM_PM;
+            hour = Objects.checkIndex(hour, 13) % 12 + (typed.contains("p") ? 12 : 0);
+        } else if (hour > 12 || digits.startsWith("0")) {
+            notation = Notation.CLOCK_24;
+        } else if (hour >= 10 && parts.group(2) != null) {
+            notation = Notation.FOUR_DIGITS;
+        }
+        return new TypedTime(LocalTime.parse(hour + ":" + requireNonNullElse(parts.group(2), "00"), CLOCK), notation);
+    }
+
+    private static Refusal ask(String question) {
+        return new Refusal(Map.of("hours", question));
+    }
+}
