@@ -16,7 +16,7 @@
     <h1>${title}</h1>
     @template.problem(form = form)
     @if(held.isPresent())
-      <p class="panel wait">${page.text("book.held")} <a href="${page.base()}/bookings/${held.get().id().toString()}">${page.text("booking-changed.button")}</a></p>
+      <p class="panel wait">${page.text(moving == null || moving.isOwn() ? "book.held" : "book.held.member")} <a href="${page.base()}/bookings/${held.get().id().toString()}">${page.text("booking-changed.button")}</a></p>
     @endif
     <div class="pair">
       @template.chosen(page = page, resource = resource, slot = slot, content = @`

@@ -67,7 +67,10 @@
           @if(page.isForOperator() || !booked.unproved())
             <a class="btn" href="${base}/resources/${resource.id().toString()}?move=${id}&day=${start.atZone(times.zone()).toLocalDate().toString()}">${page.text("booking.move")}</a>
           @endif
-          @if(!booked.canBeApproved())
+          @if(booked.canChangeEnd())
+          <a class="btn" href="${base}/bookings/${id}/end">${page.text("booking.end")}</a>
+        @endif
+        @if(!booked.canBeApproved())
             <a class="btn danger" href="${base}/bookings/${id}/cancel">${page.text("booking.cancel." + (own ? state.status() : "CONFIRMED"))}</a>
           @endif
         @elseif(own)

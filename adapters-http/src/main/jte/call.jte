@@ -13,11 +13,17 @@
   <input type="hidden" name="key" value="${form.key()}">
   <button class="hide" tabindex="-1" aria-hidden="true"></button><%-- Enter presses the first one --%>
   @template.problem(form = form)
+  @if(form.fault("again") != null)
+    <div class="panel wait line" role="alert">
+      <p>${form.fault("again")}</p>
+      <button name="again" value="1">${page.text("book.again")}</button>
+    </div>
+  @endif
   @if(!others.isEmpty())
     <p>${page.text("taken.instead")}</p>
     <div class="line">
       @for(var slot : others)
-        <button class="slot plain" name="start" value="${slot.start().atZone(times.zone()).toLocalDateTime().toString()}">${times.near(slot.start(), page.now())}</button>
+        <button class="slot plain" name="start" value="${day.startValue(slot)}">${times.near(slot.start(), page.now())}</button>
       @endfor
     </div>
   @endif

@@ -4,15 +4,18 @@
 !{var preview = check.preview();}
 !{var times = page.times(page.studio().zone());}
 !{var key = check.discards() ? "check.discard" : "check.requeue";}
-@template.layout(page = page, title = page.text(key, preview.dead().size()), content = @`
+@template.layout(page = page, title = page.text(key, check.count().total()), content = @`
   <div class="stack loose">
     @template.consolenav(page = page, overview = false)
     <div class="panel stack">
-      <h1>${page.text(key, preview.dead().size())}</h1>
+      <h1>${page.text(key, check.count().total())}</h1>
       @if(preview.dead().isEmpty())
         <p>${page.text("check.none")}</p>
       @endif
-      @for(var number : check.numbers().entrySet())
+      @if(check.leavesOutNearMatches())
+      <p>${page.text("check.exact")}</p>
+    @endif
+    @for(var number : check.numbers().entrySet())
         <p>${page.text(number.getKey().isEmpty() ? key + ".will" : "objection." + number.getKey().get() + ".many", number.getValue())}</p>
       @endfor
       <form class="line" method="post" action="${page.base()}/console/mails">
@@ -37,8 +40,8 @@
           <tr><td>@template.mailto(page = page, mail = mail, name = preview.names().get(mail.recipient()))</td><td><span class="state ${objection.isEmpty() ? "ok" : "off"}">@template.icon(name = objection.isEmpty() ? "ok" : "x")${page.text(objection.isEmpty() ? key + ".one" : "objection." + objection.get())}</span></td><td class="num">${times.recent(mail.log().isEmpty() ? mail.enqueuedAt() : mail.log().getLast().at(), page.now())}</td></tr>
         @endfor
     </tbody></table>
-    @if(preview.dead().size() > preview.first().size())
-      <p class="soft">${page.text("check.more", page.number(preview.dead().size() - preview.first().size()))}</p>
+    @if(check.count().total() > preview.first().size())
+      <p class="soft">${page.text("check.more", check.count().total() - preview.first().size())}</p>
     @endif
   </div>
 `)

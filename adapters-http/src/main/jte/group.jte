@@ -6,7 +6,6 @@
 !{var times = page.times(resource == null ? page.studio().zone() : resource.rules().zone());}
 !{var allAhead = group.bookings().stream().filter(booked -> booked.isAhead()).toList();}
 !{var ahead = allAhead.size();}
-!{var free = allAhead.stream().anyMatch(booked -> booked.resource().rules().objectionTo(booked.booking().slot(), page.now()).isEmpty());}
 @template.layout(page = page, title = title, content = @`
   <div class="stack airy">
     <div class="stack">
@@ -34,9 +33,12 @@
     @if(ahead > 0 && page.isForOperator())
       <form class="panel stack" method="post">
         <h2>${page.text("group.cancel")}</h2>
-        <p>${page.text("group.cancel.text", ahead)} ${free ? page.text("group.cancel.open") : ""}</p>
+        <p>${page.text("group.cancel.text", ahead)} ${page.text("group.cancel.open")}</p>
         @template.field(id = "reason", label = page.text("group.cancel.reason"), value = group.form().typed("reason"), autocomplete = "off", fault = group.form().fault("reason"))
-        <div><button class="danger">${page.text("group.cancel.button", ahead)}</button></div>
+        @if(group.form().fault("closures") != null)
+        <p class="err">${group.form().fault("closures")}</p>
+      @endif
+      <div><button class="danger">${page.text("group.cancel.button", ahead)}</button></div>
       </form>
     @endif
   </div>

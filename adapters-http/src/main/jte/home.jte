@@ -33,7 +33,7 @@
                   !{var slot = offer.next().get().slot();}
                   <a class="slot" href="${base}/resources/${resource.id().toString()}/book?start=${slot.start().toString()}&minutes=${slot.length().toMinutes()}"><small>${times.nearDay(slot.start(), page.now())}</small>${times.clock(slot.start())}</a>
                 @else
-                  <span class="soft small">${page.text("full")}</span>
+                  <span class="soft small">${page.text("home.none")}</span>
                 @endif
               </li>
             @endfor

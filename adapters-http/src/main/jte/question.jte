@@ -5,10 +5,13 @@
 !{var about = question.about().text();}
 @template.layout(page = page, title = page.text(about + ".title"), content = @`
   <div class="stack loose narrow">
-    <div class="stack"><h1>${page.text(about + ".title")}</h1><p><strong>${(proof.address() == null ? proof.member().email() : proof.address()).value()}</strong></p><p>${page.text(about + ".text")}</p></div>
+    <div class="stack"><h1>${page.text(about + ".title")}</h1><p><strong>${(proof.address() == null ? proof.member().email() : proof.address()).value()}</strong></p><p>${question.explanation()}</p></div>
     <form class="stack" method="post">
       @if(question.asksForPassword())
         @template.field(id = "password", label = page.text("password.new"), type = "password", autocomplete = "new-password", hint = page.text("password.hint"), fault = question.form().fault("password"))
+      @elseif(question.asksForCurrentPassword())
+        @template.field(id = "currentPassword", label = page.text("password.now"), type = "password",
+            autocomplete = "current-password", fault = question.form().fault("currentPassword"))
       @endif
       <button class="go full">${page.text(about + ".button")}</button>
     </form>

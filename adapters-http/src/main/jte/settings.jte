@@ -30,7 +30,11 @@
       @if(page.isForOperator())
         <div class="fields">
           @template.setting(form = form, id = "from", type = "date", css = "")
+        @template.setting(form = form, id = "fromTime", type = "time", css = "")
           @template.setting(form = form, id = "to", type = "date", css = "")
+        @template.setting(form = form, id = "toTime", type = "time", css = "")
+      </div>
+      <div class="fields">
           @template.setting(form = form, id = "reason", type = "text", css = "")
           <button>${page.text("settings.closures.add")}</button>
         </div>

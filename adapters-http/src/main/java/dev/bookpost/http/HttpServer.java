@@ -10,8 +10,9 @@ import dev.bookpost.http.pages.AccountPages;
 import dev.bookpost.http.pages.BookingPages;
 import dev.bookpost.http.pages.BrandPages;
 import dev.bookpost.http.pages.ChoicePages;
-import dev.bookpost.http.pages.DayPages;
 import dev.bookpost.http.pages.ConsolePages;
+import dev.bookpost.http.pages.DayPages;
+import dev.bookpost.http.pages.EndTimePage;
 import dev.bookpost.http.pages.InboxPages;
 import dev.bookpost.http.pages.InboxPages.Inbox;
 import dev.bookpost.http.pages.MailLinkPages;
@@ -53,6 +54,7 @@ public final class HttpServer implements AutoCloseable {
             }
             new Refusals(pages).addTo(config.routes);
             config.routes.before(ctx -> setSecurityHeaders(ctx, settings.https()));
+            config.routes.before(ctx -> ctx.res().addHeader("Vary", "Accept-Encoding"));
             config.routes.before(ctx -> limits.count(ctx, Limit.REQUESTS));
             config.routes.before(pages::refuseOtherSites);
             new MemberApi(useCases.members(), useCases.accounts(), members).addTo(config.routes);
@@ -64,6 +66,7 @@ public final class HttpServer implements AutoCloseable {
             new ChoicePages(pages, signIn, limits).addTo(config.routes);
             new BookingPages(pages).addTo(config.routes);
             new DayPages(pages).addTo(config.routes);
+            new EndTimePage(pages).addTo(config.routes);
             signIn.addTo(config.routes);
             new AccountPages(pages, members).addTo(config.routes);
             new MailLinkPages(pages).addTo(config.routes);

@@ -4,6 +4,9 @@ import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonParseException;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.SerializationFeature;
@@ -21,6 +24,8 @@ import java.util.Optional;
 /** JSON as the API and the command line speak it. */
 public final class Json {
 
+    private static final int MAX_DEPTH = 32;
+
     public static final JsonMapper MAPPER = JsonMapper.builder()
             .addModule(new JavaTimeModule())
             .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
@@ -35,6 +40,7 @@ public final class Json {
     /** @throws Refusal that names the field, if it is no JSON of this type */
     public static <T> T read(byte[] json, Class<T> type) {
         try {
+            checkSyntax(json);
             return Optional.ofNullable(MAPPER.readValue(json, type))
                     .orElseThrow(() -> new Refusal(Code.INVALID_REQUEST));
         } catch (JsonMappingException e) {
@@ -46,5 +52,24 @@ public final class Json {
         } catch (IOException e) {
             throw new Refusal(Code.INVALID_REQUEST);
         }
+    }
+
+    private static void checkSyntax(byte[] json) throws IOException {
+        try (JsonParser parser = MAPPER.createParser(json)) {
+            while (parser.nextToken() != null && !parser.getParsingContext().inRoot()) {
+                if (parser.getParsingContext().getNestingDepth() > MAX_DEPTH) {
+                    throw Refusal.because(Code.INVALID_REQUEST, "fault.json.depth|" + MAX_DEPTH);
+                }
+            }
+            if (parser.nextToken() != null) {
+                throw syntaxError(parser.currentTokenLocation());
+            }
+        } catch (JsonParseException e) {
+            throw syntaxError(e.getLocation());
+        }
+    }
+
+    private static Refusal syntaxError(JsonLocation at) {
+        return Refusal.because(Code.INVALID_REQUEST, "fault.json|" + at.getLineNr() + "|" + at.getColumnNr());
     }
 }

@@ -5,6 +5,7 @@ import dev.bookpost.application.member.Members;
 import dev.bookpost.application.member.Members.Session;
 import dev.bookpost.application.member.Profile;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.http.Limits.Limit;
 import io.javalin.http.Context;
@@ -19,6 +20,16 @@ public record LimitedMembers(Members members, Accounts accounts, Limits limits) 
 
     public Session signIn(Context ctx, String email, String password) {
         return limits.countIfRefused(ctx, mailbox(email), () -> members.signIn(email, password, ctx.userAgent()));
+    }
+
+    /** Whoever holds a link must not be able to guess the current password with it. */
+    public void confirm(Context ctx, String token, String session, String newPassword, String currentPassword) {
+        if (currentPassword == null) {
+            members.confirm(token, session, newPassword);
+        } else {
+            Member member = members.read(Token.Purpose.CONFIRM, token).member();
+            withPassword(ctx, member, () -> members.confirm(token, session, newPassword, currentPassword));
+        }
     }
 
     public void forgotPassword(Context ctx, String email) {

@@ -25,7 +25,7 @@ public record Problem(
                 .toList();
         return new Problem(
                 "urn:bookpost:problem:" + code, code.replace('-', ' '), status(refusal.code()),
-                TEXTS.get("refusal." + code), errors, refusal.alternatives());
+                TEXTS.fault(refusal.detail()), errors, refusal.alternatives());
     }
 
     public static int status(Code code) {
@@ -37,9 +37,11 @@ public record Problem(
             case METHOD_NOT_ALLOWED -> 405;
             case EMAIL_TAKEN, WRONG_STATE, IDEMPOTENCY_CONFLICT, SLOT_TAKEN, OUTSIDE_HOURS, OFF_GRID, TOO_SOON,
                     TOO_FAR_AHEAD, TOO_MANY_BOOKINGS, SUPPRESSED -> 409;
+            case PRECONDITION_FAILED -> 412;
             case PAYLOAD_TOO_LARGE -> 413;
             case UNSUPPORTED_MEDIA_TYPE -> 415;
             case TOO_MANY_REQUESTS -> 429;
+            case INTERNAL_ERROR -> 500;
             case UNAVAILABLE -> 503;
         };
     }

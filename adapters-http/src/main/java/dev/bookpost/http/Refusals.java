@@ -10,10 +10,15 @@ import io.javalin.http.Context;
 import io.javalin.http.HttpResponseException;
 import io.javalin.validation.ValidationException;
 import jakarta.servlet.ServletException;
-import java.nio.charset.UnsupportedCharsetException;
 import java.io.IOException;
+import java.nio.charset.UnsupportedCharsetException;
+import java.sql.SQLException;
+import java.sql.SQLTransientException;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,6 +26,9 @@ import org.slf4j.LoggerFactory;
 record Refusals(Pages pages) {
 
     private static final Logger log = LoggerFactory.getLogger(Refusals.class);
+
+    /** SQLSTATE classes for connections, failover, login, conflicts, resources, locks, timeouts and disk errors. */
+    private static final Pattern OUTAGE_STATES = Pattern.compile("(08|25|28|40|53|55|57|58)...");
 
     void addTo(RoutesConfig routes) {
         routes.exception(Refusal.class, (refusal, ctx) -> answer(ctx, refusal));
@@ -31,8 +39,16 @@ record Refusals(Pages pages) {
         routes.exception(HttpResponseException.class, (e, ctx) -> answer(ctx, new Refusal(codeOf(e.getStatus()))));
         routes.exception(Exception.class, (e, ctx) -> {
             log.error("{} {} failed", ctx.method().name(), ctx.path(), e);
-            answer(ctx, new Refusal(Code.UNAVAILABLE));
+            answer(ctx, new Refusal(isOutage(e) ? Code.UNAVAILABLE : Code.INTERNAL_ERROR));
         });
+    }
+
+    /** Whether a later retry can succeed. Any other failure is a bug. */
+    private static boolean isOutage(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(cause -> cause instanceof SQLException sql && (sql instanceof SQLTransientException
+                        || sql.getSQLState() == null
+                        || OUTAGE_STATES.matcher(sql.getSQLState()).matches()));
     }
 
     private void answer(Context ctx, Refusal refusal) {

@@ -55,7 +55,7 @@ paths:
       description: Ends all other sessions. Without a session of the member, the old password ends, too. The one that is
         sent here takes its place; if there is none, a mail asks for it.
       security: [{}, { bearer: [] }]
-      requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/MailedToken' } } } }
+      requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/Confirmation' } } } }
       responses:
         '204': { description: Confirmed }
         '409': { $ref: '#/components/responses/Conflict' }
@@ -476,7 +476,7 @@ components:
           schema:
             allOf:
               - $ref: '#/components/schemas/Problem'
-              - properties: { status: { enum: [400, 401, 403, 404, 413, 415, 429, 503] } }
+              - properties: { status: { enum: [400, 401, 403, 404, 412, 413, 415, 429, 500, 503] } }
 
   schemas:
     Problem:
@@ -528,6 +528,17 @@ components:
       type: object
       required: [password, newPassword]
       properties: { password: { type: string }, newPassword: { $ref: '#/components/schemas/NewPassword' } }
+    Confirmation:
+      type: object
+      required: [token]
+      properties:
+        token: { type: string }
+        password: { $ref: '#/components/schemas/NewPassword' }
+        currentPassword: { type: string, description: Required to confirm an address change without the member's session }
+    Override:
+      type: boolean
+      writeOnly: true
+      description: Operators only. Ignores the notice period and horizon, and allows a time that has already started.
     MailedToken:
       type: object
       required: [token]
@@ -613,6 +624,7 @@ components:
       properties:
         start: { $ref: '#/components/schemas/Time' }
         end: { $ref: '#/components/schemas/Time' }
+        override: { $ref: '#/components/schemas/Override' }
         free: { type: integer, readOnly: true, description: How many can be booked at this time }
     BookingStatus: { type: string, enum: [PENDING, CONFIRMED, FAILED, CANCELLED] }
     Booking:
@@ -622,6 +634,7 @@ components:
         id: { $ref: '#/components/schemas/Id', readOnly: true }
         resourceId: { $ref: '#/components/schemas/Id' }
         memberId: { $ref: '#/components/schemas/Id', description: Operators can book for others. }
+        override: { $ref: '#/components/schemas/Override' }
         note: { type: string, maxLength: 2000 }
         title: { type: string, writeOnly: true, deprecated: true, description: The same as `note` }
         start: { $ref: '#/components/schemas/Time' }

@@ -3,6 +3,8 @@ package dev.bookpost.bootstrap;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.booking.Approvals;
+import dev.bookpost.application.booking.BookingLifecycle;
+import dev.bookpost.application.booking.BookingNotifications;
 import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.booking.Branding;
 import dev.bookpost.application.booking.Reminders;
@@ -20,6 +22,7 @@ import dev.bookpost.http.UseCases;
 import dev.bookpost.http.pages.InboxPages;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,6 +33,7 @@ import org.slf4j.LoggerFactory;
 final class BookingService {
 
     private static final Logger log = LoggerFactory.getLogger(BookingService.class);
+    private static final int REMINDER_BATCH = 200;
 
     private final Settings settings;
     private final Running running;
@@ -40,16 +44,15 @@ final class BookingService {
         this.running = running;
         Passwords passwords = new Argon2Passwords();
         Reminders reminders = new Reminders(clock);
-        Approvals approvals = new Approvals(
-                transactions,
-                reminders,
-                settings.operatorsMail,
-                requireNonNullElse(settings.requireConfirmedEmail, true),
-                clock);
+        boolean confirmedEmailOnly = requireNonNullElse(settings.requireConfirmedEmail, true);
+        BookingLifecycle lifecycle = new BookingLifecycle(
+                List.of(new BookingNotifications(settings.operatorsMail, confirmedEmailOnly, clock), reminders), clock);
+        Approvals approvals =
+                new Approvals(transactions, reminders, settings.operatorsMail, confirmedEmailOnly, clock, lifecycle);
         Branding branding = new Branding(transactions, preview);
         useCases = new UseCases(
                 new Members(transactions, approvals, passwords, clock),
-                new Accounts(transactions, reminders, passwords, clock),
+                new Accounts(transactions, reminders, passwords, clock, lifecycle),
                 new Resources(transactions, reminders, clock),
                 new Bookings(transactions, approvals, reminders, clock),
                 approvals,
@@ -58,6 +61,7 @@ final class BookingService {
                 clock);
         addFirstOperator(settings, new Staff(transactions, passwords));
         running.every(Duration.ofSeconds(5), () -> transactions.run(approvals::expireHolds));
+        running.every(Duration.ofSeconds(1), () -> reminders.refreshQueued(transactions, REMINDER_BATCH));
         running.every(Duration.ofHours(1), useCases.accounts()::forget);
         running.every(
                 Duration.ofHours(1),

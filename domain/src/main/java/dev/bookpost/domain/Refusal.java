@@ -13,7 +13,7 @@ public final class Refusal extends RuntimeException {
         INVALID_REQUEST, PAYLOAD_TOO_LARGE, UNSUPPORTED_MEDIA_TYPE, METHOD_NOT_ALLOWED, TOO_MANY_REQUESTS,
         UNAUTHENTICATED, FORBIDDEN, EMAIL_UNCONFIRMED, NOT_FOUND, WRONG_STATE, IDEMPOTENCY_CONFLICT, EMAIL_TAKEN,
         SLOT_TAKEN, OUTSIDE_HOURS, OFF_GRID, TOO_SOON, TOO_FAR_AHEAD, TOO_MANY_BOOKINGS,
-        SUPPRESSED, UNAVAILABLE;
+        SUPPRESSED, UNAVAILABLE, INTERNAL_ERROR, PRECONDITION_FAILED;
 
         /** As the API and the catalogue spell it, such as {@code slot-taken}. */
         public String text() {
@@ -24,16 +24,27 @@ public final class Refusal extends RuntimeException {
     private final Code code;
     private final Map<String, String> faults;
     private final List<Slot> alternatives;
+    private final String detail;
 
     public Refusal(Code code, Map<String, String> faults, List<Slot> alternatives) {
+        this(code, faults, alternatives, "refusal." + code.text());
+    }
+
+    private Refusal(Code code, Map<String, String> faults, List<Slot> alternatives, String detail) {
         super(code.text(), null, false, false); // no stack trace: this is an answer
         this.code = code;
         this.faults = faults;
         this.alternatives = alternatives;
+        this.detail = detail;
     }
 
     public Refusal(Code code) {
         this(code, Map.of(), List.of());
+    }
+
+    /** A refusal with a more specific explanation than its code has. The detail is written like a field's fault. */
+    public static Refusal because(Code code, String detail) {
+        return new Refusal(code, Map.of(), List.of(), detail);
     }
 
     public static Refusal notFound() {
@@ -60,5 +71,10 @@ public final class Refusal extends RuntimeException {
 
     public List<Slot> alternatives() {
         return alternatives;
+    }
+
+    /** The catalogue key, with any arguments, that explains the refusal as a whole. */
+    public String detail() {
+        return detail;
     }
 }

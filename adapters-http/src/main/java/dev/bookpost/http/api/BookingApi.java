@@ -11,6 +11,7 @@ import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.booking.BookingState.Status;
+import dev.bookpost.domain.booking.BookingWindow;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.text.Typed;
@@ -26,11 +27,12 @@ public record BookingApi(UseCases useCases, Limits limits) {
 
     /** @param memberId null: the caller */
     record NewBooking(
-            UUID resourceId, UUID memberId, Instant start, Instant end, @JsonAlias("title") String note) {}
+            UUID resourceId, UUID memberId, Instant start, Instant end, @JsonAlias("title") String note,
+            boolean override) {}
 
     record Explanation(String reason) {}
 
-    record NewTime(Instant start, Instant end) {}
+    record NewTime(Instant start, Instant end, boolean override) {}
 
     record BookingJson(
             @JsonUnwrapped @JsonIgnoreProperties({"unit", "slot", "state", "request"}) Booking booking,
@@ -70,7 +72,7 @@ public record BookingApi(UseCases useCases, Limits limits) {
                 body.resourceId(), requireNonNullElse(body.memberId(), member.id()),
                 new Slot(body.start(), body.end()), requireNonNullElse(body.note(), ""),
                 ctx.header("Idempotency-Key"), true);
-        ctx.status(201).json(BookingJson.of(useCases.bookings().book(member, wish)));
+        ctx.status(201).json(BookingJson.of(useCases.bookings().book(member, wish, window(body.override()))));
     }
 
     private void list(Context ctx) {
@@ -91,7 +93,12 @@ public record BookingApi(UseCases useCases, Limits limits) {
         NewTime body = new Request(ctx).body(NewTime.class);
         faultsOf(body.start(), body.end()).refuse();
         Slot slot = new Slot(body.start(), body.end());
-        ctx.json(BookingJson.of(useCases.bookings().reschedule(member, Request.id(ctx), slot)));
+        ctx.json(BookingJson.of(
+                useCases.bookings().reschedule(member, Request.id(ctx), slot, window(body.override()), null)));
+    }
+
+    private static BookingWindow window(boolean override) {
+        return override ? BookingWindow.OVERRIDDEN : BookingWindow.ENFORCED;
     }
 
     private Member writer(Context ctx) {

@@ -22,7 +22,9 @@ public record MemberApi(Members members, Accounts accounts, LimitedMembers limit
 
     record SessionJson(String token, Instant expiresAt, MemberJson member) {}
 
-    record Confirmation(String token, String password) {}
+    record Confirmation(String token, String password, String currentPassword) {}
+
+    record Reset(String token, String password) {}
 
     record Changes(String name, String locale, String timeZone, Boolean reminders) {}
 
@@ -45,7 +47,8 @@ public record MemberApi(Members members, Accounts accounts, LimitedMembers limit
         routes.post("/api/members", this::signUp);
         routes.post("/api/members/confirm", ctx -> {
             Confirmation body = new Request(ctx).body(Confirmation.class);
-            members.confirm(requireNonNullElse(body.token(), ""), new Request(ctx).token(), body.password());
+            String token = requireNonNullElse(body.token(), "");
+            limited.confirm(ctx, token, new Request(ctx).token(), body.password(), body.currentPassword());
             ctx.status(204);
         });
         routes.post("/api/members/forgot", ctx -> {
@@ -53,7 +56,7 @@ public record MemberApi(Members members, Accounts accounts, LimitedMembers limit
             ctx.status(202);
         });
         routes.post("/api/members/reset", ctx -> {
-            Confirmation body = new Request(ctx).body(Confirmation.class);
+            Reset body = new Request(ctx).body(Reset.class);
             members.resetPassword(requireNonNullElse(body.token(), ""), requireNonNullElse(body.password(), ""));
             ctx.status(204);
         });

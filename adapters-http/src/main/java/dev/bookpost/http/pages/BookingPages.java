@@ -91,6 +91,10 @@ public record BookingPages(Pages pages) {
                     && (page().isForOperator() || isOwn() && booking.slot().start().isAfter(form.page().now()));
         }
 
+        boolean canChangeEnd() {
+            return page().isForOperator() && booking.isRunning(page().now());
+        }
+
         /** By who looks at it. */
         boolean canBeApproved() {
             return look == Look.WAITING && page().isForOperator();

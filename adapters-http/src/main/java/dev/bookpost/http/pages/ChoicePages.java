@@ -44,8 +44,9 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
                 Slot.of(start, Duration.ofMinutes(minutes)), form.typed("note"), form.key(), true);
         Booked moving = Booked.moving(pages, form, ctx);
         Optional<Booking> held = form.page().member()
-                .filter(member -> moving == null)
-                .flatMap(member -> pages.useCases().bookings().atSameTime(member, wish));
+                .flatMap(member -> moving == null
+                        ? pages.useCases().bookings().atSameTime(member, wish)
+                        : pages.useCases().bookings().atSameTime(member, moving.booking(), wish.slot()));
         return new Choice(form, resource, wish, moving, held);
     }
 

@@ -30,9 +30,7 @@ public final class ConsolePages {
 
     private final Pages pages;
     private final Mails mails;
-    /** Many leave the overview open. Who signs out elsewhere can see it for two more minutes. */
-    private final Cache<String, Page> watching =
-            Caffeine.newBuilder().maximumSize(1_000).expireAfterWrite(Duration.ofMinutes(2)).build();
+    /** Many leave the overview open, so they share the figures. Their sessions are checked on every refresh. */
     private final Cache<Instant, MailDesk.Overview> overviews =
             Caffeine.newBuilder().expireAfterWrite(Duration.ofSeconds(2)).build();
 
@@ -91,8 +89,7 @@ public final class ConsolePages {
 
     private void overview(Context ctx) {
         boolean refreshes = ctx.header("HX-Request") != null;
-        Page known = refreshes ? watching.get(pages.session(ctx), key -> pages.page(ctx)) : pages.page(ctx);
-        Page page = pages.page(ctx, known.studio(), known.member()); // at this moment, in the language of now
+        Page page = pages.page(ctx);
         Member reader = pages.member(page);
         Access.toRead(reader); // what is kept for others asks nobody who reads it
         Instant midnight =

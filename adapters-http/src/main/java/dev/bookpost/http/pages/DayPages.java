@@ -4,17 +4,12 @@ import static java.util.stream.Collectors.toMap;
 
 import dev.bookpost.application.booking.Agenda;
 import dev.bookpost.application.booking.Bookings.Visit;
-import dev.bookpost.application.booking.Bookings.Wish;
-import dev.bookpost.application.member.Profile;
-import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Page.Request;
 import dev.bookpost.domain.Refusal;
-import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.BookingState.Status;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
-import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.http.pages.BookingPages.Booked;
 import io.javalin.config.RoutesConfig;
@@ -22,12 +17,10 @@ import io.javalin.http.Context;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -36,7 +29,6 @@ public record DayPages(Pages pages) {
 
     private static final Duration HOUR = Duration.ofHours(1);
     private static final Request ALL = new Request(null, 500);
-    private static final Request A_FEW = new Request(null, 10);
 
     public void addTo(RoutesConfig routes) {
         routes.get("/studio/day", ctx -> pages.render(
@@ -56,6 +48,10 @@ public record DayPages(Pages pages) {
     record Day(
             Form form, LocalDate date, List<Instant> hours, List<Agenda> agendas, List<Booked> requests,
             List<Member> callers) {
+
+        String startValue(Slot slot) {
+            return new LocalTimeField("start", form.page().studio().zone()).write(slot.start());
+        }
 
         /** As the style sheet has it, in steps of five minutes. */
         String height(Instant from, Instant to) {
@@ -80,7 +76,7 @@ public record DayPages(Pages pages) {
                         visits.stream().map(Visit::resource)) // archived ones too
                 .collect(toMap(Resource::id, resource -> resource, (one, same) -> one, LinkedHashMap::new));
         List<Agenda> agendas = resources.values().stream()
-                .map(resource -> new Agenda(resource.openTo(reader), visits.stream()
+                .map(resource -> new Agenda(resource.atFrontDesk(), visits.stream()
                         .filter(visit -> visit.resource().id().equals(resource.id()))
                         .toList(), day, page.now()))
                 .toList();
@@ -92,7 +88,7 @@ public record DayPages(Pages pages) {
         List<Booked> requests = booked(form, reader, new Filter(Status.PENDING, null, null, page.now(), null)).stream()
                 .filter(booked -> booked.look() == Look.WAITING)
                 .toList();
-        List<Member> callers = form.fault("who") == null ? List.of() : search(reader, form.typed("who"));
+        List<Member> callers = new DeskForm(pages.useCases(), reader, form).suggestions();
         return new Day(form, date, hours, agendas, requests, callers);
     }
 
@@ -107,53 +103,10 @@ public record DayPages(Pages pages) {
         Member operator = pages.member(form.page());
         try {
             UUID resourceId = ctx.formParamAsClass("resource", UUID.class).get();
-            Slot slot = slot(form, resourceId);
-            pages.go(ctx, pages.useCases().bookings().book(operator, new Wish(
-                    resourceId, caller(operator, form).id(), slot, "", form.key(), !form.typed("confirm").isEmpty())));
+            pages.go(ctx, new DeskForm(pages.useCases(), operator, form).book(resourceId));
         } catch (Refusal refusal) {
             pages.render(ctx, "day.jte", day(ctx, form.refused(ctx, refusal)));
         }
-    }
-
-    private Slot slot(Form form, UUID resourceId) {
-        String minutes = form.typed("minutes");
-        int shortest = pages.useCases().resources().get(resourceId).rules().shortestLength();
-        Faults faults = new Faults();
-        LocalDateTime start = faults.read("start", form.typed("start"), null, "fault.start", LocalDateTime::parse);
-        int length = faults.read(
-                "minutes", minutes.isEmpty() ? null : minutes, shortest, "fault.minutes",
-                typed -> Objects.checkIndex(Integer.parseInt(typed) - 1, (int) TimeRules.LONGEST.toMinutes()) + 1);
-        faults.refuse();
-        return Slot.of(start.atZone(form.page().studio().zone()).toInstant(), Duration.ofMinutes(length));
-    }
-
-    /** The only one who fits; or whose address was typed: somebody new is invited. */
-    private Member caller(Member operator, Form form) {
-        String who = form.typed("who");
-        String email = form.typed("email");
-        List<Member> found = search(operator, who);
-        if (found.size() == 1 && (email.isEmpty() || found.getFirst().email().value().equals(who))) {
-            return found.getFirst();
-        }
-        if (email.isEmpty()) {
-            throw new Refusal(found.isEmpty() && !form.typed("name").isBlank()
-                    ? Map.of("email", "fault.email.needed")
-                    : Map.of("who", found.isEmpty() ? "fault.who" : "fault.who.several"));
-        }
-        try {
-            String locale = form.typedOr("locale", form.page().texts().locale().toLanguageTag());
-            return pages.useCases().members().invite(
-                    operator, email, new Profile(form.typed("name"), form.typed("phone"), locale, null, null));
-        } catch (Refusal refusal) {
-            if (refusal.code() != Code.EMAIL_TAKEN) {
-                throw refusal;
-            }
-            return search(operator, email).getFirst(); // who pressed the button twice has invited them by now
-        }
-    }
-
-    private List<Member> search(Member reader, String who) {
-        return who.isBlank() ? List.of() : pages.useCases().accounts().search(reader, who.strip(), A_FEW).items();
     }
 
     /** @param resource null: all */

@@ -1,10 +1,12 @@
 package dev.bookpost.http.pages;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.http.Json;
 import dev.bookpost.http.Problem;
 import io.javalin.http.Context;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +61,14 @@ record Form(Page page, Map<String, List<String>> fields, Refusal refusal) {
         return typed("key").isEmpty() || faults().containsKey("key") ? UUID.randomUUID().toString() : typed("key");
     }
 
+    /** Reads the length of a booking from the field {@code minutes}. */
+    Duration minutes(int ifEmpty) {
+        String typed = typed("minutes").isEmpty() ? null : typed("minutes");
+        int minutes = Faults.readOne("minutes", typed, ifEmpty, "fault.minutes", Integer::valueOf);
+        new Faults().unless(ResourcePages.isLength(minutes), "minutes", "fault.minutes").refuse();
+        return Duration.ofMinutes(minutes);
+    }
+
     boolean isOfNewMember() {
         return typed("who").equals("new");
     }
@@ -71,7 +81,7 @@ record Form(Page page, Map<String, List<String>> fields, Refusal refusal) {
 
     /** @return null: nothing is wrong but single fields */
     String problem() {
-        return refusal == null || !faults().isEmpty() ? null : page.text("refusal." + refusal.code().text());
+        return refusal == null || !faults().isEmpty() ? null : page.texts().fault(refusal.detail());
     }
 
     /** By field. */

@@ -82,7 +82,7 @@ public record InboxPages(Pages pages, Inbox inbox) {
     }
 
     private boolean isOpenTo(Context ctx) {
-        return inbox.secret().equals(ctx.cookie(SECRET));
+        return inbox.secret().equals(pages.cookie(ctx, SECRET));
     }
 
     private ShownMail mail(Context ctx) {

@@ -33,8 +33,19 @@ public record MailLinkPages(Pages pages) {
 
         /** Who has not signed in as the owner of the address has not proved to know the password. */
         boolean asksForPassword() {
-            boolean isOwner = form.page().member().map(Member::id).equals(Optional.of(proof.member().id()));
-            return about == Link.RESET || about == Link.CONFIRM && !isOwner;
+            return about == Link.RESET || about == Link.CONFIRM && !isOwner() && !proof.changesAddress();
+        }
+
+        boolean asksForCurrentPassword() {
+            return proof.changesAddress() && !isOwner();
+        }
+
+        String explanation() {
+            return form.page().text(proof.changesAddress() ? "confirm.change" : about.text() + ".text");
+        }
+
+        private boolean isOwner() {
+            return form.page().member().map(Member::id).equals(Optional.of(proof.member().id()));
         }
     }
 
@@ -54,14 +65,14 @@ public record MailLinkPages(Pages pages) {
         String token = ctx.queryParamAsClass("token", String.class).get();
         try {
             switch (link) {
-                case CONFIRM -> pages.useCases().members()
-                        .confirm(token, pages.session(ctx), ctx.formParam("password"));
+                case CONFIRM -> pages.limited().confirm(
+                        ctx, token, pages.session(ctx), ctx.formParam("password"), ctx.formParam("currentPassword"));
                 case RESET -> pages.useCases().members()
                         .resetPassword(token, ctx.formParamAsClass("password", String.class).get());
                 case UNSUBSCRIBE -> pages.useCases().accounts().unsubscribe(token);
             }
         } catch (Refusal refusal) {
-            if (!refusal.faults().containsKey("password")) {
+            if (!refusal.faults().containsKey("password") && !refusal.faults().containsKey("currentPassword")) {
                 throw refusal;
             }
             open(ctx.status(400), link, refusal);

@@ -1,8 +1,6 @@
 package dev.bookpost.http.pages;
 
 import static java.util.Objects.requireNonNullElse;
-import static java.util.stream.Collectors.counting;
-import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 
 import dev.bookpost.application.desk.Mails;
@@ -14,6 +12,7 @@ import dev.bookpost.domain.Page.Request;
 import dev.bookpost.domain.booking.BookingMails;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.MemberMails;
+import dev.bookpost.domain.outbox.MailDesk.DeadCount;
 import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
 import dev.bookpost.domain.outbox.MailDesk.DeadMail;
 import dev.bookpost.domain.outbox.MailDesk.Filter;
@@ -94,15 +93,26 @@ public record MailListPages(Pages pages, Mails mails) {
     }
 
     /** @param fields that choose the same mails again, one by one */
-    record Check(Page page, boolean discards, Preview preview, Map<String, List<String>> fields) {
+    record Check(Page page, boolean discards, Preview preview, DeadCount count, Map<String, List<String>> fields) {
+
+        boolean leavesOutNearMatches() {
+            return !fields.get("recipient").isEmpty() && !fields.containsKey("id");
+        }
 
         /** Nothing speaks against a mail without an objection. */
-        Map<Optional<Objection>, Long> numbers() {
-            return preview.dead().stream().collect(groupingBy(this::objection, counting()));
+        Map<Optional<Objection>, Integer> numbers() {
+            Map<Optional<Objection>, Integer> numbers = new LinkedHashMap<>();
+            if (willBeDone() > 0) {
+                numbers.put(Optional.empty(), willBeDone());
+            }
+            if (!discards) {
+                count.byObjection().forEach((objection, number) -> numbers.put(Optional.of(objection), number));
+            }
+            return numbers;
         }
 
         int willBeDone() {
-            return numbers().getOrDefault(Optional.empty(), 0L).intValue();
+            return discards ? count.total() : count.requeueable();
         }
 
         Optional<Objection> objection(DeadMail mail) {
@@ -116,7 +126,9 @@ public record MailListPages(Pages pages, Mails mails) {
         Preview preview = mails.preview(pages.member(page), chosen);
         Map<String, List<String>> fields = new HashMap<>(ctx.formParamMap());
         fields.put("recipient", requireNonNullElse(chosen.mails().recipients(), List.of()));
-        pages.render(ctx, "check.jte", new Check(page, discards(ctx), preview, fields));
+        DeadCount count = mails.countDead(
+                pages.member(page), new DeadFilter(chosen.mails(), chosen.ids(), chosen.reason(), preview.at()));
+        pages.render(ctx, "check.jte", new Check(page, discards(ctx), preview, count, fields));
     }
 
     private static boolean discards(Context ctx) {
@@ -125,14 +137,19 @@ public record MailListPages(Pages pages, Mails mails) {
 
     private DeadFilter chosen(Page page, Context ctx) {
         Faults faults = new Faults();
-        Filter filter = filter(page, fields(ctx::formParam), ctx.formParams("recipient"), faults);
+        boolean all = requireNonNullElse(ctx.formParam("do"), "").endsWith("-all");
+        Map<String, String> fields = fields(ctx::formParam);
+        List<String> recipients = ctx.formParams("recipient");
+        if (all && recipients.isEmpty() && !fields.get("q").isEmpty()) {
+            recipients = mails.exactRecipients(pages.member(page), fields.get("q"));
+        }
+        Filter filter = filter(page, fields, recipients, faults);
         List<UUID> ids = faults.read(
                 "id", ctx.formParams("id"), List.of(), "fault.unreadable",
-                all -> all.stream().map(UUID::fromString).toList());
+                typed -> typed.stream().map(UUID::fromString).toList());
         Reason reason = faults.read("reason", ctx.formParam("reason"), null, "fault.unreadable", Reason::valueOf);
         Instant before = faults.read("before", ctx.formParam("before"), null, "fault.moment", Typed::instant);
         faults.refuse();
-        boolean all = requireNonNullElse(ctx.formParam("do"), "").endsWith("-all");
         return new DeadFilter(filter, all ? null : ids, reason, before);
     }
 

@@ -14,6 +14,7 @@ import dev.bookpost.domain.text.Localized;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.http.HttpSettings;
 import dev.bookpost.http.LimitedMembers;
+import dev.bookpost.http.Problem;
 import dev.bookpost.http.UseCases;
 import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** What all pages share: the visitor's session and language, and the templates. */
 public record Pages(UseCases useCases, HttpSettings settings, LimitedMembers limited) {
@@ -64,10 +66,10 @@ public record Pages(UseCases useCases, HttpSettings settings, LimitedMembers lim
             go(ctx, "/sign-in?back=" + encode(ctx.path() + query));
             return;
         }
-        boolean isOverloaded = refusal.code() == Code.UNAVAILABLE || refusal.code() == Code.TOO_MANY_REQUESTS;
+        boolean isOverloaded = Problem.status(refusal.code()) >= 500 || refusal.code() == Code.TOO_MANY_REQUESTS;
         Page page = isOverloaded ? page(ctx, UNKNOWN, Optional.empty()) : page(ctx); // which asks the database
         String key = refusal.faults().isEmpty()
-                ? "refusal." + refusal.code().text()
+                ? refusal.detail()
                 : refusal.faults().values().iterator().next();
         render(ctx, "message.jte", new Message(page, page.texts().fault(key), refusal.faults().containsKey("token")));
     }
@@ -135,13 +137,13 @@ public record Pages(UseCases useCases, HttpSettings settings, LimitedMembers lim
     }
 
     void signOut(Context ctx) {
-        useCases.members().signOut(session(ctx));
+        Stream.of(session(ctx), unprefixedSession(ctx)).distinct().forEach(useCases.members()::signOut);
         setCookie(ctx, SESSION, "", Duration.ZERO);
     }
 
     /** Empty if the visitor has none. */
     String session(Context ctx) {
-        return requireNonNullElse(ctx.cookie(SESSION), "");
+        return requireNonNullElse(cookie(ctx, SESSION), unprefixedSession(ctx));
     }
 
     /**
@@ -172,12 +174,27 @@ public record Pages(UseCases useCases, HttpSettings settings, LimitedMembers lim
             setCookie(ctx, LANGUAGE, locale.getLanguage(), YEAR);
             return locale;
         }
-        String kept = ctx.cookie(LANGUAGE);
+        String kept = cookie(ctx, LANGUAGE);
         return Texts.bestOf(kept != null ? kept : requireNonNullElse(ctx.header("Accept-Language"), "en"));
     }
 
     void setCookie(Context ctx, String name, String value, Duration lifetime) {
         int seconds = (int) lifetime.toSeconds();
-        ctx.cookie(new Cookie(name, value, "/", seconds, settings.https(), true, null, SameSite.LAX));
+        String path = settings.basePath().isEmpty() ? "/" : settings.basePath();
+        ctx.cookie(new Cookie(cookieName(name), value, path, seconds, settings.https(), true, null, SameSite.LAX));
+    }
+
+    String cookie(Context ctx, String name) {
+        return ctx.cookie(cookieName(name));
+    }
+
+    /** Under a path prefix we share the host with another site, whose cookies the browser also sends to us. */
+    private String cookieName(String name) {
+        return settings.basePath().isEmpty() ? name : "bookpost_" + name;
+    }
+
+    /** Earlier releases used this name under a path prefix too, and their sessions stay valid. */
+    private static String unprefixedSession(Context ctx) {
+        return requireNonNullElse(ctx.cookie(SESSION), "");
     }
 }

@@ -69,12 +69,12 @@ public record ResourcePages(Pages pages) {
 
         /** Why nothing is free on this day: a key of the catalogue. */
         String reason(LocalDate day) {
-            TimeRules rules = resource.rules();
-            LocalDate today = LocalDate.ofInstant(page.now(), zone());
-            return !rules.slotsOn(day, minutes, page.now()).isEmpty() ? "full"
-                    : rules.hours().on(day, zone()).isEmpty() ? "resource.closed"
-                    : !day.isAfter(today) ? "resource.over"
-                    : day.isAfter(today.plusDays(rules.horizonDays())) ? "resource.ahead" : "resource.closed";
+            return switch (resource.rules().whyNothingIsFree(day, minutes, page.now())) {
+                case FULL -> "full";
+                case CLOSED -> "resource.closed";
+                case TOO_LATE -> "resource.over";
+                case NOT_OPEN_YET -> "resource.ahead";
+            };
         }
 
         List<FreeSlot> free(LocalDate day) {

@@ -117,7 +117,7 @@ public record SettingsPages(Pages pages) {
         resources().changeStudio(pages.member(form.page()), present -> new StudioForm(
                 parts(form, "names", LANGUAGES), parts(form, "intro", LANGUAGES), parts(form, "address", LANGUAGES),
                 form.typed("phone"), given(form, "privacyUrl"), given(form, "timeZone"),
-                closures(form, seen(form, present).closures())));
+                new ClosureFields(form).applyTo(seen(form, present).closures())));
         return PATH;
     }
 
@@ -171,23 +171,11 @@ public record SettingsPages(Pages pages) {
                 parts(form, "descriptions", LANGUAGES), parts(form, "locations", LANGUAGES), given(form, "timeZone"),
                 number(form.typed("capacity")), given(form, "approval"), duration(form.typed("holdTime")),
                 duration(form.typed("reminderLead")), !form.typed("archived").isEmpty(),
-                parts(form, "hours", OpeningHours.DAYS), closures(form, closures),
+                parts(form, "hours", OpeningHours.DAYS), new ClosureFields(form).applyTo(closures),
                 typedLengths(form).map(SettingsPages::number).distinct().sorted().toList(),
                 number(form.typed("everyMinutes")), number(form.typed("breakMinutes")),
                 number(form.typed("noticeHours")), number(form.typed("horizonDays")),
                 number(form.typed("freeCancelHours")), number(form.typed("maxPerMember")));
-    }
-
-    /** Without the one whose button was pressed, and with a new one if its fields are filled in. */
-    private static List<ClosureForm> closures(Form form, List<ClosureForm> present) {
-        String from = form.typed("from");
-        String to = form.typed("to").isEmpty() ? from : form.typed("to");
-        ClosureForm added = new ClosureForm(from, to, given(form, "reason"));
-        return Stream.concat(present.stream(), Stream.of(added))
-                .filter(closure -> !(closure.from() + "/" + closure.to()).equals(form.typed("remove")))
-                .filter(closure -> !closure.equals(new ClosureForm("", "", null)))
-                .distinct()
-                .toList();
     }
 
     private static Map<String, String> parts(Form form, String field, List<String> parts) {

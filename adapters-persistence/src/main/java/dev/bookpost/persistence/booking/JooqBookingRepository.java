@@ -14,6 +14,7 @@ import dev.bookpost.domain.booking.BookingState.Failure;
 import dev.bookpost.domain.booking.BookingState.Status;
 import dev.bookpost.domain.booking.Occupancy;
 import dev.bookpost.domain.booking.Occupancy.Taken;
+import dev.bookpost.domain.booking.ReminderRefreshQueue;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
@@ -29,6 +30,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
 
 public record JooqBookingRepository(DSLContext db) implements BookingRepository {
 
@@ -86,6 +88,32 @@ public record JooqBookingRepository(DSLContext db) implements BookingRepository 
     }
 
     @Override
+    public List<Booking> findAhead(UUID memberId, Instant now) {
+        return db.selectFrom(BOOKING)
+                .where(BOOKING.MEMBER_ID.eq(memberId))
+                .and(IS_LIVE)
+                .and(BOOKING.ENDS_AT.gt(now))
+                .orderBy(BOOKING.STARTS_AT, BOOKING.ID)
+                .fetch(JooqBookingRepository::toBooking);
+    }
+
+    @Override
+    public List<Booking> findOverdue(UUID resourceId, Instant now, int limit) {
+        return db.selectFrom(BOOKING)
+                .where(BOOKING.STATUS.eq(DSL.inline(Status.PENDING.name())))
+                .and(BOOKING.HOLD_UNTIL.le(now))
+                .and(isNullOr(resourceId, BOOKING.RESOURCE_ID::eq))
+                .orderBy(BOOKING.HOLD_UNTIL)
+                .limit(limit)
+                .fetch(JooqBookingRepository::toBooking);
+    }
+
+    @Override
+    public Optional<ReminderRefreshQueue> reminderRefreshQueue() {
+        return Optional.of(new JooqReminderRefreshQueue(db));
+    }
+
+    @Override
     public List<UUID> idsOf(Member member) {
         return db.select(BOOKING.ID).from(BOOKING).where(BOOKING.MEMBER_ID.eq(member.id())).fetch(BOOKING.ID);
     }
@@ -134,7 +162,7 @@ public record JooqBookingRepository(DSLContext db) implements BookingRepository 
                         row -> JooqMemberRepository.toMember(row.into(MEMBER)));
     }
 
-    private static Condition matches(Filter filter) {
+    static Condition matches(Filter filter) {
         return isNullOr(filter.status(), status -> BOOKING.STATUS.eq(status.name()))
                 .and(isNullOr(filter.resourceId(), BOOKING.RESOURCE_ID::eq))
                 .and(isNullOr(filter.memberId(), BOOKING.MEMBER_ID::eq))

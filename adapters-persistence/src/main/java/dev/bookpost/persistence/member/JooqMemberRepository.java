@@ -7,6 +7,7 @@ import static org.jooq.impl.DSL.*;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.booking.BookingState.Status;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.member.MemberQuery;
 import dev.bookpost.domain.member.MemberRepository;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.member.Token;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
 
 public record JooqMemberRepository(DSLContext db) implements MemberRepository {
 
@@ -72,16 +74,14 @@ public record JooqMemberRepository(DSLContext db) implements MemberRepository {
 
     @Override
     public Optional<Account> find(EmailAddress email) {
-        return db.fetchOptional(MEMBER, MEMBER.EMAIL.eq(email.value()))
+        return db.fetchOptional(MEMBER, MEMBER.EMAIL.eq(email.value()).and(MEMBER.NAME.ne("")))
                 .map(row -> new Account(toMember(row), row.getPasswordHash()));
     }
 
     @Override
     public Page<Member> search(String query, Page.Request request) {
         Condition matches = query == null ? noCondition()
-                : MEMBER.NAME.containsIgnoreCase(query)
-                        .or(MEMBER.EMAIL.containsIgnoreCase(query))
-                        .or(translate(MEMBER.PHONE, "- ", "").contains(query.replaceAll("[- ]", "")));
+                : MemberSearch.matches(new MemberQuery(query));
         return Page.of(
                 db.selectFrom(MEMBER)
                         .where(matches)
@@ -119,7 +119,8 @@ public record JooqMemberRepository(DSLContext db) implements MemberRepository {
 
     @Override
     public void erase(Member member) {
-        EmailAddress nowhere = new EmailAddress(member.id() + "@erased.invalid");
+        // Not the member's id: earlier releases let anyone register that address.
+        EmailAddress nowhere = new EmailAddress(UUID.randomUUID() + "@" + Member.ERASED_DOMAIN);
         Member nobody = new Member(
                 member.id(), nowhere, false, "", "", member.locale(), member.zone(), Role.MEMBER, false);
         db.executeUpdate(toRow(nobody, null));
@@ -194,6 +195,23 @@ public record JooqMemberRepository(DSLContext db) implements MemberRepository {
                 .and(MEMBER_TOKEN.PURPOSE.ne(Purpose.UNSUBSCRIBE.name()))
                 .and(MEMBER_TOKEN.DIGEST.notIn(Arrays.stream(kept).map(Token::digest).toList()))
                 .execute();
+    }
+
+    @Override
+    public void revokeEmailChanges(Member member) {
+        db.deleteFrom(MEMBER_TOKEN)
+                .where(MEMBER_TOKEN.MEMBER_ID.eq(member.id()))
+                .and(MEMBER_TOKEN.PURPOSE.eq(Purpose.CONFIRM.name()))
+                .and(MEMBER_TOKEN.ABOUT.ne(member.email().value()))
+                .execute();
+    }
+
+    @Override
+    public List<Member> operators() {
+        return db.selectFrom(MEMBER)
+                .where(MEMBER.ROLE.eq(DSL.inline(Role.OPERATOR.name())))
+                .orderBy(MEMBER.CREATED_AT, MEMBER.ID)
+                .fetch(JooqMemberRepository::toMember);
     }
 
     private static MemberRecord toRow(Member member, String passwordHash) {

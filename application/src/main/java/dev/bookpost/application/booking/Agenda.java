@@ -4,6 +4,7 @@ import static java.util.Comparator.comparing;
 import static java.util.Comparator.naturalOrder;
 
 import dev.bookpost.application.booking.Bookings.Visit;
+import dev.bookpost.domain.booking.Overlaps;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.TimeRules;
@@ -28,6 +29,12 @@ public record Agenda(Resource resource, List<Visit> visits, Slot day, Instant no
      * @param reason why it is closed; null: nobody gave one
      */
     public record Piece(Kind kind, Instant from, Instant to, List<Visit> visits, String reason) {
+
+        /** The highest number of bookings at one moment. */
+        public int peak() {
+            Overlaps overlaps = new Overlaps(visits.stream().map(visit -> visit.booking().slot()).toList());
+            return overlaps.peak(new Slot(from, to));
+        }
 
         public boolean contains(Instant moment) {
             return !moment.isBefore(from) && moment.isBefore(to);

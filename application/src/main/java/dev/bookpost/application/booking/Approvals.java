@@ -15,8 +15,6 @@ import dev.bookpost.domain.booking.Resource.Approval;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
-import dev.bookpost.domain.member.Token;
-import dev.bookpost.domain.member.Token.Purpose;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
@@ -33,19 +31,26 @@ import java.util.UUID;
  * @param confirmedEmailOnly members without a confirmed address can hold one time for half an hour
  */
 public record Approvals(
-        Transactions transactions, Reminders reminders, EmailAddress operators, boolean confirmedEmailOnly,
-        Clock clock) {
+        Transactions transactions, Reminders reminders, EmailAddress operators, boolean confirmedEmailOnly, Clock clock,
+        BookingLifecycle lifecycle) {
 
     private static final Duration HOLD_FOR_STRANGERS = Duration.ofMinutes(30);
     private static final int MOST_AHEAD = 200;
-    private static final int MOST_EXPIRED_AT_ONCE = 100;
+
+    /** Uses a lifecycle whose listeners are the booking emails and the reminders. */
+    public Approvals(
+            Transactions transactions, Reminders reminders, EmailAddress operators, boolean confirmedEmailOnly,
+            Clock clock) {
+        this(transactions, reminders, operators, confirmedEmailOnly, clock, new BookingLifecycle(
+                List.of(new BookingNotifications(operators, confirmedEmailOnly, clock), reminders), clock));
+    }
 
     BookingState stateOfNew(Transaction tx, Resource resource, Slot slot, Member member, Member actor) {
         Instant now = clock.instant();
         if (actor.role() == Role.OPERATOR) {
             return BookingState.confirmed(now);
         }
-        List<Booking> ahead = tx.bookings().lockAhead(member, now);
+        List<Booking> ahead = tx.bookings().findAhead(member.id(), now);
         long ofResource = ahead.stream().filter(booking -> booking.resourceId().equals(resource.id())).count();
         if (ahead.size() >= MOST_AHEAD || resource.maxPerMember() > 0 && ofResource >= resource.maxPerMember()) {
             throw new Refusal(Code.TOO_MANY_BOOKINGS);
@@ -71,6 +76,9 @@ public record Approvals(
             throw new Refusal(Code.EMAIL_UNCONFIRMED);
         }
         Instant now = clock.instant();
+        if (actor.role() == Role.OPERATOR && !slot.start().isAfter(now)) { // too late to wait for approval
+            return BookingState.confirmed(now);
+        }
         if (booking.state().status() == Status.PENDING) { // not anew, or a time could be held for ever
             return held(Duration.between(now, booking.state().holdUntil()), slot, now);
         }
@@ -88,23 +96,6 @@ public record Approvals(
         return BookingState.pending(end.isBefore(slot.start()) ? end : slot.start(), now);
     }
 
-    /**
-     * Mails what has become of a booking: to its member, and to operators who have to decide.
-     *
-     * @param before the time from which it was moved; null: it was not
-     */
-    void announce(Transaction tx, Booking booking, Slot before, Resource resource, Member member) {
-        boolean pending = booking.state().status() == Status.PENDING;
-        Token confirmation = pending && waitsForAddress(member)
-                ? tx.members().issue(member, Purpose.CONFIRM, member.email().value(), clock.instant())
-                : null;
-        tx.outbox().add(BookingMails.about(booking, before, resource, member, confirmation));
-        if (pending && confirmation == null && operators != null) {
-            tx.outbox().add(BookingMails.toApprove(booking, resource, member, operators));
-        }
-        reminders.remind(tx, booking, resource, member);
-    }
-
     /** To be called when a member's address was corrected, for bookings of which the old one refused the last mail. */
     public void announceAgain(Transaction tx, Member member) {
         tx.bookings().lockAhead(member, clock.instant()).stream()
@@ -113,18 +104,20 @@ public record Approvals(
                         .reduce((earlier, later) -> later)
                         .filter(last -> last.state() == MailState.DEAD || last.reason() == Reason.SUPPRESSED)
                         .isPresent())
-                .forEach(booking -> announce(tx, booking, null, tx.resources().get(booking.resourceId()), member));
+                .forEach(booking -> tx.outbox().add(
+                        BookingMails.about(booking, null, tx.resources().get(booking.resourceId()), member, null)));
     }
 
     /** To be called when a member's address is confirmed: the time that was held waits for it no longer. */
     public void confirmHeld(Transaction tx, Member member) {
         if (confirmedEmailOnly) {
+            BookingLocks locks = lifecycle.lockMember(tx, member.id());
             Instant now = clock.instant();
             tx.bookings().lockAhead(member, now).stream()
                     .filter(booking -> booking.state().status() == Status.PENDING)
                     .forEach(booking -> {
-                        Resource resource = tx.resources().get(booking.resourceId());
-                        change(tx, booking.with(stateFor(resource, booking.slot(), now)));
+                        Resource resource = locks.resource(booking.resourceId());
+                        lifecycle.changeStatus(locks, booking, stateFor(resource, booking.slot(), now));
                     });
         }
     }
@@ -146,7 +139,9 @@ public record Approvals(
     private Booking decide(Member operator, UUID id, Integer seen, BookingState wanted) {
         Access.toChange(operator);
         return transactions.call(tx -> {
-            Booking booking = tx.bookings().lock(id).orElseThrow(Refusal::notFound);
+            Booking found = tx.bookings().find(id).orElseThrow(Refusal::notFound);
+            BookingLocks locks = lifecycle.lockFor(tx, List.of(found));
+            Booking booking = locks.lock(found);
             if (booking.state().status() == wanted.status()) {
                 return booking;
             }
@@ -155,21 +150,12 @@ public record Approvals(
                     || !booking.state().holdUntil().isAfter(clock.instant())) {
                 throw new Refusal(Code.WRONG_STATE);
             }
-            return change(tx, booking.with(wanted));
+            return lifecycle.changeStatus(locks, booking, wanted);
         });
     }
 
     /** Ends what was not approved in time. */
     public void expireHolds(Transaction tx) {
-        Instant now = clock.instant();
-        tx.bookings().lockOverdue(now, MOST_EXPIRED_AT_ONCE)
-                .forEach(booking -> change(tx, booking.with(BookingState.failed(Failure.HOLD_EXPIRED, null, now))));
-    }
-
-    /** Writes the new state of a locked booking, and mails it. */
-    Booking change(Transaction tx, Booking booking) {
-        tx.bookings().save(booking);
-        announce(tx, booking, null, tx.resources().get(booking.resourceId()), tx.members().get(booking.memberId()));
-        return booking;
+        lifecycle.expireHolds(tx);
     }
 }

@@ -1,5 +1,7 @@
 package dev.bookpost.application.booking;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.Refusal;
@@ -12,6 +14,7 @@ import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.booking.BookingState.Actor;
 import dev.bookpost.domain.booking.BookingState.Status;
+import dev.bookpost.domain.booking.BookingWindow;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
@@ -26,7 +29,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Taking a time, moving and cancelling it. */
 public record Bookings(Transactions transactions, Approvals approvals, Reminders reminders, Clock clock) {
@@ -42,11 +48,20 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
     public record Wish(UUID resourceId, UUID memberId, Slot slot, String note, String requestKey, boolean confirm) {}
 
     public Booking book(Member actor, Wish wish) {
+        return book(actor, wish, BookingWindow.ENFORCED);
+    }
+
+    /** Books a time. Operators can override the notice period and horizon. */
+    public Booking book(Member actor, Wish wish, BookingWindow window) {
+        checkOverride(actor, window);
         Access.toBook(actor, wish.memberId());
         String note = clean(wish.note(), LONGEST_NOTE, "note");
         UUID id = idOf(actor, wish);
-        return transactions.call(tx -> {
-            Resource resource = tx.resources().lock(wish.resourceId()).openTo(actor);
+        return takeTime(wish.slot(), tx -> {
+            // Request keys belong to the actor, whose lock makes requests with the same key take turns.
+            UUID keyOwner = wish.requestKey() == null ? wish.memberId() : actor.id();
+            BookingLocks locks = lifecycle().lockToBook(tx, wish.resourceId(), List.of(wish.memberId(), keyOwner));
+            Resource resource = asOffered(locks.resource(wish.resourceId()), actor, window);
             int request = Objects.hash(
                     wish.resourceId(), wish.memberId(), wish.slot().start(), wish.slot().end(), note);
             Optional<Booking> earlier = tx.bookings().find(id);
@@ -54,21 +69,51 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
                 return earlier.filter(same -> same.request() == request)
                         .orElseThrow(() -> new Refusal(Code.IDEMPOTENCY_CONFLICT));
             }
-            Member member = tx.members().lock(wish.memberId()).orElseThrow(Refusal::notFound);
-            approvals.expireHolds(tx);
-            int unit = new FreeTimes(tx, resource, clock.instant()).unitFor(wish.slot(), id);
+            Member member = locks.member(wish.memberId());
             Instant now = clock.instant();
+            checkTime(resource, wish.slot(), window);
+            int unit = unitFor(locks, resource, wish.slot(), id);
             BookingState state = approvals.stateOfNew(tx, resource, wish.slot(), member, actor);
             Booking booking =
                     new Booking(id, resource.id(), unit, member.id(), note, wish.slot(), state, request, 0, now);
-            tx.bookings().add(booking, resource);
-            if (wish.confirm()) {
-                approvals.announce(tx, booking, null, resource, member);
-            } else {
-                reminders.remind(tx, booking, resource, member);
-            }
-            return booking;
+            return lifecycle().apply(locks, new BookingEvent.Created(booking, wish.confirm()));
         });
+    }
+
+    private Booking takeTime(Slot slot, Function<Transaction, Booking> work) {
+        try {
+            return transactions.call(work);
+        } catch (TimeUnavailable unavailable) {
+            throw unavailable.withAlternatives(transactions, slot, clock.instant());
+        }
+    }
+
+    private static void checkOverride(Member actor, BookingWindow window) {
+        if (window == BookingWindow.OVERRIDDEN) {
+            Access.toChange(actor);
+        }
+    }
+
+    private static Resource asOffered(Resource resource, Member actor, BookingWindow window) {
+        return window == BookingWindow.OVERRIDDEN ? resource.atFrontDesk() : resource.openTo(actor);
+    }
+
+    private void checkTime(Resource resource, Slot slot, BookingWindow window) {
+        if (resource.archived()) {
+            throw new Refusal(Code.WRONG_STATE);
+        }
+        resource.rules().objectionTo(slot, clock.instant(), window).ifPresent(code -> {
+            throw new TimeUnavailable(code, resource);
+        });
+    }
+
+    private int unitFor(BookingLocks locks, Resource resource, Slot slot, UUID bookingId) {
+        return lifecycle().findUnit(locks, resource.id(), slot, bookingId)
+                .orElseThrow(() -> new TimeUnavailable(Code.SLOT_TAKEN, resource));
+    }
+
+    private BookingLifecycle lifecycle() {
+        return approvals.lifecycle();
     }
 
     /** The id itself remembers the request, so there is no store of answers. */
@@ -78,10 +123,21 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
                 : UUID.nameUUIDFromBytes((actor.id() + " " + wish.requestKey()).getBytes(StandardCharsets.UTF_8));
     }
 
-    /** What the member has there already, but for what this very request has made. */
-    public Optional<Booking> atSameTime(Member member, Wish wish) {
-        Filter sameTime = new Filter(null, wish.resourceId(), member.id(), wish.slot().start(), wish.slot().end());
-        UUID id = idOf(member, wish);
+    /** Finds an overlapping booking of the same member, on any resource, that this request did not make itself. */
+    public Optional<Booking> atSameTime(Member actor, Wish wish) {
+        return overlapping(actor, requireNonNullElse(wish.memberId(), actor.id()), wish.slot(), idOf(actor, wish));
+    }
+
+    /** Finds another booking of the same member that a moved booking would overlap. */
+    public Optional<Booking> atSameTime(Member actor, Booking moving, Slot slot) {
+        return overlapping(actor, moving.memberId(), slot, moving.id());
+    }
+
+    private Optional<Booking> overlapping(Member actor, UUID memberId, Slot slot, UUID id) {
+        if (!actor.id().equals(memberId)) {
+            Access.toRead(actor);
+        }
+        Filter sameTime = new Filter(null, null, memberId, slot.start(), slot.end());
         return transactions.call(tx -> tx.bookings().withMembers(sameTime).keySet().stream())
                 .filter(booking -> booking.state().isLive() && !booking.id().equals(id))
                 .findFirst();
@@ -89,24 +145,32 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
 
     /** @param reason null: nobody gives one */
     public Booking cancel(Member actor, UUID id, String reason) {
+        return cancel(actor, id, reason, null);
+    }
+
+    /** @param seen the revision that the booking must still have, or null for any */
+    public Booking cancel(Member actor, UUID id, String reason, Integer seen) {
+        Access.toBook(actor, actor.id());
         String cleanReason = cleanReason(reason);
         return transactions.call(tx -> {
-            Booking booking = lock(tx, actor, id);
+            Booking found = visible(tx, actor, id);
+            BookingLocks locks = lifecycle().lockFor(tx, List.of(found));
+            Booking booking = lock(locks, found, seen);
             if (booking.state().status() == Status.CANCELLED) {
                 return booking;
             }
             refuseUnlessAhead(actor, booking);
-            return cancel(tx, actor, booking, cleanReason);
+            return lifecycle().changeStatus(locks, booking, cancellation(actor, booking, cleanReason));
         });
     }
 
-    private Booking cancel(Transaction tx, Member actor, Booking booking, String reason) {
+    private BookingState cancellation(Member actor, Booking booking, String reason) {
         Actor by = booking.memberId().equals(actor.id()) ? Actor.MEMBER : Actor.OPERATOR;
-        return approvals.change(tx, booking.with(BookingState.cancelled(by, reason, clock.instant())));
+        return BookingState.cancelled(by, reason, clock.instant());
     }
 
     /**
-     * What has not ended in this span of time: a teacher may be ill.
+     * Cancels the bookings in a period that have not ended, and closes their resources for that period.
      *
      * @param resourceId null: of all resources
      * @return how many
@@ -117,32 +181,48 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
                 .orElseThrow(() -> new Refusal(Map.of("reason", "fault.missing")));
         return transactions.call(tx -> {
             Filter filter = new Filter(null, resourceId, null, span.start(), span.end());
-            return tx.bookings().withMembers(filter).keySet().stream()
-                    .flatMap(booking -> tx.bookings().lock(booking.id()).stream()) // it may have moved meanwhile
-                    .filter(booking -> booking.isAhead(clock.instant()) && booking.slot().overlaps(span))
-                    .map(booking -> cancel(tx, operator, booking, cleanReason))
-                    .toList().size();
+            Set<UUID> resourceIds = resourceId != null ? Set.of(resourceId)
+                    : tx.bookings().withMembers(filter).keySet().stream()
+                            .filter(booking -> booking.isAhead(clock.instant()))
+                            .map(Booking::resourceId)
+                            .collect(Collectors.toSet());
+            return lifecycle()
+                    .cancelAndClose(tx, resourceIds, span, booking -> cancellation(operator, booking, cleanReason));
         });
     }
 
     public Booking reschedule(Member actor, UUID id, Slot slot) {
-        return transactions.call(tx -> {
-            // The resource first, as in book: two transactions that lock in different orders can wait for each other.
-            Resource resource = tx.resources().lock(visible(tx, actor, id).resourceId()).openTo(actor);
-            approvals.expireHolds(tx); // perhaps this one, too
-            Booking booking = lock(tx, actor, id);
+        return reschedule(actor, id, slot, BookingWindow.ENFORCED, null);
+    }
+
+    /**
+     * Moves a booking. Operators can also change the end of one that is running.
+     *
+     * @param seen the revision that the booking must still have, or null for any
+     */
+    public Booking reschedule(Member actor, UUID id, Slot slot, BookingWindow window, Integer seen) {
+        Access.toBook(actor, actor.id());
+        checkOverride(actor, window);
+        return takeTime(slot, tx -> {
+            Booking found = visible(tx, actor, id);
+            BookingLocks locks = lifecycle().lockToBook(tx, found.resourceId(), List.of(found.memberId()));
+            Resource resource = asOffered(locks.resource(found.resourceId()), actor, window);
+            Booking booking = lock(locks, found, seen);
             refuseUnlessAhead(actor, booking);
             if (booking.slot().equals(slot)) {
                 return booking;
             }
-            Member member = tx.members().get(booking.memberId());
-            int unit = new FreeTimes(tx, resource, clock.instant()).unitFor(slot, id);
+            if (booking.isRunning(clock.instant()) && slot.start().equals(booking.slot().start())) {
+                resource.rules().objectionToNewEnd(booking.slot(), slot.end(), clock.instant()).ifPresent(code -> {
+                    throw new Refusal(code);
+                });
+            } else {
+                checkTime(resource, slot, window);
+            }
+            Member member = locks.member(booking.memberId());
+            int unit = unitFor(locks, resource, slot, id);
             Booking moved = booking.movedTo(unit, slot, approvals.stateOfMoved(booking, resource, slot, member, actor));
-            tx.bookings().move(moved, resource);
-            // A request was in no calendar yet, so it is not taken out of one.
-            Slot before = booking.state().status() == Status.PENDING ? null : booking.slot();
-            approvals.announce(tx, moved, before, resource, member);
-            return moved;
+            return lifecycle().apply(locks, new BookingEvent.Moved(booking, moved));
         });
     }
 
@@ -192,9 +272,12 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
         return tx.bookings().find(id).filter(found -> isOpenTo(reader, found)).orElseThrow(Refusal::notFound);
     }
 
-    private static Booking lock(Transaction tx, Member actor, UUID id) {
-        Access.toBook(actor, actor.id());
-        return tx.bookings().lock(id).filter(found -> isOpenTo(actor, found)).orElseThrow(Refusal::notFound);
+    private static Booking lock(BookingLocks locks, Booking found, Integer seen) {
+        Booking booking = locks.lock(found);
+        if (seen != null && seen != booking.revision()) {
+            throw new Refusal(Code.PRECONDITION_FAILED);
+        }
+        return booking;
     }
 
     /** Others learn nothing, not even that the booking exists. */

@@ -26,6 +26,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /** What a studio makes its own: the words of its mails to members, and the look of mails and pages. */
 public record Branding(Transactions transactions, MailPreview preview) {
@@ -38,6 +39,9 @@ public record Branding(Transactions transactions, MailPreview preview) {
             MemberMails.PASSWORD_RESET, MemberMails.EMAIL_CHANGE, MemberMails.EMAIL_CHANGED);
 
     public static final int LARGEST_LOGO = 100_000;
+    private static final int MAX_LOGO_PIXELS = 4_096;
+    private static final int PNG_WIDTH_OFFSET = 16;
+    private static final int PNG_HEIGHT_OFFSET = 20;
     private static final long START_OF_PNG = 0x89504E470D0A1A0AL;
     private static final long END_OF_PNG = 0x49454E44AE426082L;
 
@@ -99,7 +103,7 @@ public record Branding(Transactions transactions, MailPreview preview) {
                 Optional.of(new Colour(code)).filter(Colour.WHITE::isReadableOn).orElseThrow());
         Localized newFooter = faults.read("footer", footer, Localized.NONE, "fault.texts", Localized::texts);
         boolean isPicture = logo != null && logo.length > 0;
-        faults.unless(!isPicture || isPng(logo) && logo.length <= LARGEST_LOGO, "logo", "fault.logo").refuse();
+        faults.unless(!isPicture || isPng(logo) && isWithinLimits(logo), "logo", "fault.logo").refuse();
         transactions.run(tx -> {
             Studio studio = tx.resources().lockStudio();
             String version = isPicture ? Integer.toHexString(Arrays.hashCode(logo))
@@ -111,9 +115,16 @@ public record Branding(Transactions transactions, MailPreview preview) {
         });
     }
 
+    /** A small file can still decode to gigabytes in the reader's browser or email client. */
+    private static boolean isWithinLimits(byte[] png) {
+        return png.length <= LARGEST_LOGO && IntStream.of(PNG_WIDTH_OFFSET, PNG_HEIGHT_OFFSET)
+                .map(ByteBuffer.wrap(png)::getInt)
+                .allMatch(pixels -> pixels > 0 && pixels <= MAX_LOGO_PIXELS);
+    }
+
     /** A whole file: the end is there too. */
     private static boolean isPng(byte[] file) {
-        return file.length > 2 * Long.BYTES && ByteBuffer.wrap(file).getLong() == START_OF_PNG
+        return file.length > PNG_HEIGHT_OFFSET + Long.BYTES && ByteBuffer.wrap(file).getLong() == START_OF_PNG
                 && ByteBuffer.wrap(file).getLong(file.length - Long.BYTES) == END_OF_PNG;
     }
 

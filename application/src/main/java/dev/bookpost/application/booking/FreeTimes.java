@@ -1,8 +1,7 @@
 package dev.bookpost.application.booking;
 
-import dev.bookpost.domain.Refusal;
-import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.booking.Occupancy;
 import dev.bookpost.domain.booking.Occupancy.FreeSlot;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
@@ -12,40 +11,37 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
-import java.util.UUID;
+import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Finds a place for a booking, or says what else is free. */
+/** Searches for free times, skipping long closures. It needs no lock. */
 record FreeTimes(Transaction tx, Resource resource, Instant now) {
 
     private static final int MOST_ALTERNATIVES = 5;
 
-    /**
-     * @param bookingId may move to where it overlaps itself
-     * @throws Refusal with other times, if this one cannot be had
-     */
-    int unitFor(Slot slot, UUID bookingId) {
-        if (resource.archived()) {
-            throw new Refusal(Code.WRONG_STATE);
-        }
-        resource.rules().objectionTo(slot, now).ifPresent(code -> {
-            throw new Refusal(code, nearest(slot));
-        });
-        return tx.bookings().occupancy(resource, resource.rules().withBreak(slot)).without(bookingId).freeUnit(slot)
-                .orElseThrow(() -> new Refusal(Code.SLOT_TAKEN, nearest(slot)));
+    /** The first free time of the shortest length within a month of open days. */
+    Optional<FreeSlot> first() {
+        return freeOn(resource.rules().daysToSearch(now, 31, now), resource.rules().shortestLength()).findFirst();
     }
 
     /** From the day before to a week after. */
-    private List<Slot> nearest(Slot wanted) {
+    List<Slot> nearest(Slot wanted) {
         TimeRules rules = resource.rules();
         Instant near = rules.nearestBookable(wanted.start(), now);
         int minutes = rules.nearestLength(wanted.length());
-        LocalDate first = LocalDate.ofInstant(near, rules.zone()).minusDays(1);
-        LocalDate last = first.plusDays(8);
-        return tx.bookings().occupancy(resource, rules.days(first, last))
-                .freeOn(first, last, minutes, now).stream()
+        return freeOn(rules.daysToSearch(near.minus(Duration.ofDays(1)), 8, now), minutes)
                 .map(FreeSlot::slot)
                 .sorted(Comparator.comparing(slot -> Duration.between(near, slot.start()).abs()))
                 .limit(MOST_ALTERNATIVES)
                 .toList();
+    }
+
+    private Stream<FreeSlot> freeOn(List<LocalDate> days, int minutes) {
+        if (days.isEmpty()) {
+            return Stream.empty();
+        }
+        Slot period = resource.rules().days(days.getFirst(), days.getLast().plusDays(1));
+        Occupancy occupancy = tx.bookings().occupancy(resource, period);
+        return days.stream().flatMap(day -> occupancy.freeOn(day, day.plusDays(1), minutes, now).stream());
     }
 }

@@ -1,34 +1,38 @@
 package dev.bookpost.application.booking;
 
 import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingMails;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.BookingState.Status;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.member.Token.Purpose;
+import dev.bookpost.domain.outbox.MailState;
 import java.time.Clock;
-import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 /** A reminder waits in the outbox from the moment in which its booking is confirmed. */
-public record Reminders(Clock clock) {
+public record Reminders(Clock clock) implements BookingListener {
 
-    /** In place of one that may be there already. What is not confirmed has none. */
-    void remind(Transaction tx, Booking booking, Resource resource, Member member) {
-        remind(tx, booking, resource, member, false);
-    }
-
-    /** @param late also if it is due, for one that waits still has to leave */
-    private void remind(Transaction tx, Booking booking, Resource resource, Member member, boolean late) {
-        Instant now = clock.instant();
-        boolean waited = tx.outbox().withdraw(BookingMails.REMINDER, booking.id()) > 0;
-        boolean inTime = booking.slot().start().minus(resource.reminderLead()).isAfter(now) || late && waited;
-        if (member.reminders() && inTime && !resource.reminderLead().isZero()
-                && booking.state().status() == Status.CONFIRMED) {
-            tx.outbox().add(BookingMails.reminder(
-                    booking, resource, member, tx.members().issue(member, Purpose.UNSUBSCRIBE, null, now)));
+    @Override
+    public void on(BookingEvent event, BookingLocks locks) {
+        Booking booking = event.booking();
+        if (!(event instanceof BookingEvent.Created)) {
+            locks.tx().outbox().withdraw(BookingMails.REMINDER, booking.id());
+        }
+        if (booking.state().status() == Status.CONFIRMED) {
+            Resource resource = locks.resource(booking.resourceId());
+            Member member = locks.member(booking.memberId());
+            if (isWanted(resource, member) && isDueLater(booking, resource)) {
+                enqueue(locks.tx(), booking, resource, member);
+            }
         }
     }
 
@@ -39,8 +43,77 @@ public record Reminders(Clock clock) {
      * @param memberId null: of all members
      */
     public void remindAgain(Transaction tx, UUID resourceId, UUID memberId) {
-        Filter ahead = new Filter(Status.CONFIRMED, resourceId, memberId, clock.instant(), null);
-        tx.bookings().withMembers(ahead).forEach((seen, member) -> tx.bookings().lock(seen.id())
-                .ifPresent(booking -> remind(tx, booking, tx.resources().get(booking.resourceId()), member, true)));
+        Set<Booking> bookings = tx.bookings().withMembers(upcoming(resourceId, memberId)).keySet();
+        Map<UUID, Member> members = bookings.stream()
+                .map(Booking::memberId)
+                .distinct()
+                .sorted()
+                .flatMap(id -> tx.members().lock(id).stream())
+                .collect(Collectors.toMap(Member::id, member -> member));
+        bookings.stream()
+                .filter(booking -> members.containsKey(booking.memberId()))
+                .forEach(booking -> refresh(tx, booking.id(), members.get(booking.memberId())));
+    }
+
+    /**
+     * Leaves the rewriting to {@link #refreshQueued}, because an edit can affect thousands of reminders.
+     *
+     * @param resourceId null for all resources
+     */
+    void refreshLater(Transaction tx, UUID resourceId) {
+        tx.bookings().reminderRefreshQueue().ifPresentOrElse(
+                queue -> queue.add(upcoming(resourceId, null)), () -> remindAgain(tx, resourceId, null));
+    }
+
+    /** Rewrites out-of-date reminders, each in its own transaction. Call it regularly, from any number of processes. */
+    public void refreshQueued(Transactions transactions, int limit) {
+        List<UUID> ids = transactions.call(
+                tx -> tx.bookings().reminderRefreshQueue().map(queue -> queue.peek(limit)).orElse(List.of()));
+        for (UUID id : ids) {
+            transactions.run(tx -> {
+                if (tx.bookings().reminderRefreshQueue().orElseThrow().remove(id)) {
+                    tx.bookings().find(id)
+                            .flatMap(booking -> tx.members().lock(booking.memberId()))
+                            .ifPresent(member -> refresh(tx, id, member));
+                }
+            });
+        }
+    }
+
+    private void refresh(Transaction tx, UUID bookingId, Member lockedMember) {
+        Booking booking = tx.bookings().lock(bookingId).orElseThrow();
+        Resource resource = tx.resources().get(booking.resourceId());
+        if (booking.state().status() != Status.CONFIRMED || !isWanted(resource, lockedMember)) {
+            tx.outbox().withdraw(BookingMails.REMINDER, bookingId);
+            return;
+        }
+        boolean wasWaiting = tx.outbox().withdrawWaiting(BookingMails.REMINDER, bookingId) > 0;
+        if (wasWaiting || isDueLater(booking, resource) && !wasReminded(tx, bookingId)) {
+            enqueue(tx, booking, resource, lockedMember);
+        }
+    }
+
+    /** Whether a reminder is in flight, or was sent since the booking last changed. */
+    private static boolean wasReminded(Transaction tx, UUID bookingId) {
+        return tx.outbox().about(List.of(bookingId)).reversed().stream()
+                .takeWhile(mail -> mail.kind().equals(BookingMails.REMINDER))
+                .anyMatch(mail -> mail.state() == MailState.SENT || mail.finishedAt() == null);
+    }
+
+    private static boolean isWanted(Resource resource, Member member) {
+        return member.reminders() && !resource.reminderLead().isZero();
+    }
+
+    private boolean isDueLater(Booking booking, Resource resource) {
+        return booking.slot().start().minus(resource.reminderLead()).isAfter(clock.instant());
+    }
+
+    private void enqueue(Transaction tx, Booking booking, Resource resource, Member member) {
+        Token unsubscribe = tx.members().issue(member, Purpose.UNSUBSCRIBE, null, clock.instant());
+        tx.outbox().add(BookingMails.reminder(booking, resource, member, unsubscribe));
+    }
+
+    private Filter upcoming(UUID resourceId, UUID memberId) {
+        return new Filter(Status.CONFIRMED, resourceId, memberId, clock.instant(), null);
     }
 }

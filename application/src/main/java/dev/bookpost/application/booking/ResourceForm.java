@@ -12,6 +12,7 @@ import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.text.Localized;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
@@ -48,12 +49,13 @@ public record ResourceForm(
                 rules.noticeHours(), rules.horizonDays(), resource.freeCancelHours(), resource.maxPerMember());
     }
 
-    Resource toResource(UUID id, Studio studio) {
+    Resource toResource(UUID id, Studio studio, Instant now) {
         Faults faults = new Faults();
+        ZoneId zone = faults.read("timeZone", timeZone, studio.zone(), "fault.zone", ZoneId::of);
         TimeRules rules = new TimeRules(
-                faults.read("timeZone", timeZone, studio.zone(), "fault.zone", ZoneId::of),
+                zone,
                 readHours(faults),
-                faults.read("closures", closures, List.of(), "fault.closures", ClosureForm::read),
+                faults.read("closures", closures, List.of(), "fault.closures", all -> ClosureForm.read(all, zone, now)),
                 faults.read("lengths", lengths, List.of(), "fault.lengths", ResourceForm::readLengths),
                 number(faults, "everyMinutes", everyMinutes, 0), number(faults, "breakMinutes", breakMinutes, 0),
                 number(faults, "noticeHours", noticeHours, 0), number(faults, "horizonDays", horizonDays, 730));

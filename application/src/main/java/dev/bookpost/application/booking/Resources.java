@@ -6,10 +6,10 @@ import dev.bookpost.application.booking.StudioForm.ClosureForm;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Page;
+import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Closure;
-import dev.bookpost.domain.booking.Occupancy;
 import dev.bookpost.domain.booking.Occupancy.FreeSlot;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Studio;
@@ -26,6 +26,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -35,6 +36,7 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
     private static final Duration A_WEEK = Duration.ofDays(7);
     private static final Page.Request EVERYTHING = new Page.Request(null, 500);
     private static final int MOST_DAYS = 62;
+    private static final int REMINDERS_REFRESHED_AT_ONCE = 20;
 
     public Studio studio() {
         return transactions.call(tx -> tx.resources().studio());
@@ -43,15 +45,22 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
     /** @param change is given the present state, which nobody else changes meanwhile */
     public Studio changeStudio(Member operator, UnaryOperator<StudioForm> change) {
         Access.toChange(operator);
-        return transactions.call(tx -> {
+        return edit(tx -> {
             Studio present = tx.resources().lockStudio();
-            Studio studio = change.apply(StudioForm.of(present)).toStudio(present.brand());
+            Studio studio = change.apply(StudioForm.of(present)).toStudio(present.brand(), clock.instant());
             tx.resources().save(studio);
-            if (!studio.address().equals(present.address())) {
-                reminders.remindAgain(tx, null, null);
+            if (!told(studio).equals(told(present))) {
+                reminders.refreshLater(tx, null);
             }
             return studio;
         });
+    }
+
+    /** Commits an edit and rewrites the first reminders that it affects. A scheduled job rewrites the rest. */
+    private <T> T edit(Function<Transaction, T> work) {
+        T result = transactions.call(work);
+        reminders.refreshQueued(transactions, REMINDERS_REFRESHED_AT_ONCE);
+        return result;
     }
 
     public Page<Resource> list(Page.Request page) {
@@ -98,6 +107,10 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
         return transactions.call(tx -> tx.resources().get(id));
     }
 
+    private static List<Object> told(Studio studio) {
+        return List.of(studio.name(), studio.address(), studio.phone());
+    }
+
     /** What reminders say about a resource, and when. */
     private static List<Object> told(Resource resource) {
         return List.of(resource.name(), resource.location(), resource.rules().zone(), resource.freeCancelHours(),
@@ -109,7 +122,7 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
         Access.toChange(operator);
         UUID id = UUID.nameUUIDFromBytes((requestKey + form.names()).getBytes(StandardCharsets.UTF_8));
         return transactions.call(tx -> {
-            Resource resource = form.toResource(id, tx.resources().studio());
+            Resource resource = form.toResource(id, tx.resources().studio(), clock.instant());
             tx.resources().save(resource);
             return resource;
         });
@@ -118,12 +131,13 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
     /** @param change is given the present state, which nobody else changes meanwhile */
     public Resource change(Member operator, UUID id, UnaryOperator<ResourceForm> change) {
         Access.toChange(operator);
-        return transactions.call(tx -> {
+        return edit(tx -> {
             Resource present = tx.resources().lock(id);
-            Resource changed = change.apply(ResourceForm.of(present)).toResource(id, present.studio());
+            Resource changed = change.apply(ResourceForm.of(present))
+                    .toResource(id, present.studio(), clock.instant());
             tx.resources().save(changed);
             if (!told(changed).equals(told(present))) {
-                reminders.remindAgain(tx, id, null);
+                reminders.refreshLater(tx, id);
             }
             return changed;
         });
@@ -159,15 +173,7 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
     public List<Offer> offers() {
         Instant now = clock.instant();
         return transactions.call(tx -> tx.resources().list(false, EVERYTHING).items().stream()
-                .map(resource -> {
-                    LocalDate today = LocalDate.ofInstant(now, resource.rules().zone());
-                    int minutes = resource.rules().shortestLength();
-                    Occupancy month = tx.bookings()
-                            .occupancy(resource, resource.rules().days(today, today.plusMonths(1)));
-                    return new Offer(resource, today.datesUntil(today.plusMonths(1))
-                            .flatMap(day -> month.freeOn(day, day.plusDays(1), minutes, now).stream())
-                            .findFirst()); // looks no further than it must: this is the home page
-                })
+                .map(resource -> new Offer(resource, new FreeTimes(tx, resource, now).first()))
                 .toList());
     }
 

@@ -9,13 +9,13 @@ import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.booking.Studio.Brand;
 import dev.bookpost.domain.text.Localized;
 import dev.bookpost.domain.text.Typed;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /** The studio as operators describe it, with texts by language. What is null has its default. */
 public record StudioForm(
@@ -24,8 +24,6 @@ public record StudioForm(
 
     /** From one local day or time to another; a day is closed until its end. */
     public record ClosureForm(String from, String to, String reason) {
-
-        private static final int MOST = 100;
 
         static ClosureForm of(Closure closure) {
             return new ClosureForm(write(closure.from(), 0), write(closure.to(), 1), closure.reason());
@@ -37,13 +35,14 @@ public record StudioForm(
         }
 
         /** @throws RuntimeException if there are too many, or one cannot be read */
-        static List<Closure> read(List<ClosureForm> typed) {
-            Objects.checkIndex(typed.size(), MOST + 1);
-            return typed.stream()
-                    .map(closure -> new Closure(
-                            read(closure.from, 0), read(closure.to, 1),
-                            closure.reason == null ? null : Typed.line(closure.reason, 100).orElseThrow()))
-                    .toList();
+        static List<Closure> read(List<ClosureForm> typed, ZoneId zone, Instant now) {
+            return Closure.withinLimit(typed.stream().map(ClosureForm::toClosure).toList(), zone, now);
+        }
+
+        /** @throws RuntimeException if it cannot be read */
+        public Closure toClosure() {
+            String cleanReason = reason == null ? null : Typed.line(reason, 100).orElseThrow();
+            return new Closure(read(from, 0), read(to, 1), cleanReason);
         }
 
         private static LocalDateTime read(String typed, int daysLater) {
@@ -59,8 +58,9 @@ public record StudioForm(
     }
 
     /** @param brand has a page of its own */
-    Studio toStudio(Brand brand) {
+    Studio toStudio(Brand brand, Instant now) {
         Faults faults = new Faults();
+        ZoneId zone = faults.read("timeZone", timeZone, ZoneId.of("UTC"), "fault.zone", ZoneId::of);
         Studio studio = new Studio(
                 faults.read("name", requireNonNullElse(names, Map.of()), NONE, "fault.name", Localized::names),
                 faults.read("intro", intro, NONE, "fault.texts", Localized::texts),
@@ -71,8 +71,8 @@ public record StudioForm(
                 faults.read("privacyUrl", privacyUrl, null, "fault.url", text -> Typed.line(text, 500)
                         .filter(address -> address.matches("https?://\\S+")) // no script
                         .orElseThrow()),
-                faults.read("timeZone", timeZone, ZoneId.of("UTC"), "fault.zone", ZoneId::of),
-                faults.read("closures", closures, List.of(), "fault.closures", ClosureForm::read), brand);
+                zone,
+                faults.read("closures", closures, List.of(), "fault.closures", all -> ClosureForm.read(all, zone, now)), brand);
         faults.refuse();
         return studio;
     }

@@ -1,12 +1,14 @@
 package dev.bookpost.application.desk;
 
 import dev.bookpost.application.member.Access;
+import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.member.MemberQuery;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailDesk;
@@ -50,11 +52,34 @@ public record Mails(Transactions transactions, MailPreview preview, RelayCheck r
      */
     public List<String> recipients(Member reader, String text) {
         Access.toRead(reader);
+        if (text != null && EmailAddress.parse(text).isPresent()) {
+            return exactRecipients(reader, text);
+        }
         return text == null ? null : transactions.call(tx -> Stream.concat(
                         Stream.of(text.toLowerCase(Locale.ROOT) + "*"),
                         tx.members().search(text, new Page.Request(null, MOST_MEMBERS)).items().stream()
                                 .map(member -> member.email().value()))
                 .toList());
+    }
+
+    /**
+     * Resolves a search for a bulk action, which must not act on near matches.
+     *
+     * @throws Refusal unless the text is a whole address, or the whole name or phone number of a member
+     */
+    public List<String> exactRecipients(Member reader, String text) {
+        Access.toRead(reader);
+        Optional<EmailAddress> address = EmailAddress.parse(text);
+        if (address.isPresent()) {
+            return List.of(address.get().value());
+        }
+        List<String> exact = transactions.call(tx -> tx.members().search(text, new Page.Request(null, MOST_MEMBERS)))
+                .items().stream()
+                .filter(new MemberQuery(text)::matchesExactly)
+                .map(member -> member.email().value())
+                .toList();
+        new Faults().unless(!exact.isEmpty(), "q", "fault.search.inexact").refuse();
+        return exact;
     }
 
     /** As operators tell mails apart. */
@@ -97,6 +122,12 @@ public record Mails(Transactions transactions, MailPreview preview, RelayCheck r
      * @param first of them
      */
     public record Preview(Instant at, List<DeadMail> dead, List<TrackedMail> first, Map<String, String> names) {}
+
+    /** Counts the matching dead emails exactly, however many there are. */
+    public MailDesk.DeadCount countDead(Member reader, DeadFilter filter) {
+        Access.toRead(reader);
+        return transactions.call(tx -> tx.mailDesk().countDead(filter));
+    }
 
     public Preview preview(Member reader, DeadFilter filter) {
         Access.toRead(reader);

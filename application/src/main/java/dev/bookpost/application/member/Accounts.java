@@ -1,5 +1,7 @@
 package dev.bookpost.application.member;
 
+import dev.bookpost.application.booking.BookingLifecycle;
+import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.Reminders;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Page;
@@ -7,10 +9,7 @@ import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
-import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingMails;
-import dev.bookpost.domain.booking.BookingState;
-import dev.bookpost.domain.booking.BookingState.Actor;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.MemberMails;
 import dev.bookpost.domain.member.MemberRepository.Account;
@@ -31,10 +30,16 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /** What members change about themselves, and operators about members. */
-public record Accounts(Transactions transactions, Reminders reminders, Passwords passwords, Clock clock) {
+public record Accounts(
+        Transactions transactions, Reminders reminders, Passwords passwords, Clock clock, BookingLifecycle lifecycle) {
 
     private static final Duration UNCONFIRMED_FOR = Duration.ofDays(30);
     private static final int MOST_AT_ONCE = 500;
+
+    /** Uses a lifecycle whose only listener is the reminders. */
+    public Accounts(Transactions transactions, Reminders reminders, Passwords passwords, Clock clock) {
+        this(transactions, reminders, passwords, clock, new BookingLifecycle(List.of(reminders), clock));
+    }
 
     public Member change(Member member, Profile profile) {
         profile.check().refuse();
@@ -58,12 +63,13 @@ public record Accounts(Transactions transactions, Reminders reminders, Passwords
 
     /** Takes effect when the new address is confirmed. */
     public void changeEmail(Member member, String email, String password) {
-        EmailAddress wanted = EmailAddress.parse(email).orElseThrow(() -> new Refusal(Map.of("email", "fault.email")));
+        EmailAddress wanted = Member.parseAddress(email).orElseThrow(() -> new Refusal(Map.of("email", "fault.email")));
         prove(member, password);
         transactions.run(tx -> {
             if (tx.members().find(wanted).isPresent()) {
                 throw new Refusal(Code.EMAIL_TAKEN);
             }
+            tx.members().revokeEmailChanges(tx.members().lock(member.id()).orElseThrow(Refusal::notFound));
             Token token = tx.members().issue(member, Purpose.CONFIRM, wanted.value(), clock.instant());
             tx.outbox().add(MemberMails.emailChange(member, wanted, tx.resources().studio(), token));
         });
@@ -103,7 +109,7 @@ public record Accounts(Transactions transactions, Reminders reminders, Passwords
 
     public void erase(Member member, String password) {
         prove(member, password);
-        transactions.run(tx -> erase(tx, member));
+        transactions.run(tx -> eraseUnlessLastOperator(tx, member.id()));
     }
 
     /** A session may have been left open on a shared computer. */
@@ -124,7 +130,15 @@ public record Accounts(Transactions transactions, Reminders reminders, Passwords
 
     public void erase(Member actor, UUID id) {
         Access.toChange(actor);
-        transactions.run(tx -> erase(tx, tx.members().lock(id).orElseThrow(Refusal::notFound)));
+        transactions.run(tx -> eraseUnlessLastOperator(tx, id));
+    }
+
+    private void eraseUnlessLastOperator(Transaction tx, UUID id) {
+        tx.resources().lockStudio(); // otherwise the last two operators could erase each other
+        if (tx.members().operators().stream().map(Member::id).toList().equals(List.of(id))) {
+            throw Refusal.because(Code.WRONG_STATE, "fault.operator.last");
+        }
+        erase(tx, id);
     }
 
     /** Keeps what the welcome mail promises to people who did not sign up themselves. */
@@ -132,20 +146,24 @@ public record Accounts(Transactions transactions, Reminders reminders, Passwords
         Instant now = clock.instant();
         transactions.run(tx -> {
             tx.members().removeExpiredTokens(now);
-            tx.members().lockForgotten(now.minus(UNCONFIRMED_FOR), MOST_AT_ONCE).forEach(member -> erase(tx, member));
+            tx.members().lockForgotten(now.minus(UNCONFIRMED_FOR), MOST_AT_ONCE)
+                    .forEach(member -> erase(tx, member.id()));
         });
     }
 
     /** Cancels what is ahead without a mail, and leaves no name and no address behind. */
-    private void erase(Transaction tx, Member member) {
-        Instant now = clock.instant();
-        tx.members().lock(member.id()).orElseThrow(Refusal::notFound); // or they could book at the same moment
-        for (Booking booking : tx.bookings().lockAhead(member, now)) {
-            tx.bookings().save(booking.with(BookingState.cancelled(Actor.MEMBER, null, now)));
-        }
+    private void erase(Transaction tx, UUID id) {
+        BookingLocks locks = lifecycle.lockMember(tx, id);
+        Member member = locks.member(id);
+        lifecycle.erase(locks, member);
+        List<EmailAddress> formerAddresses = tx.outbox().about(List.of(id)).stream()
+                .flatMap(mail -> EmailAddress.parse(mail.recipient()).stream())
+                .distinct()
+                .filter(address -> tx.members().find(address).isEmpty())
+                .toList();
         tx.outbox().erase(references(tx, member));
         tx.mailDesk().erase(member.email());
-        tx.bookings().eraseNotes(member);
+        formerAddresses.forEach(tx.mailDesk()::erase);
         tx.members().erase(member);
     }
 }

@@ -18,14 +18,13 @@ import dev.bookpost.domain.outbox.EmailAddress;
 import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 
 /** Signing up, in and out; confirming an address; a forgotten password. */
 public record Members(Transactions transactions, Approvals approvals, Passwords passwords, Clock clock) {
 
     /** @param profile see {@link Profile} */
     public Member signUp(String email, String password, Profile profile) {
-        Optional<EmailAddress> address = EmailAddress.parse(email);
+        Optional<EmailAddress> address = Member.parseAddress(email);
         faultsOf(profile, address)
                 .unless(Passwords.isAcceptable(password), "password", "fault.password")
                 .refuse();
@@ -35,7 +34,7 @@ public record Members(Transactions transactions, Approvals approvals, Passwords 
     /** For people who book by telephone. A mail asks them to confirm their address and to choose a password. */
     public Member invite(Member operator, String email, Profile profile) {
         Access.toChange(operator);
-        Optional<EmailAddress> address = EmailAddress.parse(email);
+        Optional<EmailAddress> address = Member.parseAddress(email);
         faultsOf(profile, address).refuse();
         return add(address.orElseThrow(), profile, null);
     }
@@ -107,17 +106,32 @@ public record Members(Transactions transactions, Approvals approvals, Passwords 
      * @param newPassword null: in that case a mail asks for one
      */
     public void confirm(String token, String session, String newPassword) {
-        read(Purpose.CONFIRM, token); // before the hash, which takes long
+        confirm(token, session, newPassword, null);
+    }
+
+    /**
+     * Like {@link #confirm(String, String, String)}. Changing the address also requires the member's session or current
+     * password, because the link goes to a stranger if the new address was mistyped.
+     *
+     * @param currentPassword null if none was given
+     */
+    public void confirm(String token, String session, String newPassword, String currentPassword) {
+        Proof link = read(Purpose.CONFIRM, token); // before the hash, which takes long
+        boolean knowsPassword = link.changesAddress() && isPasswordOf(link.member(), currentPassword);
         String hash = newPassword == null ? null : hashOf(newPassword);
         transactions.run(tx -> {
-            Proof proof = read(tx, Purpose.CONFIRM, token);
-            Member before = tx.members().lock(proof.member().id()).orElseThrow(Refusal::notFound);
+            Proof proof = lock(tx, Purpose.CONFIRM, token);
+            Member before = proof.member();
             if (before.hasConfirmed(proof.address())) {
                 return; // the button was pressed twice
             }
-            boolean byMember = tx.members().findProof(Purpose.SESSION, session, clock.instant())
+            boolean byMember = knowsPassword || tx.members().findProof(Purpose.SESSION, session, clock.instant())
                     .filter(owner -> owner.member().id().equals(before.id()))
                     .isPresent();
+            if (proof.changesAddress() && !byMember) {
+                String fault = currentPassword == null ? "fault.password.current" : "fault.password.wrong";
+                throw new Refusal(Map.of("currentPassword", fault));
+            }
             Member member = before.withConfirmed(proof.address());
             if (!tx.members().save(member)) {
                 throw new Refusal(Code.EMAIL_TAKEN);
@@ -140,11 +154,27 @@ public record Members(Transactions transactions, Approvals approvals, Passwords 
         });
     }
 
+    private boolean isPasswordOf(Member member, String password) {
+        return password != null && transactions.call(tx -> tx.members().find(member.email()))
+                .map(Account::passwordHash)
+                .filter(hash -> passwords.match(password, hash))
+                .isPresent();
+    }
+
+    /** Reads the link again under the member's lock, because it may have been used or revoked in the meantime. */
+    private Proof lock(Transaction tx, Purpose purpose, String token) {
+        approvals.lifecycle().lockMember(tx, read(tx, purpose, token).member().id());
+        return read(tx, purpose, token);
+    }
+
     /** Does not tell whether anybody has this address. */
     public void forgotPassword(String email) {
         EmailAddress address = EmailAddress.parse(email)
                 .orElseThrow(() -> new Refusal(Map.of("email", "fault.email")));
-        transactions.run(tx -> tx.members().find(address).ifPresent(account -> askForPassword(tx, account.member())));
+        transactions.run(tx -> tx.members().find(address)
+                .flatMap(account -> tx.members().lock(account.member().id()))
+                .filter(member -> member.email().equals(address))
+                .ifPresent(member -> askForPassword(tx, member)));
     }
 
     /** Also confirms the address, for only its owner can have read the token. */
@@ -152,8 +182,7 @@ public record Members(Transactions transactions, Approvals approvals, Passwords 
         read(Purpose.RESET, token); // before the hash, which takes long
         String hash = hashOf(newPassword);
         transactions.run(tx -> {
-            UUID id = read(tx, Purpose.RESET, token).member().id();
-            Member before = tx.members().lock(id).orElseThrow(Refusal::notFound);
+            Member before = lock(tx, Purpose.RESET, token).member();
             Member member = before.withConfirmed(before.email());
             tx.members().save(member);
             tx.members().setPassword(member, hash);

@@ -15,7 +15,9 @@ public record Staff(Transactions transactions, Passwords passwords) {
 
     /** If the address is already registered, that account gets the role and the password, and its sessions end. */
     public void add(EmailAddress email, Role role, String password) {
-        new Faults().unless(Passwords.isAcceptable(password), "password", "fault.password").refuse();
+        new Faults().unless(Passwords.isAcceptable(password), "password", "fault.password")
+                .unless(Member.parseAddress(email.value()).isPresent(), "email", "fault.email")
+                .refuse();
         String hash = passwords.hash(password);
         transactions.run(tx -> {
             tx.members().add(Member.of(email, tx.resources().studio().zone()), hash); // or there is one already

@@ -26,4 +26,19 @@ public record Booking(
     public Booking movedTo(int newUnit, Slot newSlot, BookingState next) {
         return new Booking(id, resourceId, newUnit, memberId, note, newSlot, next, request, revision + 1, createdAt);
     }
+
+    /** Units are internal, so this is not a new revision. */
+    public Booking onUnit(int newUnit) {
+        return new Booking(id, resourceId, newUnit, memberId, note, slot, state, request, revision, createdAt);
+    }
+
+    /** Whether it has started, has not ended and still takes its place. */
+    public boolean isRunning(Instant now) {
+        return isAhead(now) && !slot.start().isAfter(now);
+    }
+
+    /** Whether it is a request that was not confirmed in time. */
+    public boolean isOverdue(Instant now) {
+        return state.holdUntil() != null && !state.holdUntil().isAfter(now);
+    }
 }

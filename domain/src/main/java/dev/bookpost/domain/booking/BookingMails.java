@@ -75,7 +75,12 @@ public final class BookingMails {
 
     /** To the studio, which knows its members by name. */
     public static NewMail toApprove(Booking booking, Resource resource, Member member, EmailAddress operators) {
-        Locale locale = Locale.ENGLISH;
+        return toApprove(booking, resource, member, operators, Locale.ENGLISH);
+    }
+
+    /** The same in the language of its recipient. */
+    public static NewMail toApprove(
+            Booking booking, Resource resource, Member member, EmailAddress operators, Locale locale) {
         Contents contents = new Contents(
                 resource.studio().letterhead(locale), resource.studio().words(TO_APPROVE, locale), booking.id(),
                 booking.revision(), booking.state(), member.name(), resource.name().in(locale),

@@ -50,4 +50,28 @@ public interface BookingRepository {
 
     /** All that match, by their start and the names of their members. */
     Map<Booking, Member> withMembers(Filter filter);
+
+    /** Like {@link #lockAhead}, but takes no lock. */
+    default List<Booking> findAhead(UUID memberId, Instant now) {
+        return withMembers(new Filter(null, null, memberId, now, null)).keySet().stream()
+                .filter(booking -> booking.state().isLive())
+                .toList();
+    }
+
+    /**
+     * Finds requests that were not confirmed in time, without locking them.
+     *
+     * @param resourceId null for all resources
+     */
+    default List<Booking> findOverdue(UUID resourceId, Instant now, int limit) {
+        return withMembers(new Filter(Status.PENDING, resourceId, null, null, null)).keySet().stream()
+                .filter(booking -> booking.isOverdue(now))
+                .limit(limit)
+                .toList();
+    }
+
+    /** Without a queue, reminders are rewritten in the transaction that makes them out of date. */
+    default Optional<ReminderRefreshQueue> reminderRefreshQueue() {
+        return Optional.empty();
+    }
 }

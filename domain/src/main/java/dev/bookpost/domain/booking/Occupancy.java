@@ -1,16 +1,11 @@
 package dev.bookpost.domain.booking;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -36,28 +31,25 @@ public record Occupancy(Resource resource, List<Taken> taken) {
             return List.of();
         }
         TimeRules rules = resource.rules();
-        NavigableMap<Instant, Integer> busyUnits = new TreeMap<>(); // by start
-        from.datesUntil(to)
+        Overlaps overlaps = overlaps();
+        return from.datesUntil(to)
                 .flatMap(day -> rules.slotsOn(day, minutes, now).stream())
-                .forEach(slot -> busyUnits.put(slot.start(), 0));
-
-        // Each booking looks up the starts that it rules out; comparing all pairs takes seconds for a large hall.
-        Duration needed = Duration.ofMinutes(minutes + rules.breakMinutes());
-        Map<Integer, Instant> countedUntil = new HashMap<>(); // by unit: two of its bookings can rule out one start
-        for (Taken booking : taken.stream().sorted(Comparator.comparing(other -> other.during().start())).toList()) {
-            Instant first = booking.during().start().minus(needed).plusSeconds(1);
-            Instant end = booking.during().end();
-            Instant counted = countedUntil.put(booking.unit(), end);
-            busyUnits.subMap(counted == null || counted.isBefore(first) ? first : counted, end)
-                    .replaceAll((start, units) -> units + 1);
-        }
-        return busyUnits.entrySet().stream()
-                .map(start -> new FreeSlot(
-                        Slot.of(start.getKey(), Duration.ofMinutes(minutes)), resource.capacity() - start.getValue()))
+                .sorted(Comparator.comparing(Slot::start))
+                .map(slot -> new FreeSlot(slot, resource.capacity() - overlaps.peak(rules.withBreak(slot))))
                 .filter(free -> free.places() > 0)
                 .toList();
     }
 
+    /** Whether one more booking stays within the capacity at every moment of the slot and its break. */
+    public boolean fits(Slot slot) {
+        return overlaps().peak(resource.rules().withBreak(slot)) < resource.capacity();
+    }
+
+    private Overlaps overlaps() {
+        return new Overlaps(taken.stream().map(Taken::during).toList());
+    }
+
+    /** Can be empty although the slot {@link #fits}; see {@link UnitAssignment}. */
     public OptionalInt freeUnit(Slot slot) {
         Slot needed = resource.rules().withBreak(slot);
         Set<Integer> busy = taken.stream()

@@ -5,6 +5,7 @@ import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.text.Localized;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
 
 /**
@@ -33,9 +34,28 @@ public record Resource(
 
     /** As this person can book it: staff need no notice, for they book for people who telephone. */
     public Resource openTo(Member actor) {
-        return actor.role() == Role.MEMBER ? this : new Resource(
+        return actor.role() == Role.MEMBER ? this : with(ownRules.withoutNotice());
+    }
+
+    /** As the front desk can book it, without notice period and horizon. */
+    public Resource atFrontDesk() {
+        return with(ownRules.withoutWindow());
+    }
+
+    /** Adds a closure for the period, unless one covers it already. */
+    public Resource closedDuring(Slot period, Instant now) {
+        Closure closure = Closure.covering(period, ownRules.zone());
+        if (rules().isClosedThroughout(closure.from(), closure.to())) {
+            return this;
+        }
+        List<Closure> all = ownRules.withClosures(List.of(closure)).closures();
+        return with(ownRules.withOnlyClosures(Closure.withinLimit(all, ownRules.zone(), now)));
+    }
+
+    private Resource with(TimeRules rules) {
+        return new Resource(
                 id, studio, name, section, description, location, capacity, freeCancelHours, approval, holdTime,
-                reminderLead, archived, maxPerMember, ownRules.withoutNotice());
+                reminderLead, archived, maxPerMember, rules);
     }
 
     public Instant freeCancelUntil(Slot slot) {

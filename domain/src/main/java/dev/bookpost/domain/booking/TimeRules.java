@@ -4,6 +4,7 @@ import dev.bookpost.domain.Refusal.Code;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.Collections;
 import java.util.List;
@@ -24,6 +25,7 @@ public record TimeRules(
     public static final Duration LONGEST = Duration.ofDays(31);
     private static final int OFFERED_EVERY_MINUTES = 30;
     private static final int USUAL_LENGTH = 60;
+    private static final int MAX_HORIZON_DAYS = 10_000;
 
     /** The only judge of a time: what is offered has passed it too. */
     public Optional<Code> objectionTo(Slot slot, Instant now) {
@@ -36,10 +38,63 @@ public record TimeRules(
         if (slot.length().compareTo(LONGEST) > 0) { // before the hours are walked through
             return Optional.of(Code.OFF_GRID);
         }
-        if (!hours.cover(slot, zone) || closures.stream().anyMatch(closure -> closure.concerns(slot, zone))) {
+        if (!isOpen(slot)) {
             return Optional.of(Code.OUTSIDE_HOURS);
         }
         return hasKnownLength(slot) && isOnGrid(slot.start()) ? Optional.empty() : Optional.of(Code.OFF_GRID);
+    }
+
+    /** With the window overridden, any time that has not ended passes if it fits the hours, grid and lengths. */
+    public Optional<Code> objectionTo(Slot slot, Instant now, BookingWindow window) {
+        if (window == BookingWindow.ENFORCED) {
+            return objectionTo(slot, now);
+        }
+        if (!slot.end().isAfter(now)) {
+            return Optional.of(Code.TOO_SOON);
+        }
+        return withoutWindow().objectionTo(slot, slot.start().isBefore(now) ? slot.start() : now);
+    }
+
+    /** A running booking can get any length. Only the time that is added must be open. */
+    public Optional<Code> objectionToNewEnd(Slot running, Instant end, Instant now) {
+        if (!end.isAfter(now)) {
+            return Optional.of(Code.TOO_SOON);
+        }
+        if (end.isAfter(running.start().plus(LONGEST))) {
+            return Optional.of(Code.OFF_GRID);
+        }
+        boolean closed = end.isAfter(running.end()) && !isOpen(new Slot(running.end(), end));
+        return closed ? Optional.of(Code.OUTSIDE_HOURS) : Optional.empty();
+    }
+
+    private boolean isOpen(Slot slot) {
+        return hours.cover(slot, zone) && closures.stream().noneMatch(closure -> closure.concerns(slot, zone));
+    }
+
+    /** Explains a day on which no time of this length is free. */
+    public DayStatus whyNothingIsFree(LocalDate day, int minutes, Instant now) {
+        List<Slot> scheduled = withoutWindow().slotsOn(day, minutes, day.atStartOfDay(zone).toInstant());
+        if (scheduled.isEmpty()) {
+            return DayStatus.CLOSED;
+        }
+        if (scheduled.stream().anyMatch(slot -> slot.start().isAfter(latest(now)))) {
+            return DayStatus.NOT_OPEN_YET;
+        }
+        return slotsOn(day, minutes, now).isEmpty() ? DayStatus.TOO_LATE : DayStatus.FULL;
+    }
+
+    /** The next days on which to look for free times: inside the booking window, and not covered by a closure. */
+    public List<LocalDate> daysToSearch(Instant from, int count, Instant now) {
+        LocalDate first = LocalDate.ofInstant(nearestBookable(from, now), zone);
+        LocalDate last = LocalDate.ofInstant(latest(now), zone);
+        return Stream.iterate(first, day -> !day.isAfter(last), day -> day.plusDays(1))
+                .filter(day -> !isClosedThroughout(day.atStartOfDay(), day.plusDays(1).atStartOfDay()))
+                .limit(count)
+                .toList();
+    }
+
+    boolean isClosedThroughout(LocalDateTime from, LocalDateTime to) {
+        return closures.stream().anyMatch(closure -> !closure.from().isAfter(from) && !closure.to().isBefore(to));
     }
 
     /** Everything that starts on this day and can be asked for; it may have opened on the day before. */
@@ -57,8 +112,15 @@ public record TimeRules(
     }
 
     TimeRules withClosures(List<Closure> more) {
-        List<Closure> all = Stream.concat(closures.stream(), more.stream()).toList();
+        return withOnlyClosures(Stream.concat(closures.stream(), more.stream()).toList());
+    }
+
+    TimeRules withOnlyClosures(List<Closure> all) {
         return new TimeRules(zone, hours, all, lengths, everyMinutes, breakMinutes, noticeHours, horizonDays);
+    }
+
+    TimeRules withoutWindow() {
+        return new TimeRules(zone, hours, closures, lengths, everyMinutes, breakMinutes, 0, MAX_HORIZON_DAYS);
     }
 
     TimeRules withoutNotice() {

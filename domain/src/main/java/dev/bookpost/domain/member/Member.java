@@ -3,6 +3,7 @@ package dev.bookpost.domain.member;
 import dev.bookpost.domain.outbox.EmailAddress;
 import java.time.ZoneId;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -14,6 +15,14 @@ import java.util.UUID;
 public record Member(
         UUID id, EmailAddress email, boolean emailConfirmed, String name, String phone, Locale locale, ZoneId zone,
         Role role, boolean reminders) {
+
+    /** Erased members keep a placeholder address in this domain, so nobody can register one. */
+    public static final String ERASED_DOMAIN = "erased.invalid";
+
+    /** Parses an address for an account. The result is empty if it is invalid or reserved. */
+    public static Optional<EmailAddress> parseAddress(String typed) {
+        return EmailAddress.parse(typed).filter(address -> !address.domain().equals(ERASED_DOMAIN));
+    }
 
     /** A new one, of whom nothing else is known. */
     public static Member of(EmailAddress email, ZoneId zone) {

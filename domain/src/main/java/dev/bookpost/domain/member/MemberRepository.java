@@ -68,7 +68,13 @@ public interface MemberRepository {
     void removeSessionsExcept(Member member, String session);
 
     /** @param address which the token confirms; null: none */
-    record Proof(Member member, EmailAddress address) {}
+    record Proof(Member member, EmailAddress address) {
+
+        /** Whether the link was sent to an address other than the account's. */
+        public boolean changesAddress() {
+            return address != null && !address.equals(member.email());
+        }
+    }
 
     /** @return empty if no such token was given out for this purpose, or if it has ended */
     Optional<Proof> findProof(Purpose purpose, String token, Instant now);
@@ -79,4 +85,16 @@ public interface MemberRepository {
 
     /** All but these, and those for unsubscribing, to which mails still refer. */
     void removeTokensExcept(Member member, String... kept);
+
+    /** Revokes the links that would change the member's address. The default also ends the member's sessions. */
+    default void revokeEmailChanges(Member member) {
+        removeTokensExcept(member);
+    }
+
+    /** Lists the operators in a stable order. */
+    default List<Member> operators() {
+        return search(null, new Page.Request(null, Integer.MAX_VALUE - 1)).items().stream()
+                .filter(member -> member.role() == Role.OPERATOR)
+                .toList();
+    }
 }

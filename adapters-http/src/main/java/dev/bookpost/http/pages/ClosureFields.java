@@ -1,0 +1,51 @@
+package dev.bookpost.http.pages;
+
+import dev.bookpost.application.booking.StudioForm.ClosureForm;
+import dev.bookpost.domain.Faults;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** The part of the studio and resource forms that adds or removes a closure. */
+@NullMarked
+record ClosureFields(Form form) {
+    List<ClosureForm> applyTo(List<ClosureForm> present) {
+        return Stream.concat(present.stream(), added().stream())
+                .filter(closure -> !(closure.from() + "/" + closure.to()).equals(form.typed("remove")))
+                .distinct()
+                .toList();
+    }
+
+    private Optional<ClosureForm> added() {
+        if (Stream.of("from", "fromTime", "to", "toTime", "reason")
+                .map(form::typed)
+                .allMatch(String::isBlank)) {
+            return Optional.empty();
+        }
+        String firstDay = form.typed("from");
+        String lastDay = form.typed("to").isEmpty() ? firstDay : form.typed("to");
+        String reason = form.typed("reason").isBlank() ? null : form.typed("reason");
+        ClosureForm added = new ClosureForm(withTime(firstDay, "fromTime"), withTime(lastDay, "toTime"), reason);
+        // The page lists only closures that have not ended, so one with a mistyped year would vanish.
+        new Faults().unless(!hasEnded(added), "closures", "fault.closures.past").refuse();
+        return Optional.of(added);
+    }
+
+    private String withTime(String day, String field) {
+        return form.typed(field).isEmpty() ? day : day + "T" + form.typed(field);
+    }
+
+    private boolean hasEnded(ClosureForm typed) {
+        Faults reportedOnSave = new Faults();
+        ZoneId zone = reportedOnSave.read(
+                "timeZone", form.typed("timeZone"), form.page().studio().zone(), "fault.zone", ZoneId::of);
+        return reportedOnSave.read(
+                "closures",
+                typed,
+                false,
+                "fault.closures",
+                closure -> closure.toClosure().hasEnded(zone, form.page().now()));
+    }
+}

@@ -1,0 +1,109 @@
+package dev.bookpost.http.pages;
+
+import dev.bookpost.application.booking.Bookings.Wish;
+import dev.bookpost.application.member.Access;
+import dev.bookpost.application.member.Profile;
+import dev.bookpost.domain.Page.Request;
+import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.Refusal.Code;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingWindow;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.member.MemberQuery;
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.http.UseCases;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+
+/** The form with which staff book for a member. It asks instead of guessing who or when is meant. */
+@NullMarked
+record DeskForm(UseCases useCases, Member operator, Form form) {
+    private static final Request SUGGESTIONS = new Request(null, 10);
+
+    Booking book(UUID resourceId) {
+        Access.toChange(operator);
+        Slot slot = slot(useCases.resources().get(resourceId));
+        boolean sendConfirmation = !form.typed("confirm").isEmpty();
+        Wish request = new Wish(resourceId, member().id(), slot, "", form.key(), sendConfirmation);
+        if (form.typed("again").isEmpty()
+                && useCases.bookings().atSameTime(operator, request).isPresent()) {
+            throw new Refusal(Code.WRONG_STATE, Map.of("again", "book.held.member"), List.of());
+        }
+        return useCases.bookings().book(operator, request, BookingWindow.OVERRIDDEN);
+    }
+
+    /** Lists the members to choose from after the form was refused. */
+    List<Member> suggestions() {
+        if (form.fault("who") != null) {
+            return search(form.typed("who"));
+        }
+        return form.fault("email") == null ? List.of() : search(form.typed("email"));
+    }
+
+    private Slot slot(Resource resource) {
+        Duration length = form.minutes(resource.rules().shortestLength());
+        List<Slot> slots = new LocalTimeField("start", form.page().studio().zone())
+                .read(form).stream().map(start -> Slot.of(start, length)).toList();
+        if (slots.size() > 1) {
+            throw new Refusal(Code.INVALID_REQUEST, Map.of("start", "fault.start.twice"), slots);
+        }
+        return slots.getFirst();
+    }
+
+    private Member member() {
+        String who = form.typed("who");
+        List<Member> found = search(who);
+        boolean exact = found.size() == 1 && new MemberQuery(who).matchesExactly(found.getFirst());
+        boolean inviting = !form.typed("email").isBlank();
+        if (exact && (!inviting || EmailAddress.parse(who).isPresent())) {
+            return found.getFirst();
+        }
+        if (inviting) {
+            return invite();
+        }
+        throw noExactMatch(found);
+    }
+
+    private Refusal noExactMatch(List<Member> found) {
+        return new Refusal(
+                switch (found.size()) {
+                    case 0 ->
+                        form.typed("name").isBlank()
+                                ? Map.of("who", "fault.who")
+                                : Map.of("email", "fault.email.needed");
+                    case 1 -> Map.of("who", "fault.who.inexact");
+                    default -> Map.of("who", "fault.who.several");
+                });
+    }
+
+    private Member invite() {
+        String name = form.typed("name");
+        String locale = form.typedOr("locale", form.page().texts().locale().toLanguageTag());
+        try {
+            return useCases.members()
+                    .invite(operator, form.typed("email"), new Profile(name, form.typed("phone"), locale, null, null));
+        } catch (Refusal refusal) {
+            if (refusal.code() != Code.EMAIL_TAKEN) {
+                throw refusal;
+            }
+            // The same name and address are the same person, for example after a double click.
+            return search(form.typed("email")).stream()
+                    .filter(new MemberQuery(name)::matchesExactly)
+                    .findFirst()
+                    .orElseThrow(() -> new Refusal(Map.of("email", "fault.email.other")));
+        }
+    }
+
+    private List<Member> search(String text) {
+        return text.isBlank()
+                ? List.of()
+                : useCases.accounts()
+                        .search(operator, text.strip(), SUGGESTIONS)
+                        .items();
+    }
+}

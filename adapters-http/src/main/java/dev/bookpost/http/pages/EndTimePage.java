@@ -1,0 +1,55 @@
+package dev.bookpost.http.pages;
+
+import dev.bookpost.application.booking.Bookings;
+import dev.bookpost.application.member.Access;
+import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.member.Member;
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/** Lets operators extend or shorten a booking that is running. */
+@NullMarked
+public record EndTimePage(Pages pages) {
+    record View(Page page, Form form, Bookings.Visit visit) {
+        int currentMinutes() {
+            return (int) visit.booking().slot().length().toMinutes();
+        }
+    }
+
+    public void addTo(RoutesConfig routes) {
+        routes.get("/bookings/{id}/end", ctx -> pages.render(ctx, "endtime.jte", view(ctx)));
+        routes.post("/bookings/{id}/end", this::save);
+    }
+
+    private View view(Context ctx) {
+        Page page = pages.page(ctx);
+        Member operator = pages.member(page);
+        Access.toChange(operator);
+        return new View(
+                page.ofStudio(),
+                Form.of(page, ctx),
+                pages.useCases().bookings().visit(operator, ResourcePages.id(ctx)));
+    }
+
+    private void save(Context ctx) {
+        View view = view(ctx);
+        Member operator = pages.member(view.page());
+        Booking booking = view.visit().booking();
+        Bookings bookings = pages.useCases().bookings();
+        try {
+            Slot slot = Slot.of(booking.slot().start(), view.form().minutes(view.currentMinutes()));
+            if (view.form().typed("again").isEmpty()
+                    && bookings.atSameTime(operator, booking, slot).isPresent()) {
+                throw new Refusal(Refusal.Code.WRONG_STATE, Map.of("again", "book.held.member"), List.of());
+            }
+            pages.go(ctx, bookings.reschedule(operator, booking.id(), slot));
+        } catch (Refusal refusal) {
+            pages.render(ctx, "endtime.jte", new View(view.page(), view.form().refused(ctx, refusal), view.visit()));
+        }
+    }
+}

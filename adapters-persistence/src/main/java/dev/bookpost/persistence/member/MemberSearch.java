@@ -1,0 +1,54 @@
+package dev.bookpost.persistence.member;
+
+import static dev.bookpost.persistence.generated.Tables.MEMBER;
+
+import dev.bookpost.domain.member.MemberQuery;
+import java.util.List;
+import org.jooq.Condition;
+import org.jooq.Field;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.NullMarked;
+
+/** Matches members regardless of case, accents, punctuation, name order and phone number format. */
+@NullMarked
+final class MemberSearch {
+    private static final String ACCENTS_AND_SEPARATORS = "[\\u0300-\\u036f\\u2010-\\u2015 .,'’-]";
+
+    /** A number ends in the same digits with a country code as with a national prefix. */
+    private static final int SUBSCRIBER_DIGITS = 8;
+
+    private MemberSearch() {}
+
+    static Condition matches(MemberQuery query) {
+        return MEMBER.EMAIL
+                .containsIgnoreCase(query.text())
+                .or(byName(query.words()))
+                .or(byPhone(query.phoneDigits()));
+    }
+
+    private static Condition byName(List<String> words) {
+        return words.stream()
+                .map(word ->
+                        DSL.position(fold(MEMBER.NAME), fold(DSL.val(word))).gt(0))
+                .reduce(Condition::and)
+                .orElse(DSL.falseCondition());
+    }
+
+    private static Condition byPhone(String digits) {
+        if (digits.isEmpty()) {
+            return DSL.falseCondition();
+        }
+        String ending = digits.substring(Math.max(0, digits.length() - SUBSCRIBER_DIGITS));
+        return DSL.regexpReplaceAll(normalize(MEMBER.PHONE, "nfkc"), "[^0-9]", "")
+                .contains(ending);
+    }
+
+    /** Recomposes at the end so that Hangul is compared by syllable. */
+    private static Field<String> fold(Field<String> text) {
+        return DSL.lower(normalize(DSL.regexpReplaceAll(normalize(text, "nfkd"), ACCENTS_AND_SEPARATORS, ""), "nfc"));
+    }
+
+    private static Field<String> normalize(Field<String> text, String form) {
+        return DSL.field("normalize({0}, {1})", String.class, text, DSL.keyword(form));
+    }
+}

@@ -1,0 +1,23 @@
+package dev.bookpost.application.booking;
+
+import dev.bookpost.domain.booking.Booking;
+import org.jspecify.annotations.NullMarked;
+
+/** A change that {@link BookingLifecycle} has written in a transaction that is still open. */
+@NullMarked
+public sealed interface BookingEvent {
+    /** Returns the booking after the change. */
+    Booking booking();
+
+    /** A booking was made. The front desk can choose not to email the member. */
+    record Created(Booking booking, boolean notifyMember) implements BookingEvent {}
+
+    /** A booking got a new time, and possibly a new status with it. */
+    record Moved(Booking before, Booking booking) implements BookingEvent {}
+
+    /** A booking was confirmed, passed on for approval, declined, cancelled or left to expire. */
+    record StatusChanged(Booking before, Booking booking) implements BookingEvent {}
+
+    /** A booking was cancelled because its member is being erased. The member must not be contacted. */
+    record Erased(Booking booking) implements BookingEvent {}
+}

@@ -1,0 +1,171 @@
+package dev.bookpost.application.booking;
+
+import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingRepository;
+import dev.bookpost.domain.booking.BookingRepository.Filter;
+import dev.bookpost.domain.booking.BookingState;
+import dev.bookpost.domain.booking.Occupancy;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.booking.UnitAssignment;
+import dev.bookpost.domain.member.Member;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The only class that writes bookings. A use case takes {@link BookingLocks} here, decides what to do, and passes the
+ * result back to be written. Every write joins the caller's transaction and runs the listeners in it, in order.
+ */
+@NullMarked
+public final class BookingLifecycle {
+    private static final int MAX_EXPIRED_AT_ONCE = 100;
+
+    /** Higher than any capacity. The exclusion constraint is checked row by row, so units are swapped in two steps. */
+    private static final int TEMPORARY_UNIT_OFFSET = 1_000_000;
+
+    private final List<BookingListener> listeners;
+    private final Clock clock;
+
+    public BookingLifecycle(List<BookingListener> listeners, Clock clock) {
+        this.listeners = List.copyOf(listeners);
+        this.clock = clock;
+    }
+
+    /** Locks the resources and members of existing bookings. */
+    BookingLocks lockFor(Transaction tx, Collection<Booking> bookings) {
+        BookingLocks locks = new BookingLocks(tx);
+        locks.lockResources(bookings.stream().map(Booking::resourceId));
+        locks.lockMembers(bookings.stream().map(Booking::memberId));
+        return locks;
+    }
+
+    /** Locks a resource and members in order to take a seat, and frees the seats whose hold has expired. */
+    BookingLocks lockToBook(Transaction tx, UUID resourceId, List<UUID> memberIds) {
+        BookingLocks locks = new BookingLocks(tx);
+        locks.lockResources(Stream.of(resourceId));
+        List<Booking> overdue = tx.bookings().findOverdue(resourceId, clock.instant(), MAX_EXPIRED_AT_ONCE);
+        locks.lockMembers(Stream.concat(memberIds.stream(), overdue.stream().map(Booking::memberId)));
+        expire(locks, overdue);
+        return locks;
+    }
+
+    /** Locks a member and the resources of their upcoming bookings. Call it before any other lock on the member. */
+    public BookingLocks lockMember(Transaction tx, UUID memberId) {
+        BookingLocks locks = new BookingLocks(tx);
+        locks.lockResources(bookedResources(tx, memberId));
+        locks.lockMembers(Stream.of(memberId));
+        // The member may have booked another resource while we waited. That rare lock is out of order; if it
+        // deadlocks, the transaction is retried.
+        locks.lockResources(bookedResources(tx, memberId));
+        return locks;
+    }
+
+    private Stream<UUID> bookedResources(Transaction tx, UUID memberId) {
+        return tx.bookings().findAhead(memberId, clock.instant()).stream().map(Booking::resourceId);
+    }
+
+    /** Returns a unit that is free for the slot, reassigning other bookings if needed, or nothing if it is full. */
+    OptionalInt findUnit(BookingLocks locks, UUID resourceId, Slot slot, UUID bookingId) {
+        BookingRepository bookings = locks.tx().bookings();
+        Resource resource = locks.resource(resourceId);
+        Slot needed = resource.rules().withBreak(slot);
+        Occupancy occupancy = bookings.occupancy(resource, needed).without(bookingId);
+        OptionalInt free = occupancy.freeUnit(slot);
+        if (free.isPresent() || !occupancy.fits(slot)) {
+            return free;
+        }
+
+        Slot fromThenOn = Slot.of(needed.start(), ChronoUnit.CENTURIES.getDuration());
+        UnitAssignment assignment = UnitAssignment.makeRoom(
+                needed,
+                bookings.occupancy(resource, fromThenOn).without(bookingId).taken());
+        // A booking that is being moved must give up its old unit first.
+        bookings.lock(bookingId).ifPresent(moving -> bookings.save(moving.onUnit(TEMPORARY_UNIT_OFFSET)));
+        List<Booking> reassigned = assignment.reassigned().entrySet().stream()
+                .map(entry -> bookings.lock(entry.getKey()).orElseThrow().onUnit(entry.getValue()))
+                .toList();
+        reassigned.forEach(booking -> bookings.save(booking.onUnit(TEMPORARY_UNIT_OFFSET + booking.unit())));
+        reassigned.forEach(bookings::save);
+        return OptionalInt.of(assignment.unit());
+    }
+
+    /** Writes a change and runs the listeners. */
+    Booking apply(BookingLocks locks, BookingEvent event) {
+        Booking booking = event.booking();
+        locks.requireLocksFor(booking);
+        BookingRepository bookings = locks.tx().bookings();
+        switch (event) {
+            case BookingEvent.Created created -> bookings.add(created.booking(), locks.resource(booking.resourceId()));
+            case BookingEvent.Moved moved -> bookings.move(moved.booking(), locks.resource(booking.resourceId()));
+            case BookingEvent.StatusChanged changed -> bookings.save(changed.booking());
+            case BookingEvent.Erased erased -> bookings.save(erased.booking());
+        }
+        listeners.forEach(listener -> listener.on(event, locks));
+        return booking;
+    }
+
+    Booking changeStatus(BookingLocks locks, Booking booking, BookingState next) {
+        Booking changed = booking.with(next);
+        return apply(
+                locks,
+                locks.isErased(booking.memberId())
+                        ? new BookingEvent.Erased(changed)
+                        : new BookingEvent.StatusChanged(booking, changed));
+    }
+
+    /** Closes the resources for a period and cancels their bookings in it. Returns how many were cancelled. */
+    int cancelAndClose(
+            Transaction tx, Set<UUID> resourceIds, Slot period, Function<Booking, BookingState> cancellation) {
+        BookingLocks locks = new BookingLocks(tx);
+        locks.lockResources(resourceIds.stream());
+        List<Booking> affected = new ArrayList<>();
+        for (UUID id : resourceIds) {
+            tx.resources().save(locks.resource(id).closedDuring(period, clock.instant()));
+            affected.addAll(tx.bookings()
+                    .withMembers(new Filter(null, id, null, period.start(), period.end()))
+                    .keySet());
+        }
+        locks.lockMembers(affected.stream().map(Booking::memberId));
+        List<Booking> live = affected.stream()
+                .map(locks::lock)
+                .filter(booking -> booking.isAhead(clock.instant()))
+                .toList();
+        live.forEach(booking -> changeStatus(locks, booking, cancellation.apply(booking)));
+        return live.size();
+    }
+
+    void expireHolds(Transaction tx) {
+        List<Booking> overdue = tx.bookings().findOverdue(null, clock.instant(), MAX_EXPIRED_AT_ONCE);
+        expire(lockFor(tx, overdue), overdue);
+    }
+
+    private void expire(BookingLocks locks, List<Booking> candidates) {
+        Instant now = clock.instant();
+        for (Booking booking : candidates.stream().map(locks::lock).toList()) {
+            if (booking.isOverdue(now)) {
+                changeStatus(locks, booking, BookingState.failed(BookingState.Failure.HOLD_EXPIRED, null, now));
+            }
+        }
+    }
+
+    /** Cancels a member's upcoming bookings without emailing them, and removes the notes from all their bookings. */
+    public void erase(BookingLocks locks, Member member) {
+        Instant now = clock.instant();
+        BookingState cancelled = BookingState.cancelled(BookingState.Actor.MEMBER, null, now);
+        for (Booking booking : locks.tx().bookings().lockAhead(member, now)) {
+            apply(locks, new BookingEvent.Erased(booking.with(cancelled)));
+        }
+        locks.tx().bookings().eraseNotes(member);
+    }
+}

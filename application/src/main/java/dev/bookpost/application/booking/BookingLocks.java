@@ -1,0 +1,73 @@
+package dev.bookpost.application.booking;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.member.Member;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The resources and members that a transaction has locked in order to change bookings. Locks are taken in one order:
+ * resources by id, members by id, bookings, outbox.
+ */
+@NullMarked
+public final class BookingLocks {
+    private final Transaction tx;
+    private final Map<UUID, Resource> resources = new HashMap<>();
+    private final Map<UUID, Optional<Member>> members = new HashMap<>();
+
+    BookingLocks(Transaction tx) {
+        this.tx = tx;
+    }
+
+    void lockResources(Stream<UUID> ids) {
+        ids.sorted().forEachOrdered(id -> resources.computeIfAbsent(id, tx.resources()::lock));
+    }
+
+    void lockMembers(Stream<UUID> ids) {
+        ids.sorted().forEachOrdered(id -> members.computeIfAbsent(id, tx.members()::lock));
+    }
+
+    /** Locks a booking and returns its current state. */
+    Booking lock(Booking booking) {
+        requireLocksFor(booking);
+        return tx.bookings().lock(booking.id()).orElseThrow(Refusal::notFound);
+    }
+
+    void requireLocksFor(Booking booking) {
+        if (!resources.containsKey(booking.resourceId()) || !members.containsKey(booking.memberId())) {
+            throw new IllegalStateException("Lock the resource and member before booking " + booking.id());
+        }
+    }
+
+    /** Returns the transaction that holds the locks. */
+    public Transaction tx() {
+        return tx;
+    }
+
+    /** Returns a resource as it was when it was locked. */
+    public Resource resource(UUID id) {
+        return requireNonNull(resources.get(id), "The resource is not locked");
+    }
+
+    /**
+     * Returns a member as they were when they were locked.
+     *
+     * @throws Refusal if the member does not exist or has been erased
+     */
+    public Member member(UUID id) {
+        return requireNonNull(members.get(id), "The member is not locked").orElseThrow(Refusal::notFound);
+    }
+
+    boolean isErased(UUID memberId) {
+        return members.getOrDefault(memberId, Optional.empty()).isEmpty();
+    }
+}

@@ -1,0 +1,91 @@
+package dev.bookpost.application.booking;
+
+import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingMails;
+import dev.bookpost.domain.booking.BookingState;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.booking.Studio;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.member.Token;
+import dev.bookpost.domain.outbox.EmailAddress;
+import java.time.Clock;
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Emails members about their bookings, and the studio about requests that need approval.
+ *
+ * @param operators where approval requests are sent, if anywhere
+ * @param confirmedEmailOnly whether a booking waits until its member's address is confirmed
+ */
+@NullMarked
+public record BookingNotifications(@Nullable EmailAddress operators, boolean confirmedEmailOnly, Clock clock)
+        implements BookingListener {
+    @Override
+    public void on(BookingEvent event, BookingLocks locks) {
+        switch (event) {
+            case BookingEvent.Created created -> {
+                if (created.notifyMember()) {
+                    announce(locks, created.booking(), null);
+                }
+            }
+            case BookingEvent.Moved moved -> {
+                withdrawApprovalRequest(locks.tx(), moved.before());
+                // A pending request was never added to a calendar, so there is no old time to replace.
+                announce(
+                        locks,
+                        moved.booking(),
+                        isPending(moved.before()) ? null : moved.before().slot());
+            }
+            case BookingEvent.StatusChanged changed -> {
+                withdrawApprovalRequest(locks.tx(), changed.before());
+                announce(locks, changed.booking(), null);
+            }
+            case BookingEvent.Erased erased ->
+                locks.tx()
+                        .outbox()
+                        .withdraw(BookingMails.TO_APPROVE, erased.booking().id());
+        }
+    }
+
+    private void announce(BookingLocks locks, Booking booking, @Nullable Slot movedFrom) {
+        Transaction tx = locks.tx();
+        Resource resource = locks.resource(booking.resourceId());
+        Member member = locks.member(booking.memberId());
+        boolean needsAddress = isPending(booking) && confirmedEmailOnly && !member.emailConfirmed();
+        Token confirmation = needsAddress
+                ? tx.members()
+                        .issue(member, Token.Purpose.CONFIRM, member.email().value(), clock.instant())
+                : null;
+        tx.outbox().add(BookingMails.about(booking, movedFrom, resource, member, confirmation));
+        if (isPending(booking) && !needsAddress && operators != null) {
+            Locale locale = tx.members()
+                    .find(operators)
+                    .map(account -> account.member().locale())
+                    .orElseGet(() -> studioLanguage(tx, resource.studio()));
+            tx.outbox().add(BookingMails.toApprove(booking, resource, member, operators, locale));
+        }
+    }
+
+    /** For a shared mailbox, which has no account and so no language of its own. */
+    private static Locale studioLanguage(Transaction tx, Studio studio) {
+        if (studio.name().byLanguage().keySet().equals(Set.of("ko"))) {
+            return Locale.KOREAN;
+        }
+        return tx.members().operators().stream().findFirst().map(Member::locale).orElse(Locale.ENGLISH);
+    }
+
+    private static void withdrawApprovalRequest(Transaction tx, Booking before) {
+        if (isPending(before)) {
+            tx.outbox().withdraw(BookingMails.TO_APPROVE, before.id());
+        }
+    }
+
+    private static boolean isPending(Booking booking) {
+        return booking.state().status() == BookingState.Status.PENDING;
+    }
+}

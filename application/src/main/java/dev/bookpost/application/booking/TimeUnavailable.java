@@ -1,0 +1,25 @@
+package dev.bookpost.application.booking;
+
+import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.Transactions;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
+import java.time.Instant;
+import org.jspecify.annotations.NullMarked;
+
+/** Ends a booking transaction at once, so that alternatives are searched after the resource lock is released. */
+@NullMarked
+final class TimeUnavailable extends RuntimeException {
+    private final Refusal.Code code;
+    private final transient Resource resource;
+
+    TimeUnavailable(Refusal.Code code, Resource resource) {
+        super(code.text(), null, false, false);
+        this.code = code;
+        this.resource = resource;
+    }
+
+    Refusal withAlternatives(Transactions transactions, Slot wanted, Instant now) {
+        return new Refusal(code, transactions.call(tx -> new FreeTimes(tx, resource, now).nearest(wanted)));
+    }
+}
