@@ -1,0 +1,13 @@
+-- Runs at the end of a restore, on the latest schema.
+
+-- Anything that is due by now may have been sent since the backup. Leases and Kafka records are no longer valid.
+update email_outbox
+set uncertain = true,
+    next_attempt_at = case when state = 'PENDING' then next_attempt_at else now() end,
+    lease = null,
+    published_at = null
+where not dead and (state <> 'PENDING' or least(due_at, next_attempt_at) <= now());
+
+update outbox_control set paused_since = coalesce(paused_since, now());
+
+delete from outbox_dispatcher;
