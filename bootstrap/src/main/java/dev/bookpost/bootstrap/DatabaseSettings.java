@@ -3,9 +3,13 @@ package dev.bookpost.bootstrap;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.SQLExceptionOverride;
+import dev.bookpost.bootstrap.settings.DatabaseUrl;
+import dev.bookpost.db.Migrations;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import javax.sql.DataSource;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
@@ -13,52 +17,122 @@ import picocli.CommandLine.ScopeType;
 public class DatabaseSettings {
 
     private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
-    private static final int SOCKET_TIMEOUT_SECONDS = 60;
+    private static final int VALIDATION_TIMEOUT_MILLIS = 1_000;
+    private static final int KEEPALIVE_MILLIS = 30_000;
 
-    @Option(names = "--db-url", scope = ScopeType.INHERIT, description = "JDBC URL of PostgreSQL 15 or newer.")
+    @Option(names = "--db-url", scope = ScopeType.INHERIT,
+            description = "URL of PostgreSQL 15 or newer: postgres://user:password@host/database, or a JDBC URL.")
     public String dbUrl;
-    @Option(names = "--db-user", scope = ScopeType.INHERIT, description = "Its user.")
+    @Option(names = "--db-user", scope = ScopeType.INHERIT, description = "Database user, unless the URL has one.")
     public String dbUser;
-    @Option(names = "--db-password", scope = ScopeType.INHERIT, description = "The password of that user.")
+    @Option(names = "--db-password", scope = ScopeType.INHERIT,
+            description = "Database password, unless the URL has one.")
     public String dbPassword;
-    @Option(names = "--db-pool-size", scope = ScopeType.INHERIT, description = "Connections to the database.")
+    @Option(names = "--db-migrate-url", scope = ScopeType.INHERIT,
+            description = "Separate URL for migrations, for example with a user who owns the schema.")
+    public String dbMigrateUrl;
+    @Option(names = "--db-pool-size", scope = ScopeType.INHERIT,
+            description = "Maximum number of database connections.")
     public int dbPoolSize = 10;
     @Option(names = "--embedded", scope = ScopeType.INHERIT, defaultValue = "false",
-            description = "Use a PostgreSQL, inbox and Kafka of our own where none is set.")
+            description = "Use an embedded PostgreSQL, inbox and Kafka for those that are not configured.")
     public boolean embedded;
-    @Option(names = "--data-dir", scope = ScopeType.INHERIT, description = "Folder of the embedded servers.")
+    @Option(names = "--data-dir", scope = ScopeType.INHERIT, description = "Data directory of embedded mode.")
     public Path dataDir = Path.of("data");
     @Option(names = "--config", scope = ScopeType.INHERIT,
-            description = "Properties file with settings, such as BOOKPOST_HTTP_PORT=8080.")
+            description = "Settings file, with lines such as BOOKPOST_HTTP_PORT=8080.")
     public Path config;
 
     /** For commands that run beside the service. */
     HikariDataSource open() throws IOException {
-        if (dbUrl == null) {
-            dbUrl = PostgresServer.running(dataDir).orElseThrow(() -> new IOException(
-                    "No database. Set BOOKPOST_DB_URL, or start the embedded one in " + dataDir
-                            + " first, with ./bookpost demo."));
+        if (dbUrl == null && !hasEmbeddedData()) {
+            throw noDatabase();
         }
-        dbPoolSize = 2; // as many as migrations need
-        return pool();
+        return openOrCreate();
+    }
+
+    /** For commands that change the schema. With {@code --embedded}, creates the database if there is none. */
+    HikariDataSource openAsOwner() throws IOException {
+        if (dbMigrateUrl != null) {
+            dbUrl = dbMigrateUrl;
+        }
+        return openOrCreate();
+    }
+
+    private HikariDataSource openOrCreate() throws IOException {
+        dbPoolSize = 1;
+        if (dbUrl == null) {
+            dbUrl = PostgresServer.running(dataDir).orElse(null);
+        }
+        if (dbUrl != null) {
+            return pool();
+        }
+        if (!embedded && !hasEmbeddedData()) {
+            throw noDatabase();
+        }
+        // The embedded server is stopped, so it runs just for this command.
+        Running server = new Running();
+        Runtime.getRuntime().addShutdownHook(new Thread(server::close));
+        dbUrl = server.add(PostgresServer.start(dataDir)).url();
+        return new HikariDataSource(poolConfig()) {
+            @Override
+            public void close() {
+                super.close();
+                server.close();
+                dbUrl = null;
+            }
+        };
+    }
+
+    /** Like {@link #openAsOwner}, with the schema up to date. */
+    HikariDataSource openMigrated() throws IOException {
+        HikariDataSource pool = openAsOwner();
+        try {
+            migrate();
+            return pool;
+        } catch (RuntimeException e) {
+            pool.close();
+            throw e;
+        }
+    }
+
+    private boolean hasEmbeddedData() {
+        return Files.isDirectory(dataDir.resolve("postgres"));
+    }
+
+    private IOException noDatabase() {
+        return new IOException("No database is configured, and there is no embedded one in " + dataDir
+                + ". Set BOOKPOST_DB_URL or BOOKPOST_DATA_DIR. To create an embedded database, add --embedded to"
+                + " serve, migrate or restore.");
+    }
+
+    /** Brings the schema up to date, on a connection outside the pool. */
+    void migrate() {
+        Migrations.migrate(dbMigrateUrl == null
+                ? dataSource("BOOKPOST_DB_URL", dbUrl)
+                : dataSource("BOOKPOST_DB_MIGRATE_URL", dbMigrateUrl));
     }
 
     /** Connections that survive restarts of PostgreSQL. */
     HikariDataSource pool() {
+        return new HikariDataSource(poolConfig());
+    }
+
+    private HikariConfig poolConfig() {
         HikariConfig config = new HikariConfig();
-        config.setJdbcUrl(dbUrl);
-        config.setUsername(dbUser);
-        config.setPassword(dbPassword);
+        config.setDataSource(dataSource("BOOKPOST_DB_URL", dbUrl));
         config.setMaximumPoolSize(dbPoolSize);
         config.setConnectionTimeout(CONNECT_TIMEOUT_MILLIS);
-        // Else a lost server would be waited for for ever.
-        config.addDataSourceProperty("socketTimeout", SOCKET_TIMEOUT_SECONDS);
-        // They repeat values, such as addresses, and would be in the log.
-        config.addDataSourceProperty("logServerErrorDetail", false);
-        // A frozen process must not keep its locks.
-        config.setConnectionInitSql("set idle_in_transaction_session_timeout = '10s'; set lock_timeout = '10s'");
+        config.setValidationTimeout(VALIDATION_TIMEOUT_MILLIS); // Each silent connection costs this much to detect.
+        config.setKeepaliveTime(KEEPALIVE_MILLIS);
         config.setExceptionOverrideClassName(GivesUpReadOnlyServers.class.getName());
-        return new HikariDataSource(config);
+        return config;
+    }
+
+    private DataSource dataSource(String setting, String url) {
+        return DatabaseUrl.parse(url)
+                .map(parsed -> new PostgresDataSource(parsed, dbUser, dbPassword))
+                .orElseThrow(() -> new IllegalArgumentException(DatabaseUrl.invalid(setting)));
     }
 
     /** After a failover, connections to the old primary still work, but for writing. */

@@ -2,32 +2,33 @@ package dev.bookpost.bootstrap;
 
 import static java.util.Objects.requireNonNullElse;
 
-import com.zaxxer.hikari.HikariDataSource;
-import dev.bookpost.db.Migrations;
-import dev.bookpost.domain.Refusal;
-import dev.bookpost.domain.Refusal.Code;
+import dev.bookpost.bootstrap.Settings.ProcessRole;
+import dev.bookpost.bootstrap.legacy.TemplatesCommand;
+import dev.bookpost.bootstrap.settings.Durations;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.text.Texts;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Collection;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.IDefaultValueProvider;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.TypeConversionException;
 
 @Command(
         name = "bookpost",
-        description = "Takes bookings and sends the mails about them.",
-        subcommands = {OutboxCommands.class, RelayCommands.class, OperatorCommands.class},
+        description = "Takes bookings and sends their emails through a transactional outbox.",
+        subcommands = {
+            BackupCommand.class, RestoreCommand.class, TemplatesCommand.class,
+            OutboxCommands.class, RelayCommands.class, OperatorCommands.class
+        },
         scope = ScopeType.INHERIT, // what follows holds for every command
         mixinStandardHelpOptions = true,
         versionProvider = Main.class,
@@ -37,92 +38,102 @@ import picocli.CommandLine.TypeConversionException;
         usageHelpAutoWidth = true)
 public final class Main implements IVersionProvider {
 
+    @Option(names = "--verbose", scope = ScopeType.INHERIT, description = "Print the stack trace of a failure.")
+    boolean verbose;
+
     private Main() {}
 
     public static void main(String[] arguments) {
-        SettingsSource source = SettingsSource.read(System.getenv(), arguments);
-        CommandLine commandLine = commandLine(source);
-        commandLine.setParameterExceptionHandler((e, all) -> {
-            List<String> wrong = wrongSettings(source, all);
-            String help = "See ./" + e.getCommandLine().getCommandSpec().qualifiedName() + " --help";
-            (wrong.isEmpty() ? List.of("bookpost: " + e.getMessage(), help) : wrong).forEach(System.err::println);
+        System.exit(execute(System.getenv(), arguments));
+    }
+
+    static int execute(Map<String, String> environment, String... arguments) {
+        try {
+            return commandLine(SettingsSource.read(environment, arguments)).execute(arguments);
+        } catch (IOException e) {
+            CommandErrors.print(e.getMessage().lines().toList());
             return ExitCode.USAGE;
-        });
-        System.exit(commandLine.execute(arguments));
+        }
     }
 
     static CommandLine commandLine(SettingsSource source) {
-        return new CommandLine(new Main())
-                .setCaseInsensitiveEnumValuesAllowed(true)
-                .registerConverter(EmailAddress.class, typed -> EmailAddress.parse(typed)
-                        .orElseThrow(() -> new TypeConversionException("'" + typed + "' is not an e-mail address")))
-                .setDefaultValueProvider(source)
-                .setExecutionExceptionHandler((e, command, parsed) -> {
-                    explain(e).forEach(line -> System.err.println("bookpost: " + line));
-                    return ExitCode.SOFTWARE;
+        return parser(new Main(), source)
+                .setParameterExceptionHandler((e, arguments) -> CommandErrors.usage(e, source, arguments))
+                .setExecutionExceptionHandler((e, command, parsed) -> CommandErrors.failure(e, command))
+                .setExecutionStrategy(parsed -> {
+                    CommandLine command = parsed.asCommandLineList().getLast();
+                    if (command.isVersionHelpRequested()) {
+                        TimeZoneData.installed().printWarning();
+                    }
+                    List<String> errors = source.errors(command.getCommandSpec());
+                    if (errors.isEmpty() || command.isUsageHelpRequested()) {
+                        return new CommandLine.RunLast().execute(parsed);
+                    }
+                    CommandErrors.print(errors);
+                    return ExitCode.USAGE;
                 });
     }
 
-    private static Collection<String> explain(Exception e) {
-        if (!(e instanceof Refusal refusal)) {
-            return List.of(String.valueOf(e.getMessage()));
-        }
-        Texts texts = new Texts(Locale.ENGLISH);
-        return refusal.code() == Code.NOT_FOUND ? List.of("There is nothing with this name.")
-                : refusal.faults().isEmpty() ? List.of(texts.get("refusal." + refusal.code().text()))
-                : refusal.faults().values().stream().map(texts::get).toList();
-    }
-
-    /** The parser stops at the first wrong value; people want to know all of them. */
-    private static List<String> wrongSettings(SettingsSource source, String... arguments) {
-        try {
-            commandLine(source).parseArgs(arguments);
-            return List.of();
-        } catch (ParameterException e) {
-            if (!(e.getArgSpec() instanceof OptionSpec option) || source.defaultValue(option) == null) {
-                return List.of(); // of the command line, which explains itself
-            }
-            String reason = e.getMessage().replaceFirst(".*?': ", "");
-            String wrong = "bookpost: " + SettingsSource.nameOf(option) + ": " + reason;
-            return Stream.concat(Stream.of(wrong), wrongSettings(source.without(option), arguments).stream()).toList();
-        }
+    static CommandLine parser(Object command, IDefaultValueProvider source) {
+        return new CommandLine(command)
+                .setInterpolateVariables(false) // Values are verbatim: $$, ${name} and @name have no meaning.
+                .setExpandAtFiles(false)
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .registerConverter(Duration.class, Durations::parse)
+                .registerConverter(EmailAddress.class, typed -> EmailAddress.parse(typed)
+                        .orElseThrow(() -> new TypeConversionException("'" + typed + "' is not an email address")))
+                .setDefaultValueProvider(source);
     }
 
     @Command(description = "Run the service.", footer = {
-        "Each option is a variable, too: --db-url is BOOKPOST_DB_URL. Times are written like PT5S or PT2M.",
-        "./bookpost config prints the values in force."
+        "",
+        "Each setting is also an environment variable: --db-url is BOOKPOST_DB_URL.",
+        "Secrets can be read from a file: BOOKPOST_SMTP_PASSWORD_FILE.",
+        "Durations are written like 60s, 5m or PT5M.",
+        "Run 'bookpost config' to see the effective values."
     })
     int serve(@Mixin Settings settings) throws IOException, InterruptedException {
         return Service.run(settings, false);
     }
 
-    @Command(description = "Run everything with nothing installed: database, inbox, sample data.")
-    int demo(@Mixin Settings settings) throws IOException, InterruptedException {
+    @Command(description = "Run a demo with an embedded database, an inbox and sample data.")
+    int demo(
+            @Mixin Settings settings,
+            @Option(names = "--kafka", description = "Send emails through Kafka.") boolean kafka)
+            throws IOException, InterruptedException {
+        if (kafka) {
+            settings.roles = EnumSet.of(ProcessRole.HTTP, ProcessRole.PUBLISHER, ProcessRole.CONSUMER);
+        }
         settings.requireConfirmedEmail = requireNonNullElse(settings.requireConfirmedEmail, false);
         settings.embedded = true;
         settings.outboxRetryDelay = Duration.ofSeconds(10); // so that people see a mail being tried again
         return Service.run(settings, true);
     }
 
-    @Command(description = "Bring the database to the schema of this version. The service does so too when it starts.")
+    @Command(description = "Upgrade the database schema. The service also does this at startup.")
     int migrate(@Mixin DatabaseSettings settings) throws IOException {
-        try (HikariDataSource pool = settings.open()) {
-            Migrations.migrate(pool);
-        }
-        System.out.println("The database has the schema of this version.");
+        settings.openMigrated().close();
+        System.out.println("The database schema is up to date.");
         return ExitCode.OK;
     }
 
     @Override
     public String[] getVersion() {
-        return new String[] {"bookpost " + version()};
+        TimeZoneData timeZones = TimeZoneData.installed();
+        return new String[] {"bookpost " + version(), "Java " + Runtime.version() + ", tzdb " + timeZones.version()};
+    }
+
+    @Command(name = "version", description = "Print the versions of Bookpost, Java and the time zone data.")
+    void printVersion() {
+        Stream.of(getVersion()).forEach(System.out::println);
+        TimeZoneData.installed().printWarning();
     }
 
     static String version() {
         return requireNonNullElse(Main.class.getPackage().getImplementationVersion(), "(not packaged)");
     }
 
-    @Command(description = "Check the settings, and print those that are in force.")
+    @Command(description = "Validate the settings and print their effective values, with secrets masked.")
     int config(@Mixin Settings settings) {
         settings.inForce().forEach(System.out::println);
         return settings.check() ? ExitCode.OK : ExitCode.SOFTWARE;

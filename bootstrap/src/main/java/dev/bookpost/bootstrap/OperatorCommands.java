@@ -2,7 +2,6 @@ package dev.bookpost.bootstrap;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.application.member.Staff;
-import dev.bookpost.db.Migrations;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.persistence.Database;
@@ -24,13 +23,14 @@ final class OperatorCommands {
     private DatabaseSettings settings;
 
     @Command(description = {
-        "Add an operator. The address counts as confirmed; no mail is sent.",
+        "Add an operator. The address counts as confirmed; no email is sent.",
         "If the address is already registered: promote that account, reset its password and end its sessions."
     })
     void add(
             @Parameters(paramLabel = "ADDRESS") EmailAddress email,
             @Option(names = "--viewer", defaultValue = "false",
-                            description = "Somebody who sees everything and changes nothing.") boolean viewer)
+                            description = "Give read-only access instead.") boolean viewer,
+            @Option(names = "--promote", hidden = true, description = "Always on.") boolean promote)
             throws IOException {
         String password = askForPassword();
         change(
@@ -39,11 +39,11 @@ final class OperatorCommands {
     }
 
     @Command(description = {
-        "Make an operator or viewer a plain member. Their sessions end, their bookings stay.",
+        "Demote an operator or viewer to a member. Their sessions end and their bookings are kept.",
         "Unset BOOKPOST_ADMIN_EMAIL if it names them, or the next start undoes this."
     })
     void remove(@Parameters(paramLabel = "ADDRESS") EmailAddress email) throws IOException {
-        change(staff -> staff.remove(email), email.value() + " is now a plain member");
+        change(staff -> staff.remove(email), email.value() + " is now a regular member");
     }
 
     @Command(description = "Set a new password and end all sessions.")
@@ -53,8 +53,7 @@ final class OperatorCommands {
     }
 
     private void change(Consumer<Staff> work, String done) throws IOException {
-        try (HikariDataSource pool = settings.open()) {
-            Migrations.migrate(pool); // the first operator comes before the first start
+        try (HikariDataSource pool = settings.openMigrated()) { // the first operator comes before the first start
             work.accept(new Staff(new Database(pool).transactions(() -> {}), new Argon2Passwords()));
             System.out.println(done + ".");
         }
@@ -64,7 +63,7 @@ final class OperatorCommands {
     private static String askForPassword() throws IOException {
         Console console = System.console();
         if (console != null) {
-            return String.valueOf(console.readPassword("New password: "));
+            return String.valueOf(Objects.requireNonNullElse(console.readPassword("New password: "), new char[0]));
         }
         return Objects.requireNonNullElse(new BufferedReader(new InputStreamReader(System.in)).readLine(), "");
     }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.application.desk.Mails;
 import dev.bookpost.application.desk.Mails.Requeued;
+import dev.bookpost.bootstrap.legacy.LegacyValues;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
@@ -12,13 +13,12 @@ import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
 import dev.bookpost.domain.outbox.MailDesk.Filter;
 import dev.bookpost.domain.outbox.MailDesk.Stats;
+import dev.bookpost.domain.outbox.MailDesk.Suppression;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.http.Json;
 import dev.bookpost.http.api.StaffMailJson;
 import dev.bookpost.persistence.Database;
-import java.io.Console;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -29,14 +29,10 @@ import java.util.UUID;
 import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
-import picocli.CommandLine.Spec.Target;
 
-@Command(name = "outbox", description = "See the mails, and decide about those that did not leave.")
+@Command(name = "outbox", description = "Inspect emails, and requeue or discard those that failed.")
 final class OutboxCommands {
 
     /** Who can read the database's password may do what operators may. */
@@ -46,15 +42,15 @@ final class OutboxCommands {
     @Mixin
     private DatabaseSettings settings;
 
-    @Command(description = "How many mails wait, how long, and how the relay is.")
-    void stats(@Option(names = "--json", defaultValue = "false") boolean json) throws IOException {
+    @Command(description = "Show the queue size and the state of the mail server.")
+    void stats(@Option(names = "--json", description = "Print JSON.") boolean json) throws IOException {
         Stats stats = call(mails -> mails.stats(SHELL));
         if (json) {
             printJson(stats);
             return;
         }
         System.out.printf("waiting    %,d, of which %,d are due%n", stats.pending(), stats.due());
-        System.out.printf("in hand    %,d%n", stats.sending());
+        System.out.printf("in flight  %,d%n", stats.sending());
         System.out.printf("in Kafka   %,d%n", stats.published());
         System.out.printf("dead       %,d%n", stats.dead());
         System.out.printf("oldest     due for %,d s%n", stats.oldestDueSeconds());
@@ -63,15 +59,16 @@ final class OutboxCommands {
                 stats.relay().lastError() == null ? "" : "; last error: " + stats.relay().lastError());
     }
 
-    @Command(description = "Mails, the newest first, sent ones too.")
+    @Command(description = "List queued and finished emails, newest first.")
     void list(
-            @Option(names = "--state", description = "${COMPLETION-CANDIDATES}") MailState state,
-            @Option(names = "--kind", description = "Such as booking-confirmed.") String kind,
-            @Option(names = "--recipient") EmailAddress recipient,
-            @Option(names = "--reference", description = "The id of a booking or member.") UUID reference,
-            @Option(names = "--since", description = "Such as 2027-03-14T02:30:00Z.") Instant since,
-            @Option(names = "--limit", defaultValue = "50", description = "${DEFAULT-VALUE} if not given.") int limit,
-            @Option(names = "--json", defaultValue = "false") boolean json) throws IOException {
+            @Option(names = "--state", description = "One of ${COMPLETION-CANDIDATES}.") MailState state,
+            @Option(names = "--kind", description = "Kind of email, such as booking-confirmed.") String kind,
+            @Option(names = "--recipient", description = "Address of the recipient.") EmailAddress recipient,
+            @Option(names = "--reference", converter = LegacyValues.Reference.class,
+                    description = "ID of a booking or member.") UUID reference,
+            @Option(names = "--since", description = "Earliest enqueue time, such as 2027-03-14T02:30:00Z.") Instant since,
+            @Option(names = "--limit", defaultValue = "50", description = "Maximum rows. Defaults to 50.") int limit,
+            @Option(names = "--json", description = "Print JSON.") boolean json) throws IOException {
         Set<MailState> states = state == null ? null : Set.of(state);
         Filter filter = new Filter(kind, recipient == null ? null : List.of(recipient.value()), reference, since);
         Page.Request newest = new Page.Request(null, Math.max(1, limit));
@@ -84,14 +81,14 @@ final class OutboxCommands {
                 "%s  %s  %-9s  %-22s  %s%n", mail.id(), seconds(mail.enqueuedAt()), mail.state(), mail.kind(),
                 mail.recipient()));
         if (page.next() != null) {
-            System.err.printf("These are the newest %d. See more with --limit.%n", limit);
+            System.err.printf("Showing the newest %d. Use --limit to see more.%n", limit);
         }
     }
 
-    @Command(description = "One mail, with its latest attempts.")
+    @Command(description = "Show one email and its latest attempts.")
     void show(
             @Parameters(paramLabel = "ID") UUID id,
-            @Option(names = "--json", defaultValue = "false") boolean json) throws IOException {
+            @Option(names = "--json", description = "Print JSON.") boolean json) throws IOException {
         TrackedMail mail = call(mails -> mails.story(SHELL, id).mail());
         if (json) {
             printJson(StaffMailJson.of(mail));
@@ -100,86 +97,80 @@ final class OutboxCommands {
         }
     }
 
-    /** Which dead mails are meant: one, or all that fit. */
-    static final class Chosen {
-
-        @Parameters(paramLabel = "ID", arity = "0..1")
-        private UUID id;
-        @Option(names = "--all", defaultValue = "false", description = "Every dead mail.")
-        private boolean all;
-        @Option(names = "--kind", description = "Such as booking-confirmed.")
-        private String kind;
-        @Option(names = "--reason", description = "${COMPLETION-CANDIDATES}")
-        private Reason reason;
-        @Option(names = "--dead-before", description = "Such as 2027-03-14T02:30:00Z.")
-        private Instant deadBefore;
-        @Option(names = "--dry-run", defaultValue = "false", description = "Only count.")
-        private boolean dryRun;
-        @Option(names = "--yes", defaultValue = "false", description = "Ask nothing. Scripts need it.")
-        private boolean yes;
-        @Spec(Target.MIXEE)
-        private CommandSpec command;
-
-        /** @return null: one mail is meant */
-        private DeadFilter filter() {
-            boolean filtered = all || kind != null || reason != null || deadBefore != null;
-            if ((id != null) == (filtered || dryRun)) {
-                throw new ParameterException(command.commandLine(), "Give an ID, or --all, or which dead mails.");
-            }
-            return id != null ? null : new DeadFilter(new Filter(kind, null, null, null), null, reason, deadBefore);
-        }
-
-        /** Only somebody at a terminal can answer. */
-        private boolean isMeant(int mails, String what) {
-            Console console = System.console();
-            return !dryRun && (yes || console != null
-                    && String.valueOf(console.readLine("%s %,d mails? [y/N] ", what, mails)).matches("\\s*[yY].*"));
-        }
-    }
-
-    @Command(description = "Send dead mails again: one, or all that fit the options.")
+    @Command(description = "Retry one dead email, or all that match the filters.")
     void requeue(
-            @Mixin Chosen chosen,
+            @Mixin EmailSelection chosen,
             @Option(names = "--lift", defaultValue = "false",
-                    description = "With an ID: its address exists, whatever a relay has said.") boolean lift)
+                    description = "With an ID, also lift the suppression of its recipient.") boolean lift)
             throws IOException {
-        DeadFilter filter = chosen.filter();
+        DeadFilter filter = filter(chosen);
         if (filter == null) {
             print(call(mails -> mails.requeue(SHELL, chosen.id, lift)));
             return;
         }
         Requeued found = call(mails -> mails.requeue(SHELL, filter, true));
         if (found.skipped() > 0) {
-            System.out.printf("%,d are skipped: too late, or to an address that does not exist.%n", found.skipped());
+            System.out.printf("%,d skipped: expired, superseded or to a suppressed address.%n", found.skipped());
         }
-        boolean meant = chosen.isMeant(found.requeued(), "Send again");
+        boolean meant = chosen.confirm("Requeue", found.requeued());
         int done = meant ? call(mails -> mails.requeue(SHELL, filter, false)).requeued() : found.requeued();
-        System.out.printf("%,d of %,d dead mails %s sent again.%n", done, found.matched(), meant ? "are" : "would be");
+        System.out.printf("%,d of %,d dead emails %s requeued.%n", done, found.matched(), meant ? "were" : "would be");
     }
 
-    @Command(description = "Give mails up: one, or all dead ones that fit the options. They stay in the list.")
-    void discard(@Mixin Chosen chosen) throws IOException {
-        DeadFilter filter = chosen.filter();
+    @Command(description = "Discard one email, or all dead emails that match the filters. History keeps a record.")
+    void discard(@Mixin EmailSelection chosen) throws IOException {
+        DeadFilter filter = filter(chosen);
         if (filter == null) {
             print(call(mails -> mails.discard(SHELL, chosen.id)));
             return;
         }
         int found = call(mails -> mails.requeue(SHELL, filter, true)).matched();
-        boolean meant = chosen.isMeant(found, "Give up");
+        boolean meant = chosen.confirm("Discard", found);
         int done = meant ? call(mails -> mails.discard(SHELL, filter)) : found;
-        System.out.printf("%,d dead mails %s given up.%n", done, meant ? "are" : "would be");
+        System.out.printf("%,d dead emails %s discarded.%n", done, meant ? "were" : "would be");
     }
 
-    @Command(description = "Send nothing until resume. New mails wait.")
+    @Command(description = "Pause sending. New emails are queued.")
     void pause() throws IOException {
         call(mails -> mails.setPaused(SHELL, true));
         System.out.println("The outbox is paused.");
     }
 
-    @Command(description = "Send again, and try an unreachable relay at once.")
+    @Command(description = "Resume sending, and retry an unreachable mail server immediately.")
     void resume() throws IOException {
         Stats stats = call(mails -> mails.setPaused(SHELL, false));
-        System.out.printf("The outbox is running. %,d mails are due.%n", stats.due());
+        System.out.printf("The outbox is running. %,d emails are due.%n", stats.due());
+    }
+
+    @Command(description = "List the addresses that no email is sent to.")
+    void suppressions(
+            @Option(names = "--limit", defaultValue = "20", description = "Maximum rows. Defaults to 20.") int limit,
+            @Option(names = "--json", description = "Print JSON.") boolean json) throws IOException {
+        Page<Suppression> page = call(mails -> mails.suppressions(SHELL, new Page.Request(null, Math.max(1, limit))));
+        if (json) {
+            printJson(page.items());
+        } else {
+            page.items().forEach(item ->
+                    System.out.printf("%s  %s  %s%n", item.address(), seconds(item.suppressedAt()), item.reply()));
+        }
+        if (page.next() != null) {
+            System.err.printf("Showing the first %d. Use --limit to see more.%n", limit);
+        }
+    }
+
+    @Command(description = "Allow emails to a suppressed address again.")
+    void lift(@Parameters(paramLabel = "ADDRESS") EmailAddress address) throws IOException {
+        call(mails -> {
+            mails.liftSuppression(SHELL, address.value());
+            return null;
+        });
+        System.out.println(address.value() + " is no longer suppressed.");
+    }
+
+    /** @return null if a single email was selected by its ID */
+    private DeadFilter filter(EmailSelection chosen) throws IOException {
+        chosen.validate();
+        return chosen.id != null ? null : call(mails -> mails.transactions().call(tx -> chosen.filter(tx.mailDesk())));
     }
 
     private <T> T call(Function<Mails, T> work) throws IOException {
@@ -204,7 +195,7 @@ final class OutboxCommands {
         mail.log().forEach(attempt ->
                 System.out.printf("attempt    %s  %s%n", seconds(attempt.at()), attempt.text()));
         if (mail.uncertain()) {
-            System.out.println("uncertain  It may have arrived more than once, or although it is not sent.");
+            System.out.println("uncertain  An attempt had no clear result and may have delivered this email.");
         }
     }
 

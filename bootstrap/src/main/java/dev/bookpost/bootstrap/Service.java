@@ -3,12 +3,15 @@ package dev.bookpost.bootstrap;
 import static java.util.Objects.requireNonNullElse;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.bootstrap.settings.DatabaseUrl;
 import dev.bookpost.db.Migrations;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.http.pages.InboxPages;
 import dev.bookpost.smtp.outbox.Relay.Security;
 import java.io.IOException;
+import java.net.Socket;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.UUID;
 import picocli.CommandLine.ExitCode;
 
@@ -26,14 +29,43 @@ final class Service {
 
     static int run(Settings settings, boolean sample) throws IOException, InterruptedException {
         System.setProperty("bookpost.log", settings.logFormat.name().toLowerCase(Locale.ROOT)); // before the first line
+        if (!settings.check()) {
+            return ExitCode.USAGE;
+        }
         Service service = new Service(settings);
         Runtime.getRuntime().addShutdownHook(new Thread(service.running::close));
         if (settings.embedded) {
             service.embedDatabase(sample);
-            service.embedInbox();
             service.embedKafka();
         }
+        service.loadSecretKey();
+        service.choosePorts();
+        if (settings.embedded) {
+            service.embedInbox();
+        }
         return service.run();
+    }
+
+    private void loadSecretKey() throws IOException {
+        if (settings.secretKey == null && (settings.embedded || Boolean.getBoolean("bookpost.packaged"))) {
+            settings.secretKey = SecretKeyFile.readOrCreate(settings.dataDir);
+            System.out.printf("The secret key is in %s. Keep a copy, and give every process the same key.%n",
+                    SecretKeyFile.in(settings.dataDir).toAbsolutePath());
+        }
+    }
+
+    /** Replaces port 0 before anything starts, because links in emails contain the port. */
+    private void choosePorts() throws IOException {
+        try (Socket http = new Socket(); Socket management = new Socket()) {
+            if (settings.httpPort == 0) {
+                http.bind(null);
+                settings.httpPort = http.getLocalPort();
+            }
+            if (Objects.equals(settings.managementPort, 0)) {
+                management.bind(null);
+                settings.managementPort = management.getLocalPort();
+            }
+        }
     }
 
     private void embedDatabase(boolean sample) throws IOException {
@@ -83,20 +115,31 @@ final class Service {
     }
 
     private int run() throws InterruptedException {
-        if (!settings.check()) {
-            return ExitCode.USAGE;
+        if (settings.secretKey == null) {
+            System.err.println("bookpost: BOOKPOST_SECRET_KEY is not set, so anyone who can read the database can use"
+                    + " the password reset links in queued emails. Generate a key with: openssl rand -hex 32");
         }
+        TimeZoneData timeZones = TimeZoneData.installed();
+        timeZones.printWarning();
         running.add(new Bookpost(settings, inbox));
-        System.out.printf("%nPostgreSQL at %s%n", settings.dbUrl.replaceAll("jdbc:postgresql://|[?].*", ""));
+        System.out.printf("%nTime zones: tzdb %s%n", timeZones.version());
+        System.out.printf("PostgreSQL at %s%n", DatabaseUrl.parse(settings.dbUrl).orElseThrow().address());
         System.out.printf("SMTP relay at %s%n", settings.relay());
         if (settings.useKafka()) {
             System.out.printf("Kafka at %s%n", settings.kafkaBootstrap);
         }
+        if (settings.managementPort != null) {
+            String host = requireNonNullElse(settings.legacy.managementHost, settings.httpHost);
+            System.out.printf("Monitoring at %s:%d%n", host, settings.managementPort);
+        }
+        if (settings.roles.contains(Settings.ProcessRole.HTTP)) {
+            System.out.printf("Listening  at %s:%d%n", settings.httpHost, settings.httpPort);
+        }
         if (inbox != null) {
-            System.out.printf("Its mails  at %s/inbox?secret=%s%n", settings.publicUrl, inbox.secret());
+            System.out.printf("Inbox      at %s/inbox?secret=%s%n", settings.publicUrl, inbox.secret());
         }
         if (owner != null) {
-            System.out.printf("The studio at %s/studio/day (%s)%n", settings.publicUrl, owner);
+            System.out.printf("Studio     at %s/studio/day (%s)%n", settings.publicUrl, owner);
         }
         System.out.printf("Bookpost   at %s%n%n", settings.publicUrl);
         Thread.currentThread().join();

@@ -2,6 +2,9 @@ package dev.bookpost.bootstrap;
 
 import dev.bookpost.application.outbox.DispatcherSettings;
 import dev.bookpost.bootstrap.legacy.LegacySettings;
+import dev.bookpost.bootstrap.settings.DatabaseUrl;
+import dev.bookpost.bootstrap.settings.Secrets;
+import dev.bookpost.bootstrap.settings.SettingsFile;
 import dev.bookpost.domain.member.Passwords;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.RelayCheck;
@@ -11,17 +14,18 @@ import dev.bookpost.smtp.outbox.Relay;
 import dev.bookpost.smtp.outbox.Relay.Security;
 import dev.bookpost.smtp.outbox.SmtpRelayCheck;
 import java.io.IOException;
-import java.io.Reader;
-import java.io.UncheckedIOException;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -36,79 +40,83 @@ public final class Settings extends DatabaseSettings {
 
     public enum LogFormat { TEXT, JSON }
 
-    @Option(names = "--roles", split = ",", description = "What this process does: ${COMPLETION-CANDIDATES}.")
+    @Option(names = "--roles", split = "\\h*,\\h*", splitSynopsisLabel = ",",
+            description = "Roles of this process: ${COMPLETION-CANDIDATES}.")
     public Set<ProcessRole> roles = EnumSet.of(ProcessRole.HTTP, ProcessRole.DISPATCHER);
 
-    @Option(names = "--http-host", description = "Address on which to listen.")
+    @Option(names = "--http-host", description = "Address to listen on.")
     public String httpHost = "127.0.0.1";
-    @Option(names = "--http-port", description = "Port on which to listen; 0: any free one.")
+    @Option(names = "--http-port", description = "Port to listen on. 0 picks a free port.")
     public int httpPort = 8080;
     @Option(names = "--management-port",
-            description = "Port of health and metrics. Without it health is on the port of all else.")
+            description = "Port for health and metrics. Without it, health is served on the HTTP port.")
     public Integer managementPort;
-    @Option(names = "--public-url", description = "Where people find the service. Links in mails begin with it.")
+    @Option(names = "--public-url", description = "Public base URL of the service, used for links in emails.")
     public String publicUrl;
-    @Option(names = "--trusted-proxies", description = "Whose X-Forwarded-For is believed: addresses and networks.")
+    @Option(names = "--trusted-proxies",
+            description = "Addresses and networks whose X-Forwarded-For header is trusted.")
     public String trustedProxies = "";
-    @Option(names = "--throttle-factor", description = "How many times the usual limits against abuse.")
+    @Option(names = "--throttle-factor", description = "Multiplier for the HTTP rate limits.")
     public int throttleFactor = 1;
 
-    @Option(names = "--smtp-host", description = "The relay that sends the mails.")
+    @Option(names = "--smtp-host", description = "Host name of the mail server.")
     public String smtpHost;
-    @Option(names = "--smtp-port", description = "Its port. Usually 587 for STARTTLS, 465 for TLS.")
+    @Option(names = "--smtp-port",
+            description = "Port of the mail server. Defaults to 587 for STARTTLS, 465 for TLS, otherwise 25.")
     public Integer smtpPort;
-    @Option(names = "--smtp-user", description = "The account at the relay.")
+    @Option(names = "--smtp-user", description = "User name for the mail server.")
     public String smtpUser;
-    @Option(names = "--smtp-password", description = "The password of that account.")
+    @Option(names = "--smtp-password", description = "Password for the mail server.")
     public String smtpPassword;
-    @Option(names = "--smtp-security", description = "How the connection is encrypted: ${COMPLETION-CANDIDATES}.")
+    @Option(names = "--smtp-security", description = "Encryption of SMTP connections: ${COMPLETION-CANDIDATES}.")
     public Security smtpSecurity = Security.STARTTLS;
-    @Option(names = "--smtp-connections", description = "How many mails are sent at the same time.")
+    @Option(names = "--smtp-connections", description = "Number of emails sent concurrently.")
     public int smtpConnections = 4;
 
-    @Option(names = "--mail-from", description = "Sender of all mails.")
+    @Option(names = "--mail-from", description = "Sender address of all emails.")
     public EmailAddress mailFrom;
-    @Option(names = "--mail-domain", description = "Domain in the ids of mails, if not that of the sender.")
+    @Option(names = "--mail-domain", description = "Domain in Message-ID headers. Defaults to the sender's.")
     public String mailDomain;
-    @Option(names = "--operators-mail", description = "Where requests for approval are mailed.")
+    @Option(names = "--operators-mail", description = "Address that receives approval requests.")
     public EmailAddress operatorsMail;
 
-    @Option(names = "--outbox-poll", description = "How often to look for due mails.")
+    @Option(names = "--outbox-poll", description = "How often to check for due emails.")
     public Duration outboxPoll = Duration.ofSeconds(1);
-    @Option(names = "--outbox-batch", description = "The most mails of one claim.")
+    @Option(names = "--outbox-batch", description = "Maximum number of emails claimed at once.")
     public int outboxBatch = 20;
-    @Option(names = "--outbox-lease", description = "How long a claimed mail belongs to its process.")
+    @Option(names = "--outbox-lease", description = "How long a claimed email is reserved for its process.")
     public Duration outboxLease = Duration.ofSeconds(60);
-    @Option(names = "--outbox-send-deadline", description = "When a send is cut off.")
+    @Option(names = "--outbox-send-deadline", description = "Timeout for sending one email.")
     public Duration outboxSendDeadline = Duration.ofSeconds(20);
-    @Option(names = "--outbox-max-attempts", description = "Rejections after which a mail is dead.")
+    @Option(names = "--outbox-max-attempts", description = "Number of failed attempts after which an email is dead.")
     public int outboxMaxAttempts = 3;
-    @Option(names = "--outbox-retry-delay", description = "From a rejection to the next attempt.")
+    @Option(names = "--outbox-retry-delay", description = "Delay before a failed email is retried.")
     public Duration outboxRetryDelay = Duration.ofSeconds(60);
-    @Option(names = "--history-retention", description = "How long finished mails stay on record.")
+    @Option(names = "--history-retention", description = "How long finished and dead emails are kept.")
     public Duration historyRetention = Duration.ofDays(30);
 
-    @Option(names = "--kafka-bootstrap", description = "Kafka brokers of publisher and consumer: host:port,host:port.")
+    @Option(names = "--kafka-bootstrap", description = "Kafka brokers, as host:port,host:port.")
     public String kafkaBootstrap;
-    @Option(names = "--kafka-topic", description = "The topic of the mails. It is made if it is missing.")
+    @Option(names = "--kafka-topic", description = "Kafka topic for emails. It is created if it is missing.")
     public String kafkaTopic = "bookpost-mails";
-    @Option(names = "--kafka-group", description = "The consumer group that shares the mails.")
+    @Option(names = "--kafka-group", description = "Kafka consumer group.")
     public String kafkaGroup = "bookpost";
-    @Option(names = "--kafka-client-config", description = "Properties file for Kafka's clients, for TLS and SASL.")
+    @Option(names = "--kafka-client-config",
+            description = "Properties file for the Kafka clients, such as TLS and SASL.")
     public Path kafkaClientConfig;
 
     @Option(names = "--require-confirmed-email", arity = "1",
-            description = "Whether bookings wait until a new member's address is confirmed. Not in demo.")
+            description = "Hold bookings until the member's address is confirmed. Defaults to true, except in the demo.")
     public Boolean requireConfirmedEmail;
-    @Option(names = "--admin-email", description = "An operator who is there from the first start on.")
+    @Option(names = "--admin-email", description = "Address of an operator to create at startup.")
     public EmailAddress adminEmail;
-    @Option(names = "--admin-password", description = "The first password of that operator.")
+    @Option(names = "--admin-password", description = "Initial password for that operator.")
     public String adminPassword;
 
     @Option(names = "--secret-key", description = "Encrypts the links in queued emails. At least 32 characters.")
     public String secretKey;
 
-    @Option(names = "--log-format", description = "How the log is written: ${COMPLETION-CANDIDATES}.")
+    @Option(names = "--log-format", description = "Log format: ${COMPLETION-CANDIDATES}.")
     public LogFormat logFormat = LogFormat.TEXT;
 
     @Mixin
@@ -120,21 +128,33 @@ public final class Settings extends DatabaseSettings {
     /** Each as a line of a properties file. */
     List<String> inForce() {
         return command.options().stream()
-                .filter(option -> option.getValue() != null && !option.usageHelp() && !option.versionHelp())
-                .map(option -> SettingsSource.nameOf(option) + "=" + (option.longestName().endsWith("-password")
-                        ? "***"
-                        : option.getValue().toString()
-                                .replaceAll("EmailAddress\\[value=|[\\[\\] ]", "")
-                                .replaceAll("(?<=password=)[^&]*", "***")))
+                .filter(option -> option.getValue() != null && !option.inherited())
+                .filter(option -> !option.usageHelp() && !option.versionHelp())
+                .map(option -> SettingsSource.nameOf(option) + "=" + display(option).replace("\\", "\\\\"))
                 .toList();
+    }
+
+    /** Returns the current value of an option, masked if it is a secret. */
+    static String display(OptionSpec option) {
+        String text = switch (option.<Object>getValue()) {
+            case null -> "";
+            case EmailAddress address -> address.value();
+            case Collection<?> items -> items.stream().map(String::valueOf).collect(Collectors.joining(","));
+            case Object value -> value.toString();
+        };
+        return text.isEmpty() ? "" : Secrets.mask(SettingsSource.nameOf(option), text);
     }
 
     /** @return whether the service can start; if not, it has said why */
     boolean check() {
-        List<String> unknown = ((SettingsSource) command.defaultValueProvider()).unknown(command);
-        unknown.forEach(name -> System.err.println("bookpost: " + name + " is not a setting of Bookpost."));
+        if (publicUrl != null) {
+            publicUrl = publicUrl.replaceFirst("/+$", "");
+        }
+        SettingsSource source = (SettingsSource) command.defaultValueProvider();
+        CommandErrors.print(source.warnings());
+        CommandErrors.print(legacy.warnings());
         List<String> faults = faults();
-        faults.forEach(fault -> System.err.println("bookpost: " + fault));
+        CommandErrors.print(faults);
         return faults.isEmpty();
     }
 
@@ -158,10 +178,10 @@ public final class Settings extends DatabaseSettings {
     Topic topic() {
         Path file = kafkaClientConfig;
         Properties clientConfig = new Properties();
-        try (Reader reader = file == null ? Reader.nullReader() : Files.newBufferedReader(file)) {
-            clientConfig.load(reader);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        try {
+            clientConfig.load(new StringReader(file == null ? "" : SettingsFile.readText(file)));
+        } catch (IOException | IllegalArgumentException e) {
+            throw new IllegalArgumentException("BOOKPOST_KAFKA_CLIENT_CONFIG: " + e.getMessage(), e);
         }
         clientConfig.put("bootstrap.servers", kafkaBootstrap);
         clientConfig.put("group.id", kafkaGroup);
@@ -178,33 +198,43 @@ public final class Settings extends DatabaseSettings {
     List<String> faults() {
         Map<String, Boolean> faults = new LinkedHashMap<>();
         faults.put("BOOKPOST_DB_URL is missing.", dbUrl == null && !embedded);
+        faults.put(DatabaseUrl.invalid("BOOKPOST_DB_URL"), dbUrl != null && DatabaseUrl.parse(dbUrl).isEmpty());
+        faults.put(DatabaseUrl.invalid("BOOKPOST_DB_MIGRATE_URL"),
+                dbMigrateUrl != null && DatabaseUrl.parse(dbMigrateUrl).isEmpty());
+        faults.put("BOOKPOST_SECRET_KEY must have at least 32 characters. Generate one with: openssl rand -hex 32",
+                secretKey != null && secretKey.length() < SecretKeyFile.MIN_LENGTH);
+        faults.put("BOOKPOST_ROLES must name at least one role.", roles.isEmpty());
+        legacy.errors().forEach(error -> faults.put(error, true));
         faults.put("BOOKPOST_SMTP_HOST is missing.", smtpHost == null && !embedded);
         faults.put("BOOKPOST_MAIL_FROM is missing.", mailFrom == null && !embedded);
         faults.put("BOOKPOST_PUBLIC_URL is missing.", publicUrl == null && !embedded);
-        faults.put("BOOKPOST_PUBLIC_URL must begin with http:// or https://, and have no slash at its end.",
+        faults.put("BOOKPOST_PUBLIC_URL must start with http:// or https:// and have no query or fragment.",
                 publicUrl != null && !publicUrl.matches("https?://[^?#]*[^/?#]"));
         faults.put("BOOKPOST_KAFKA_BOOTSTRAP is missing.", useKafka() && kafkaBootstrap == null && !embedded);
         faults.put("BOOKPOST_KAFKA_CLIENT_CONFIG cannot be read.",
                 kafkaClientConfig != null && !Files.isReadable(kafkaClientConfig));
-        faults.put("BOOKPOST_SMTP_SECURITY=none would send the password in clear. Use starttls or tls.",
+        faults.put("BOOKPOST_SMTP_SECURITY=none would send the password in clear text. Use starttls or tls.",
                 smtpSecurity == Security.NONE && smtpUser != null && smtpHost != null
                         && !smtpHost.matches("localhost|127\\..*|::1"));
-        faults.put("BOOKPOST_SMTP_USER and BOOKPOST_SMTP_PASSWORD need each other.",
+        faults.put("BOOKPOST_SMTP_USER and BOOKPOST_SMTP_PASSWORD must be set together.",
                 (smtpUser == null) != (smtpPassword == null));
-        faults.put("BOOKPOST_ADMIN_EMAIL and BOOKPOST_ADMIN_PASSWORD need each other.",
+        faults.put("BOOKPOST_ADMIN_EMAIL and BOOKPOST_ADMIN_PASSWORD must be set together.",
                 (adminEmail == null) != (adminPassword == null));
         faults.put("BOOKPOST_ADMIN_PASSWORD must have 10 to 128 characters.",
                 adminPassword != null && !Passwords.isAcceptable(adminPassword));
         Duration shortestLease = outboxSendDeadline.plus(DispatcherSettings.DEFAULT.margin());
-        faults.put("BOOKPOST_OUTBOX_LEASE must be longer than " + shortestLease + ", or no send could begin.",
+        faults.put("BOOKPOST_OUTBOX_LEASE must be longer than " + shortestLease + " to outlast the send deadline.",
                 outboxLease.compareTo(shortestLease) <= 0);
         for (OptionSpec option : command.options()) {
             boolean isPort = option.longestName().endsWith("-port");
             String rule = switch (option.getValue()) {
-                case Integer port when isPort && (port < 0 || port > 65_535) -> " must be a port, up to 65535.";
+                case Integer port when isPort && (port < 0 || port > 65_535) -> " must be a port from 0 to 65535.";
                 case Integer number when !isPort && number < 1 -> " must be 1 or more.";
+                case String host when option.longestName().endsWith("-host") && host.matches(".*[\\h/\"'“‘].*") ->
+                    " must be a host name or an IP address.";
+                case Duration time when time.isZero() && option.longestName().equals("--history-retention") -> "";
                 case Duration time when !time.isPositive() || time.toDays() > 3_650 ->
-                    " must be longer than nothing, and at most ten years.";
+                    " must be greater than zero and at most ten years.";
                 case null, default -> "";
             };
             faults.put(SettingsSource.nameOf(option) + rule, !rule.isEmpty());

@@ -2,12 +2,15 @@ package dev.bookpost.tests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.bootstrap.Main;
+import dev.bookpost.domain.text.Texts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -16,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The program as its commands show it, each run in a process of its own. */
+/** The program as its commands show it. */
 @Tag("slow")
 class CommandLineTest {
 
@@ -70,7 +73,7 @@ class CommandLineTest {
                 "BOOKPOST_HTTP_PORT=3\n", "BOOKPOST_HTTP_HOST=environment\n", "BOOKPOST_DATA_DIR=file\n",
                 "BOOKPOST_SMTP_PASSWORD=***\n");
         assertThat(run(Map.of("BOOKPOST_COLOUR", "red"), "config", "--embedded").err())
-                .isEqualTo("bookpost: BOOKPOST_COLOUR is not a setting of Bookpost.\n");
+                .isEqualTo("bookpost: BOOKPOST_COLOUR is not a Bookpost setting and is ignored.\n");
         Output missing = run(Map.of(), "config", "--config", folder.resolve("none").toString());
         assertThat(missing.code()).isEqualTo(2);
         assertThat(missing.err()).contains("none").hasLineCount(1);
@@ -80,7 +83,7 @@ class CommandLineTest {
     void operators_are_made_at_the_command_line() throws Exception {
         String email = Program.newEmail();
         Map<String, String> database = Map.of("BOOKPOST_DB_URL", Program.DATABASE);
-        assertThat(run(database, "operator", "add", email).out()).isEqualTo(email + " is now an operator.\n");
+        assertThat(runProcess(database, "operator", "add", email).out()).isEqualTo(email + " is now an operator.\n");
         assertThat(Program.signIn(email).get("/api/members/me").text("role")).isEqualTo("operator");
         assertThat(run(database, "operator", "remove", email).code()).isZero();
         assertThat(Program.signIn(email).get("/api/members/me").text("role")).isEqualTo("member");
@@ -97,16 +100,24 @@ class CommandLineTest {
         assertThat(line).contains("SENT", "member-welcome", email);
         String id = line.substring(0, line.indexOf(' '));
         assertThat(run(database, "outbox", "show", id, "--json").out()).contains("\"lastReplyCode\" : 250");
-        assertThat(run(database, "outbox", "requeue", id).err()).isEqualTo("bookpost: This is no longer possible.\n");
+        assertThat(run(database, "outbox", "requeue", id).err())
+                .isEqualTo("bookpost: " + new Texts(Locale.ENGLISH).get("refusal.wrong-state") + "\n");
         assertThat(run(database, "outbox", "requeue").code()).isEqualTo(2);
     }
 
+    private static Output run(Map<String, String> environment, String... arguments) {
+        Cli result = Cli.run(environment, arguments);
+        // Services of other tests log to the same stream.
+        return new Output(result.code(), result.out(), result.err().replaceAll("(?m)^(?!bookpost: ).*\n", ""));
+    }
+
     /** A password is on its input. */
-    private static Output run(Map<String, String> environment, String... arguments)
+    private static Output runProcess(Map<String, String> environment, String... arguments)
             throws IOException, InterruptedException {
         List<String> command = Stream.concat(
                         Stream.of(
                                 ProcessHandle.current().info().command().orElseThrow(), "-Djdk.console=java.base",
+                                "-XX:TieredStopAtLevel=1",
                                 "-cp", System.getProperty("java.class.path"), Main.class.getName()),
                         Stream.of(arguments))
                 .toList();

@@ -21,7 +21,7 @@ class FirstOperatorTest {
     @Test
     void the_operator_of_the_settings_is_there_at_once_and_another_password_is_not_taken_silently() {
         ListAppender<ILoggingEvent> log = new ListAppender<>();
-        ((Logger) LoggerFactory.getLogger(Bookpost.class)).addAppender(log);
+        ((Logger) LoggerFactory.getLogger("dev.bookpost.bootstrap.BookingService")).addAppender(log);
         log.start();
         assertThat(signInAfterStart("the first one", "the first one")).isEqualTo(201);
         assertThat(log.list).isEmpty();

@@ -1,0 +1,101 @@
+package dev.bookpost.bootstrap;
+
+import dev.bookpost.bootstrap.legacy.LegacyValues;
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
+import dev.bookpost.domain.outbox.MailDesk.DeadMail;
+import dev.bookpost.domain.outbox.MailDesk.Filter;
+import dev.bookpost.domain.outbox.Reason;
+import java.io.Console;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** The options of {@code outbox requeue} and {@code outbox discard}: one email, or the dead emails that match. */
+@NullMarked
+final class EmailSelection {
+
+    @Parameters(paramLabel = "ID", arity = "0..1", description = "ID of a single email.")
+    @Nullable
+    UUID id;
+
+    @Option(names = "--all", description = "Select all dead emails.")
+    boolean all;
+
+    @Option(names = "--kind", description = "Kind of email, such as booking-confirmed.")
+    @Nullable
+    String kind;
+
+    @Option(
+            names = "--reason",
+            converter = LegacyValues.DeadReason.class,
+            description = "Why the email is dead: ${COMPLETION-CANDIDATES}.")
+    @Nullable
+    Reason reason;
+
+    @Option(
+            names = "--dead-before",
+            description = "Select emails that died before a time, such as 2027-03-14T02:30:00Z.")
+    @Nullable
+    Instant deadBefore;
+
+    @Option(names = "--limit", description = "Select at most this many, oldest first.")
+    @Nullable
+    Integer limit;
+
+    @Option(names = "--dry-run", description = "Count the emails without changing them.")
+    boolean dryRun;
+
+    @Option(names = "--yes", description = "Do not ask for confirmation. Required in scripts.")
+    boolean yes;
+
+    @Spec(Spec.Target.MIXEE)
+    @Nullable
+    CommandSpec command;
+
+    void validate() {
+        boolean filtered = all || kind != null || reason != null || deadBefore != null;
+        if ((id != null) == (filtered || dryRun)) {
+            throw usage("Give either an ID, or --all, --kind, --reason or --dead-before.");
+        }
+        if (limit != null && (id != null || limit < 1)) {
+            throw usage("--limit must be 1 or more and cannot be combined with an ID.");
+        }
+    }
+
+    private ParameterException usage(String message) {
+        return new ParameterException(Objects.requireNonNull(command).commandLine(), message);
+    }
+
+    DeadFilter filter(MailDesk desk) {
+        DeadFilter matching = new DeadFilter(new Filter(kind, null, null, null), null, reason, deadBefore);
+        if (limit == null) {
+            return matching;
+        }
+        List<UUID> oldest =
+                desk.findDead(matching, 0, limit).stream().map(DeadMail::id).toList();
+        return new DeadFilter(matching.mails(), oldest, reason, deadBefore);
+    }
+
+    @SuppressWarnings("SystemConsoleNull") // The launcher selects the console that is null without a terminal.
+    boolean confirm(String action, int count) {
+        if (dryRun || yes) {
+            return !dryRun;
+        }
+        Console console = System.console();
+        if (console == null) {
+            System.err.println("bookpost: Nothing was changed. Add --yes to confirm.");
+            return false;
+        }
+        return String.valueOf(console.readLine("%s %,d emails? [y/N] ", action, count))
+                .matches("\\s*[yY].*");
+    }
+}

@@ -1,0 +1,42 @@
+package dev.bookpost.bootstrap.legacy;
+
+import dev.bookpost.domain.outbox.Reason;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/** Converters that also accept option values as version 0.1 spelled them. */
+@NullMarked
+public final class LegacyValues {
+
+    private LegacyValues() {}
+
+    /** Accepts {@code booking:ID} and {@code member:ID} as well as a bare ID. */
+    public static final class Reference implements ITypeConverter<UUID> {
+
+        @Override
+        public UUID convert(String text) {
+            try {
+                return UUID.fromString(text.replaceFirst("^(booking|member):", ""));
+            } catch (IllegalArgumentException e) {
+                throw new TypeConversionException("'" + text + "' is not the ID of a booking or member");
+            }
+        }
+    }
+
+    /** Accepts {@code uncertain}, which is now part of {@link Reason#LOST}. */
+    public static final class DeadReason implements ITypeConverter<Reason> {
+
+        @Override
+        public Reason convert(String text) {
+            try {
+                return text.equalsIgnoreCase("uncertain") ? Reason.LOST : Reason.valueOf(text.toUpperCase(Locale.ROOT));
+            } catch (IllegalArgumentException e) {
+                throw new TypeConversionException("'" + text + "' is not one of " + List.of(Reason.values()));
+            }
+        }
+    }
+}
