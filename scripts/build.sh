@@ -1,0 +1,122 @@
+# Part of the launcher: builds the application when its sources have changed.
+
+work=$root/target
+[ -w "$root" ] || work=$cache/checkouts/$(echo "$root" | cksum | cut -d ' ' -f 1)
+runs=$work/runs
+java_options=(
+  --enable-native-access=ALL-UNNAMED -Dorg.jooq.no-logo=true -Dorg.jooq.no-tips=true
+  -Djdk.console=java.base -Dstdout.encoding=UTF-8
+)
+short_run=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC)
+
+# maven DIRECTORY ARGUMENT...
+maven() {
+  local options=-XX:TieredStopAtLevel=1
+  # Maven's own libraries use features that newer JDKs warn about.
+  [ "$java_version" -lt 24 ] || options+=' --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow'
+  (cd "$1" && env -u BOOKPOST_YES -u BOOKPOST_JDK_URL -u BOOKPOST_JDK_DIR MAVEN_OPTS="$options ${MAVEN_OPTS:-}" \
+    mvn --batch-mode --threads 2 --no-transfer-progress -Dstyle.color=never "${@:2}")
+}
+
+# Runs find with the given expression over the project's own files, leaving out build output and data directories.
+find_sources() (
+  cd "$root"
+  shopt -s nullglob
+  paths=(pom.xml bookpost LICENSE ./*.md .mvn config docs ops packaging scripts)
+  for pom in */pom.xml; do
+    paths+=("${pom%/*}")
+  done
+  find "${paths[@]}" -name target -prune -o "$@"
+)
+
+copy_sources() {
+  rm -rf "$1"
+  mkdir -p "$1"
+  find_sources -type f -print0 | (cd "$root" && tar -cf - --null -T -) | tar -xf - -C "$1" --no-same-owner
+  chmod -R u+w "$1"
+}
+
+show_progress() {
+  local line module='Building Bookpost (.*) [0-9][^ ]* {1,}(\[[0-9]+/[0-9]+\])'
+  while IFS= read -r line; do
+    if [[ $line =~ $module ]]; then
+      say "  ${BASH_REMATCH[2]} ${BASH_REMATCH[1]} (${SECONDS}s)"
+    fi
+  done
+}
+
+# compile DIRECTORY ARGUMENT...
+# Builds a copy of the sources: the checkout may be read-only, and verify must not find classes that skipped the linters.
+compile() {
+  say 'Building. The first build downloads libraries and takes a few minutes.'
+  copy_sources "$1"
+  if ! maven "$1" package --also-make -Dmaven.test.skip=true -DskipLint "${@:2}" 2>&1 | tee "$1.log" | show_progress; then
+    grep -m 10 '^\[ERROR\]' "$1.log" >&2 || tail -n 10 "$1.log" >&2
+    fail "The build failed. The full log is in $1.log"
+  fi
+}
+
+# The file "built" names the directory of the latest build, and is as old as the start of that build.
+is_outdated() {
+  [ -d "$(cat "$runs/built" 2>/dev/null)" ] || return 0
+  [ -n "$(find_sources \( -path '*/src/main*' -o -name pom.xml \) -newer "$runs/built" -print)" ]
+}
+
+# Each build gets its own directory, because a running process needs its jars until it exits.
+build() {
+  local run old
+  run=$runs/$(date +%s)-$$
+  mkdir -p "$run"
+  echo "$run" >"$run/built"
+  compile "$run/build" -pl bootstrap
+  mv "$run"/build/bootstrap/target/{lib,lib-kafka,bootstrap-*.jar} "$run"
+  rm -rf "$run/build"
+  say '  Preparing for faster startup'
+  train "$run"
+  for old in "$runs"/*/; do
+    if [ "$old" != "$run/" ] && [ "$old/built" -ot "$runs/built" ] && has pgrep &&
+      ! pgrep -f "/runs/$(basename "$old")/" >/dev/null; then
+      rm -rf "$old"
+    fi
+  done
+  mv "$run/built" "$runs/built"
+}
+
+# Archives the classes that the service and a command load. If this fails, they only start more slowly.
+train() (
+  port=$((20000 + RANDOM % 10000)) option=ArchiveClassesAtExit deadline=$((SECONDS + 60))
+  [ "$java_version" -lt 25 ] || option=AOTCacheOutput
+  data=$(mktemp -d)
+  # The caller's settings are left out: they may name a production database.
+  java=(env -i PATH="$PATH" LC_ALL="$utf8_locale" "$JAVA_HOME/bin/java" "${java_options[@]}" -cp "$1/*:$1/lib/*")
+  "${java[@]}" "-XX:$option=$1/service-$java_version" \
+    dev.bookpost.bootstrap.Main serve --embedded --http-port "$port" --data-dir "$data" >"$1/training.log" 2>&1 &
+  service=$!
+  trap 'kill "$service" 2>/dev/null || true; wait; rm -rf "$data"' EXIT
+  until grep -qs '^Bookpost  *at' "$1/training.log"; do
+    kill -0 "$service" 2>/dev/null || exit 0
+    [ "$SECONDS" -lt "$deadline" ] || exit 0
+    sleep 0.2
+  done
+  for path in /health/ready /; do
+    (exec 3<>"/dev/tcp/127.0.0.1/$port" && printf 'GET %s HTTP/1.0\r\n\r\n' "$path" >&3 && cat <&3) >/dev/null 2>&1 || true
+  done
+  "${java[@]}" "-XX:$option=$1/command-$java_version" "${short_run[@]}" \
+    dev.bookpost.bootstrap.Main outbox stats --data-dir "$data" >/dev/null 2>&1 || true
+)
+
+# Sets app to the directory of an up-to-date build.
+build_if_outdated() {
+  require_jdk
+  if is_outdated; then
+    require mvn
+    mkdir -p "$runs"
+    exec 9>"$runs/lock"
+    ! has flock || flock 9 # Concurrent starts share one build. macOS has no flock, so there each makes its own.
+    if is_outdated; then
+      build 9>&-
+    fi
+    exec 9>&-
+  fi
+  app=$(cat "$runs/built")
+}

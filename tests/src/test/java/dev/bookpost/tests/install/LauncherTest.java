@@ -1,0 +1,228 @@
+package dev.bookpost.tests.install;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dev.bookpost.bootstrap.Main;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.MessageDigest;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+
+/** Runs a copy of the launcher on a simulated system: basic tools, scripts in place of the others, and no JDK. */
+class LauncherTest {
+
+    private static final String BASIC_TOOLS =
+            "bash cat chmod cksum curl cut date dirname env find grep gzip mkdir mktemp "
+                    + "mv readlink rm sed sha256sum shasum sort tail tar tee touch";
+
+    @TempDir
+    private Path home;
+
+    private final Map<String, String> environment = new HashMap<>();
+    private final List<String> requests = new CopyOnWriteArrayList<>();
+    private HttpServer downloads;
+
+    @BeforeEach
+    void createSystem() throws Exception {
+        shell("""
+                mkdir -p bin server "my checkout"/{.mvn,config,docs,ops,packaging}
+                cp -R "$PROJECT"/{bookpost,scripts,pom.xml,LICENSE} "my checkout"
+                ln -s "../my checkout/bookpost" bin/bookpost
+                for tool in %s; do ! command -v $tool || ln -s "$(command -v $tool)" bin; done
+                """.formatted(BASIC_TOOLS));
+        script("bin/mvn", "echo \"mvn on $JAVA_HOME: $*\"");
+        script("bin/id", "echo 1000");
+        platform("Linux", "x86_64");
+        downloads = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", this::serve);
+        downloads.start();
+        environment.putAll(Map.of(
+                "PATH",
+                home + "/bin",
+                "HOME",
+                home.toString(),
+                "XDG_CACHE_HOME",
+                "",
+                "JAVA_HOME",
+                "",
+                "BOOKPOST_JDK_DIR",
+                home + "/jdks",
+                "BOOKPOST_YES",
+                "true",
+                "BOOKPOST_JDK_URL",
+                "http://127.0.0.1:" + downloads.getAddress().getPort()));
+    }
+
+    @AfterEach
+    void cleanUp() throws Exception {
+        downloads.stop(0);
+        shell("rm -r bin"); // JUnit would log a warning for each link in it.
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Linux, x86_64, linux/x64, .",
+        "Linux, aarch64, linux/aarch64, .",
+        "Darwin, arm64, mac/aarch64, Contents/Home"
+    })
+    void a_missing_jdk_is_downloaded_once(String system, String processor, String build, String layout)
+            throws Exception {
+        platform(system, processor);
+        publishJdk(layout);
+
+        assertThat(launch(0, "format")).contains("mvn on " + home + "/.cache/bookpost/jdk/");
+        launch(0, "format");
+
+        assertThat(requests)
+                .containsExactly(
+                        "/v3/binary/latest/25/ga/" + build + "/jdk/hotspot/normal/eclipse",
+                        "/jdk.tgz.sha256.txt",
+                        "/jdk.tgz");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "echo extra >> server/jdk.tgz, checksum does not match",
+        ": > server/jdk.tgz.sha256.txt, checksum does not match",
+        "rm server/jdk.tgz.sha256.txt, Could not download"
+    })
+    void an_unverified_download_is_not_kept(String damage, String message) throws Exception {
+        publishJdk(".");
+        shell(damage);
+
+        assertThat(launch(1, "format")).contains(message);
+        assertThat(shell("find .cache -type f")).isEmpty();
+    }
+
+    @Test
+    void nothing_is_downloaded_without_consent() throws Exception {
+        environment.remove("BOOKPOST_YES");
+        assertThat(launch(1, "format")).contains("JDK 21", "BOOKPOST_YES=true");
+        assertThat(requests).isEmpty();
+    }
+
+    @Test
+    void a_jdk_on_the_path_is_used_when_the_others_are_too_old() throws Exception {
+        environment.put("JAVA_HOME", jdk("jdks/old", 17).toString());
+        Path current = jdk("elsewhere", 21);
+        script("bin/javac", "echo '    java.home = " + current + "' >&2");
+
+        assertThat(launch(0, "format")).contains("mvn on " + current);
+    }
+
+    @Test
+    void a_system_without_a_package_of_jdk_21_does_not_install_an_older_one() throws Exception {
+        script("bin/id", "echo 0");
+        script("bin/apt-get", "echo apt-get \"$@\"");
+        script("bin/apt-cache", "true");
+        publishJdk(".");
+
+        assertThat(launch(0, "format")).contains("apt-get update", "Temurin").doesNotContain("install");
+    }
+
+    @Test
+    void a_failed_build_shows_its_progress_and_the_reason() throws Exception {
+        jdk("jdks/current", 21);
+        script("bin/mvn", "echo '[INFO] Building Bookpost domain 1.0    [2/9]'; echo 'No space left'; exit 1");
+
+        assertThat(launch(1, "demo")).contains("[2/9] domain", "No space left", "The build failed");
+    }
+
+    @Test
+    void every_command_of_the_program_is_passed_on() throws Exception {
+        jdk("jdks/current", 21);
+        shell("mkdir -p 'my checkout/target/runs' && pwd > 'my checkout/target/runs/built'");
+
+        for (String command : new CommandLine(Main.class).getSubcommands().keySet()) {
+            assertThat(launch(0, command, "a file")).contains("Main|" + command + "|a file|");
+        }
+        assertThat(launch(2, "sevre")).contains("Unknown command: sevre");
+    }
+
+    @Test
+    void windows_users_are_pointed_to_wsl() throws Exception {
+        platform("MINGW64_NT-10.0", "x86_64");
+        assertThat(launch(1, "demo")).contains("WSL");
+    }
+
+    @Test
+    void the_launcher_avoids_what_macos_and_bash_3_lack() throws Exception {
+        assertThat(shell("cat \"$PROJECT\"/bookpost \"$PROJECT\"/scripts/*.sh").lines())
+                .noneMatch(Pattern.compile(
+                                "[@!+]\\(|mapfile|readarray|(declare|local) -[Agn]|&>>|\\|&|;&|(,,|\\^\\^)}|wait -n| timeout |readlink -f|sed -i")
+                        .asPredicate());
+    }
+
+    private String launch(int status, String... arguments) throws Exception {
+        String[] command = Stream.concat(Stream.of(home + "/bin/bookpost"), Stream.of(arguments))
+                .toArray(String[]::new);
+        return new Shell(home, environment).run(command).expect(status);
+    }
+
+    private String shell(String script) throws Exception {
+        return new Shell(home, Map.of("PROJECT", Shell.PROJECT.toString()))
+                .run("bash", "-ec", script)
+                .expect(0);
+    }
+
+    private void script(String path, String body) throws IOException {
+        Path file = home.resolve(path).normalize();
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, "#!/bin/sh\n" + body + "\n");
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
+    }
+
+    private void platform(String system, String processor) throws IOException {
+        script("bin/uname", "if [ $1 = -s ]; then echo %s; else echo %s; fi".formatted(system, processor));
+    }
+
+    private Path jdk(String path, int version) throws IOException {
+        script(path + "/bin/javac", "true");
+        script(path + "/bin/java", "printf '%s|' \"$@\"");
+        Files.writeString(home.resolve(path + "/release"), "JAVA_VERSION=\"" + version + ".0.1\"\n");
+        return home.resolve(path);
+    }
+
+    private void publishJdk(String layout) throws Exception {
+        jdk("jdk-25/" + layout, 25);
+        shell("tar -czf server/jdk.tgz jdk-25");
+        byte[] checksum =
+                MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(home.resolve("server/jdk.tgz")));
+        Files.writeString(
+                home.resolve("server/jdk.tgz.sha256.txt"), HexFormat.of().formatHex(checksum) + "  jdk.tgz\n");
+    }
+
+    private void serve(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            String path = exchange.getRequestURI().getPath();
+            requests.add(path);
+            Path file = home.resolve("server" + path);
+            if (path.startsWith("/v3/")) {
+                exchange.getResponseHeaders().set("Location", "/jdk.tgz");
+                exchange.sendResponseHeaders(307, -1);
+            } else if (Files.exists(file)) {
+                exchange.sendResponseHeaders(200, 0);
+                Files.copy(file, exchange.getResponseBody());
+            } else {
+                exchange.sendResponseHeaders(404, -1);
+            }
+        }
+    }
+}
