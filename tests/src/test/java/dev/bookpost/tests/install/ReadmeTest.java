@@ -1,0 +1,67 @@
+package dev.bookpost.tests.install;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bookpost.bootstrap.Bookpost;
+import dev.bookpost.bootstrap.Inbox;
+import dev.bookpost.tests.Program;
+import dev.bookpost.tests.TestDatabase;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ReadmeTest {
+
+    private static final Path README = Shell.PROJECT.resolve("README.md");
+
+    @Test
+    void the_curl_example_leads_from_sign_up_to_an_email(@TempDir Path directory) throws Exception {
+        try (Inbox inbox = new Inbox();
+                Bookpost demo = Program.start(
+                        TestDatabase.create("readme"), inbox, settings -> settings.requireConfirmedEmail = false)) {
+            String script = codeBlock("bash").replace("localhost:8080", "127.0.0.1:" + demo.httpPort());
+
+            String output = new Shell(directory, Map.of())
+                    .run("bash", "-euo", "pipefail", "-c", script)
+                    .expect(0);
+
+            assertThat(output).contains(codeBlock("json"));
+            assertThat(inbox.mails())
+                    .anyMatch(caught -> caught.recipient().equals("ann@readme.example")
+                            && caught.mail().getPlainText().contains("Practice room"));
+        }
+    }
+
+    @Test
+    void every_page_is_listed_and_every_link_leads_to_a_file() throws IOException {
+        List<Path> pages;
+        try (Stream<Path> files = Files.list(Shell.PROJECT.resolve("docs"))) {
+            pages = files.filter(file -> file.toString().endsWith(".md")).toList();
+        }
+        assertThat(links(README)).containsAll(pages).allMatch(Files::exists);
+        assertThat(pages).allSatisfy(page -> assertThat(links(page)).allMatch(Files::exists));
+    }
+
+    private static List<Path> links(Path page) throws IOException {
+        return Pattern.compile("]\\(([\\w./-]+)[#)]")
+                .matcher(Files.readString(page))
+                .results()
+                .map(link -> page.resolveSibling(link.group(1)).normalize())
+                .toList();
+    }
+
+    private static String codeBlock(String language) throws IOException {
+        return Pattern.compile("(?s)```" + language + "\n(.*?)```")
+                .matcher(Files.readString(README))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+    }
+}
