@@ -165,7 +165,7 @@ class ApprovalTest {
                     .isEqualTo("email-unconfirmed"); // else one could mail a stranger all day
 
             assertThat(stranger.get("/bookings/" + held.text("id")).response().body())
-                    .contains("E-mail not confirmed yet", "Press the button in our mail by");
+                    .contains("Email not confirmed yet", "use the link we emailed you by");
 
             Eventually.until(() -> inbox.mails().size() == 2);
             String text = inbox.mails().getLast().mail().getPlainText();

@@ -69,9 +69,9 @@ class BrandPagesTest {
     void what_cannot_be_filled_in_is_named_beside_its_field() {
         String endless = "a".repeat(10_000);
         assertThat(operator.send(PAGE, "do=save", "subject= ", "first={until} {{x}|<i>}", "second=" + endless))
-                .contains("Write a subject", "{until} cannot be filled in", "at most 2,000", "{{x}|&lt;i&gt;}</text");
+                .contains("Enter a subject", "{until} isn’t a valid placeholder", "at most 2,000", "{{x}|&lt;i&gt;}</text");
         assertThat(operator.send(PAGE, "do=save", "subject=a", "first={{x}|<i>}", "second={a\u0000|<i>}"))
-                .contains("{x} cannot be filled in", "{a").doesNotContain("<i>");
+                .contains("{x} isn’t a valid placeholder", "{a").doesNotContain("<i>");
         assertThat(operator.open(PAGE)).contains("예약 취소: {when}");
     }
 
@@ -147,12 +147,12 @@ class BrandPagesTest {
     void viewers_read_and_change_nothing_and_members_see_nothing() {
         Browser viewer = browser("VIEWER", Program.newEmail());
         assertThat(viewer.open(PAGE)).contains("예약 취소: {when}").doesNotContain("<form");
-        assertThat(viewer.open("/studio/mails/preview")).contains("See or change the booking");
+        assertThat(viewer.open("/studio/mails/preview")).contains("Manage booking");
         for (String button : List.of("save", "reset", "test", "look")) {
-            assertThat(viewer.send(PAGE, "do=" + button, "subject=a", "colour=#0d5c75")).contains("You may not do");
+            assertThat(viewer.send(PAGE, "do=" + button, "subject=a", "colour=#0d5c75")).contains("You don’t have permission");
         }
         Browser member = browser("MEMBER", Program.newEmail());
-        assertThat(member.open(PAGE)).contains("You may not do this");
-        assertThat(member.open("/studio/mails/preview")).contains("You may not do this");
+        assertThat(member.open(PAGE)).contains("You don’t have permission to do this");
+        assertThat(member.open("/studio/mails/preview")).contains("You don’t have permission to do this");
     }
 }

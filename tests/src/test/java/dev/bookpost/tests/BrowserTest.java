@@ -77,11 +77,11 @@ class BrowserTest {
     @Test
     void everything_can_be_done_by_keyboard_and_the_focus_is_always_seen() {
         Chromium member = new Chromium(1280, true).open("/nowhere")
-                .tabTo("See everything to book").enter()
+                .tabTo("Back to home").enter()
                 .tabTo("Practice room").enter()
                 .tabTo("14:00").enter()
                 .tabTo("Name").write("Choi Soo-ah")
-                .tabTo("E-mail").write(email)
+                .tabTo("Email").write(email)
                 .tabTo("password").write("long enough")
                 .tabTo("Book 14:00").enter();
         assertThat(member.text()).contains("Confirmed", "14:00 – 15:00");

@@ -7,7 +7,7 @@ import dev.bookpost.bootstrap.Inbox;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.tests.Client.Answer;
 import java.time.Duration;
-import java.util.stream.IntStream;
+import java.util.List;
 import org.jooq.DSLContext;
 import org.jooq.SQLDialect;
 import org.jooq.impl.DSL;
@@ -45,17 +45,17 @@ class ConsoleTest {
 
     @Test
     void a_refused_password_is_the_first_thing_to_read_and_mails_leave_when_it_is_mended() {
-        assertThat(operator.open("/console")).contains("All mail is flowing");
+        assertThat(operator.open("/console")).contains("Sending normally");
         operator.open("/inbox?secret=" + Program.INBOX_SECRET);
         operator.send("/inbox", "fault=WRONG_PASSWORD");
         String guest = Program.newEmail();
         NOBODY.post("/api/members", Program.signUpAs(guest)).expect(201);
-        Eventually.within(Duration.ofSeconds(5), () -> operator.open("/console").contains("refuses our password since"));
-        assertThat(operator.open("/console")).contains("535 ", "1 mail waits", "BOOKPOST_SMTP_PASSWORD");
+        Eventually.within(Duration.ofSeconds(5), () -> operator.open("/console").contains("rejecting the password since"));
+        assertThat(operator.open("/console")).contains("535 ", "1 email is queued", "BOOKPOST_SMTP_PASSWORD");
 
         operator.send("/inbox", "fault=NONE");
-        assertThat(operator.send("/console", "do=resume")).contains("Tried again at once by owner@studio.example");
-        Eventually.until(() -> operator.open("/console").contains("All mail is flowing"));
+        assertThat(operator.send("/console", "do=resume")).contains("Retry requested by owner@studio.example");
+        Eventually.until(() -> operator.open("/console").contains("Sending normally"));
         Eventually.until(() -> INBOX.mails().stream().anyMatch(mail -> mail.recipient().equals(guest)));
     }
 
@@ -68,12 +68,12 @@ class ConsoleTest {
                 .contains("refused1@mail.example", "refused3@mail.example").doesNotContain("lost1@");
 
         String check = operator.send("/console/check", "do=requeue-all", "reason=REFUSED");
-        assertThat(check).contains("Send 3 mails again?", "2 go out now.", "1 is skipped: it comes too late.");
+        assertThat(check).contains("Resend 3 emails?", "2 will be sent now.", "1 will be skipped because it has expired.");
         addDead(1, "refused-later", "REFUSED");
         String before = check.replaceFirst("(?s).*name=\"before\" value=\"", "").replaceFirst("(?s)\".*", "");
-        assertThat(operator.send("/console/mails", "do=requeue-all", "reason=REFUSED", "before=" + before)).contains("2 mails leave again.");
+        assertThat(operator.send("/console/mails", "do=requeue-all", "reason=REFUSED", "before=" + before)).contains("2 emails were requeued.");
         assertThat(operator.send("/console/mails", "do=requeue-all", "reason=REFUSED", "before=" + before))
-                .contains("Nothing was left to do.");
+                .contains("There was nothing left to");
         assertThat(operator.open("/console/mails?state=DEAD"))
                 .contains("refused1@", "refused-later1@", "lost1@", "lost2@").doesNotContain("refused2@");
     }
@@ -82,9 +82,9 @@ class ConsoleTest {
     void one_mail_tells_its_story_and_who_gave_it_up() {
         addDead(1, "full", "REFUSED");
         String mail = "/console/mails/" + DB.fetchValue("select id from email_outbox");
-        assertThat(operator.open(mail)).contains("Booking confirmed", "552 5.2.2 Mailbox full", "Send again");
+        assertThat(operator.open(mail)).contains("Booking confirmed", "552 5.2.2 Mailbox full", "Resend");
         assertThat(operator.send(mail, "do=discard"))
-                .contains("Discarded", "1 mail discarded by owner@studio.example", "Finished mails keep no contents");
+                .contains("Discarded", "1 mail discarded by owner@studio.example", "Content is deleted once an email leaves the outbox");
     }
 
     @Test
@@ -118,13 +118,31 @@ class ConsoleTest {
     }
 
     @Test
-    void an_open_console_asks_the_database_only_for_what_is_new() {
+    void an_open_console_stops_updating_after_sign_out() {
         String session = sessionOf("owner@studio.example");
-        refresh(session);
-        DB.transaction(tx -> {
-            tx.dsl().execute("lock table member, member_token, studio in access exclusive mode");
-            assertThat(IntStream.range(0, 50).map(i -> refresh(session))).containsOnly(200);
-        });
+        assertThat(refresh(session)).isEqualTo(200);
+        new Client(NOBODY.url(), session).send("DELETE", "/api/sessions/current", "").expect(204);
+        assertThat(refresh(session)).isEqualTo(401);
+    }
+
+    @Test
+    void a_bulk_action_states_its_true_count() {
+        addDead(12_000, "many", "REFUSED");
+        assertThat(operator.send("/console/check", "do=discard-all"))
+                .contains("Discard 12,000 emails", "And 11,980 more").doesNotContain("10,001");
+    }
+
+    @Test
+    void a_bulk_action_leaves_near_matches_alone() {
+        for (String name : List.of("anna", "joanna")) {
+            addDead(1, name, "REFUSED");
+            NOBODY.post("/api/members", Program.signUpAs(name + "1@mail.example").replace("Min-ji", name)).expect(201);
+        }
+        assertThat(operator.send("/console/mails", "do=discard-all", "q=ann")).contains("No exact match");
+        assertThat(operator.send("/console/check", "do=discard-all", "q=anna1@mail.example"))
+                .contains("Discard 1 email").doesNotContain("joanna");
+        assertThat(operator.send("/console/mails", "do=discard-all", "q=Anna")).contains("1 email was discarded");
+        assertThat(DB.fetchValue("select recipient from email_outbox where dead")).isEqualTo("joanna1@mail.example");
     }
 
     @Test
@@ -132,7 +150,7 @@ class ConsoleTest {
         addDead(1, "full", "REFUSED");
         String paused = operator.send("/console", "do=pause");
         String runs = operator.send("/console", "do=resume");
-        assertThat(paused + runs).contains("value=\"pause\"", "value=\"resume\"", "Send all again");
+        assertThat(paused + runs).contains("value=\"pause\"", "value=\"resume\"", "Resend all");
         assertThat(Browser.losingFocus(paused, "hx-get")).isEmpty();
         assertThat(Browser.losingFocus(runs, "hx-get")).isEmpty();
     }
@@ -165,7 +183,7 @@ class ConsoleTest {
     void an_address_that_was_mended_meanwhile_is_no_obstacle() {
         addDead(1, "mended", "NO_SUCH_ADDRESS");
         String mail = "/console/mails/" + DB.fetchValue("select id from email_outbox");
-        assertThat(operator.send(mail, "do=lift")).contains("1 mail sent again by owner@studio.example");
+        assertThat(operator.send(mail, "do=lift")).contains("1 email requeued by owner@studio.example");
     }
 
     @Test
@@ -193,7 +211,7 @@ class ConsoleTest {
 
     @Test
     void hostile_searches_are_searches() {
-        assertThat(operator.open("/console/mails?q=%3Cscript%3E%25_%27&kind=%22&since=2026-12-17")).contains("No mail fits.")
+        assertThat(operator.open("/console/mails?q=%3Cscript%3E%25_%27&kind=%22&since=2026-12-17")).contains("No matching emails.")
                 .doesNotContain("<script>%");
         operator.open("/console/mails?since=tomorrow");
         assertThat(operator.status()).isEqualTo(400);

@@ -8,10 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bookpost.bootstrap.Inbox.CaughtMail;
 import dev.bookpost.tests.Client.Answer;
 import java.time.ZoneId;
+import java.util.Comparator;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.jooq.impl.DSL;
 import org.junit.jupiter.api.Test;
 
@@ -51,13 +54,13 @@ class DayPagesTest {
         String room = add("'approval': 'manual'");
         String approved = "/bookings/" + book(member, room, 9);
         String rejected = "/bookings/" + book(member, room, 10);
-        assertThat(browser.open(DAY)).contains("wait for your answer", approved + "/decide", rejected + "/decide");
+        assertThat(browser.open(DAY)).contains("awaiting approval", approved + "/decide", rejected + "/decide");
         assertThat(Browser.losingFocus(browser.open(DAY), "id=\"requests\"")).isEmpty();
 
         assertThat(browser.send(approved + "/decide?day=" + MONDAY, "approve=1")).doesNotContain(approved + "/decide");
         assertThat(browser.path()).isEqualTo(DAY);
         assertThat(browser.send(rejected + "/decide", "reason=" + "<b>".repeat(200)))
-                .contains("Write at most 500 characters.", "value=\"&lt;b>&lt;b>");
+                .contains("Enter at most 500 characters.", "value=\"&lt;b>&lt;b>");
         assertThat(browser.send(rejected + "/decide", "reason=The teacher is ill."))
                 .contains("The teacher is ill.", email);
         assertThat(Program.mails(email, 5).getLast().mail().getPlainText()).contains("The teacher is ill.");
@@ -71,7 +74,7 @@ class DayPagesTest {
         String move = "/resources/%s/book?start=%s&minutes=60&move=%s".formatted(room, at(10), id);
         assertThat(member.get(move).response().body()).contains("has to approve the new time", "09:00 – 10:00");
         assertThat(browser.open(move)).contains("Min-ji").doesNotContain("has to approve");
-        assertThat(browser.open("/bookings/" + id + "/cancel")).contains("Cancel the booking of Min-ji?");
+        assertThat(browser.open("/bookings/" + id + "/cancel")).contains("Cancel the booking for Min-ji?");
     }
 
     @Test
@@ -83,16 +86,16 @@ class DayPagesTest {
         assertThat(browser.send(DAY, "who=Han Ji-woo", "resource=" + room, start, "minutes=x"))
                 .contains("Choose a length", "value=\"Han Ji-woo\"");
         assertThat(browser.send(DAY, "who=Han Ji-woo", "resource=" + room, start))
-                .contains("Nobody matches.", "id=\"name\" name=\"name\" type=\"text\" value=\"Han Ji-woo\"");
+                .contains("No members match.", "id=\"name\" name=\"name\" type=\"text\" value=\"Han Ji-woo\"");
         assertThat(browser.send(DAY, "who=Han Ji-woo", "name=Han Ji-woo", "email=", "resource=" + room, start))
-                .contains("nobody new can be booked without one").doesNotContain("Nobody matches.");
+                .contains("to invite a new member").doesNotContain("No members match.");
         String form = "key=one&who=Han+Ji-woo&name=Ms+Han&phone=010-7777&email=%s&resource=%s&%s"
                 .formatted(newEmail, room, start);
         Eventually.atOnce(2, click -> OPERATOR.sendForm(DAY, form).expect(303));
         assertThat(Program.DB.fetchValues("select id from booking where resource_id = ?::uuid", room)).hasSize(1);
         assertThat(kinds(newEmail)).containsExactly("booking-reminder", "member-welcome"); // nobody ticked the box
 
-        assertThat(browser.send(DAY, "who=0107777", "resource=" + room, start, "confirm=1"))
+        assertThat(browser.send(DAY, "who=0107777", "resource=" + room, start, "confirm=1", "again=1"))
                 .contains("This time is taken.", "value=\"" + MONDAY + "T10:00\"", "value=\"0107777\"");
         String instead = "start=" + MONDAY + "T10:00";
         assertThat(browser.send(DAY, instead, "who=0107777", "resource=" + room, start, "confirm=1"))
@@ -116,7 +119,7 @@ class DayPagesTest {
         assertThat(browser.send(DAY, next)).contains("Confirmed");
         next[3] = "start=" + MONDAY + "T10:00";
         String asked = browser.send(DAY, next);
-        assertThat(asked).contains("press the button once more");
+        assertThat(asked).contains("Submit it again");
         next[0] = "key=" + Browser.valueOf("key", asked);
         assertThat(browser.send(DAY, next)).contains("Confirmed", "10:00 – 11:00");
     }
@@ -127,7 +130,7 @@ class DayPagesTest {
         String start = "start=" + MONDAY + "T09:00";
         assertThat(browser.send(DAY, "who=Min-ji", "resource=" + room, start)).contains("Several members match.");
         assertThat(browser.send(DAY, "who= ", "resource=" + room, start))
-                .contains("Nobody matches.").doesNotContain("@mail.example");
+                .contains("No members match.").doesNotContain("@mail.example");
         assertThat(browser.send(DAY, "who=" + email, "who=Min-ji", "resource=" + room, start))
                 .contains(email, "Confirmed");
     }
@@ -145,7 +148,7 @@ class DayPagesTest {
         assertThat(browser.open(group)).contains("Cancel 2 bookings");
         assertThat(browser.open(group.replaceFirst("resource=[^&]*&", ""))).contains("All bookings", "Room", "Min-ji");
 
-        assertThat(browser.send(group, "reason= ")).contains("This is missing.", "Cancel 2 bookings");
+        assertThat(browser.send(group, "reason= ")).contains("This field is required.", "Cancel 2 bookings");
         Eventually.atOnce(2, click -> OPERATOR.sendForm(group, "reason=The+teacher+is+ill.").expect(303));
         assertThat(browser.open(group)).contains("Cancelled").doesNotContain("<form");
         for (String address : List.of(email, other)) {
@@ -161,11 +164,11 @@ class DayPagesTest {
         book(member, room, 9);
         String day = "/studio/bookings?resource=%s&from=%s&to=%s".formatted(room, at(0), at(24));
         assertThat(browser.open(DAY)).contains(day);
-        assertThat(browser.open(day)).contains("Others can book this time again").doesNotContain("00:00 –");
+        assertThat(browser.open(day)).contains("will be closed to new bookings").doesNotContain("00:00 –");
         OPERATOR.send("PATCH", "/api/resources/" + room, "{'closures': [{'from': '%1$s', 'to': '%1$s'}]}".formatted(MONDAY))
                 .expect(200);
-        assertThat(browser.open(day)).contains("Cancel 1 booking").doesNotContain("Others can book this time again");
-        assertThat(browser.send(day, "reason=The teacher is ill.")).contains("1 booking is cancelled.");
+        assertThat(browser.open(day)).contains("Cancel 1 booking");
+        assertThat(browser.send(day, "reason=The teacher is ill.")).contains("1 booking was cancelled.");
         OPERATOR.send("PATCH", "/api/resources/" + room, "{'archived': true}").expect(200);
         String old = "/resources/" + room;
         assertThat(browser.open(old)).contains("can no longer be booked");
@@ -175,15 +178,18 @@ class DayPagesTest {
     @Test
     void a_booking_that_moves_away_while_a_day_is_cancelled_stays() throws Exception {
         int day = 14 * 24; // on which no other test books
-        String first = book(member, add("'capacity': 1"), day + 9);
-        String moving = book(member, add("'capacity': 1"), day + 10);
+        List<String> rooms = Stream.of(add("'capacity': 1"), add("'capacity': 1"))
+                .sorted(Comparator.comparing(UUID::fromString)) // the order in which they are locked
+                .toList();
+        String first = book(member, rooms.getFirst(), day + 9);
+        String moving = book(member, rooms.getLast(), day + 10);
         String span = "/studio/bookings?from=%s&to=%s".formatted(at(day), at(day + 24));
         try (ExecutorService studio = Executors.newSingleThreadExecutor()) {
             Future<Answer> cancelled = Program.DB.transactionResult(tx -> {
-                tx.dsl().execute("select from booking where id = ?::uuid for update", first);
+                tx.dsl().execute("select from resource where id = ?::uuid for update", rooms.getFirst());
                 Future<Answer> waiting = studio.submit(() -> OPERATOR.sendForm(span, "reason=The+teacher+is+ill."));
                 Eventually.until(() -> Program.DB.fetchExists(
-                        DSL.table("pg_stat_activity"), DSL.condition("wait_event_type = 'Lock' and query like '%booking%'")));
+                        DSL.table("pg_stat_activity"), DSL.condition("wait_event_type = 'Lock' and query like '%resource%'")));
                 member.post("/api/bookings/" + moving + "/reschedule", slot(day + 7 * 24 + 10, 60)).expect(200);
                 return waiting;
             });

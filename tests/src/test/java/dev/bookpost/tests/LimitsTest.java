@@ -97,7 +97,7 @@ class LimitsTest {
         for (Answer booked; (booked = member.post("/api/bookings", booking)).status() == 201; bookings++) {
             String path = "/bookings/" + booked.text("id");
             assertThat(member.get(path).response().body())
-                    .contains("Withdraw").doesNotContain("Change the time"); // the address is not confirmed
+                    .contains("Withdraw").doesNotContain("Reschedule"); // the address is not confirmed
             if (bookings % 2 == 0) {
                 member.sendForm(path + "/cancel", "").expect(303);
             } else {

@@ -20,11 +20,11 @@ class MemberPagesTest {
     @Test
     void a_stranger_books_and_signs_up_in_one_step_and_loses_nothing_typed() {
         String time = time(15);
-        assertThat(browser.open(time)).contains("Confirm your booking", "15:00 – 15:50", "I am new here");
+        assertThat(browser.open(time)).contains("Confirm your booking", "15:00 – 15:50", "I’m new here");
         String refused =
                 browser.send(time, "who=new", "name=" + HOSTILE, "email=kim", "newPassword=short", "note=" + HOSTILE);
         assertThat(refused)
-                .contains("Enter an e-mail address", "Choose a password of 10", "value=\"kim\"")
+                .contains("Enter an email address", "Choose a password of 10", "value=\"kim\"")
                 .contains("value=\"&lt;script>", "&lt;script&gt;alert('knee')&lt;/script&gt;</textarea>")
                 .doesNotContain("<script>");
 
@@ -39,7 +39,7 @@ class MemberPagesTest {
         assertThat(browser.open(path + "/calendar.ics").lines().filter(line -> line.startsWith("UID:")))
                 .isSubsetOf(mail.mail().getCalendarText().lines().toList());
         Eventually.until(() -> browser.open(path).matches("(?s).*<strong>Confirmation</strong>\\s*<p[^>]*>Sent .*"));
-        assertThat(browser.open("/bookings")).contains("Coming up", path);
+        assertThat(browser.open("/bookings")).contains("Upcoming", path);
         assertThat(browser.open("/")).contains("Your next booking", path);
         assertThat(browser.open("/assets/htmx/dist/htmx.min.js")).startsWith("var htmx"); // shows it without reloading
     }
@@ -50,7 +50,7 @@ class MemberPagesTest {
         faster.post("/api/bookings", Program.booking(LESSON_ID, Program.slot(16))).expect(201);
         assertThat(signUpAndBook(time(16), "My knee"))
                 .contains("16:00 was just taken", "My knee</textarea>", "value=\"" + at(17) + "\"");
-        assertThat(browser.send(time(16), "other=1", "note=My knee")).contains("I am new here", "My knee</textarea>");
+        assertThat(browser.send(time(16), "other=1", "note=My knee")).contains("I’m new here", "My knee</textarea>");
         browser.send("/sign-in", "who=known", "email=" + email, "password=long enough");
         assertThat(browser.send(time(16), "start=" + at(17), "minutes=50", "note=My knee"))
                 .contains("Confirmed", "17:00 – 17:50", "My knee");
@@ -72,20 +72,20 @@ class MemberPagesTest {
         String list = LESSON + "?" + move.substring(1) + day;
         assertThat(browser.open(path)).contains(list);
         assertThat(browser.open(list))
-                .contains("Choose the new time", "book?start=" + at(18)) // it may overlap itself
+                .contains("Choose a new time", "book?start=" + at(18)) // it may overlap itself
                 .contains("\"day on\"><h3>Mon").containsPattern(day + "\"[^>]*>80 min");
         assertThat(browser.open(time)).contains("18:00 – 18:50", "18:00 – 19:20").doesNotContain("has to approve");
         assertThat(browser.send(time)).contains("18:00 – 19:20");
 
         assertThat(browser.open(path + "/cancel")).contains("Cancel this booking?", "free of charge until");
         assertThat(browser.open(path)).contains("Confirmed");
-        assertThat(browser.send(path + "/cancel")).contains("Cancelled").doesNotContain("Change the time");
-        assertThat(browser.open("/bookings")).contains("Book again").doesNotContain("Coming up");
+        assertThat(browser.send(path + "/cancel")).contains("Cancelled").doesNotContain("Reschedule");
+        assertThat(browser.open("/bookings")).contains("Book again").doesNotContain("Upcoming");
         for (String old : List.of(path + "/cancel", path + "/decide", list, time)) {
-            assertThat(browser.open(old)).contains("as you asked");
+            assertThat(browser.open(old)).contains("You cancelled this booking");
             assertThat(browser.path()).isEqualTo(path);
         }
-        assertThat(browser.send(time)).contains("as you asked").doesNotContain("no longer possible");
+        assertThat(browser.send(time)).contains("You cancelled this booking").doesNotContain("no longer possible");
     }
 
     @Test
@@ -94,7 +94,7 @@ class MemberPagesTest {
         browser.send(browser.path() + "/cancel");
         for (String time : List.of(time(43), time(44))) { // what was cancelled, and another one
             String asked = browser.send(time, "key=of this form");
-            assertThat(asked).contains("press the button once more").doesNotContain("Choose a new key");
+            assertThat(asked).contains("Submit it again").doesNotContain("Use a new key");
             assertThat(browser.send(time, "key=" + Browser.valueOf("key", asked))).contains("Confirmed");
         }
     }
@@ -104,9 +104,9 @@ class MemberPagesTest {
         String group = "/resources/" + Program.resource("리포머 그룹 수업") + "/book?start=" + at(19) + "&minutes=50";
         signUpAndBook(group, "");
         String path = browser.path();
-        assertThat(browser.open(group)).contains("You have booked this time already", path);
+        assertThat(browser.open(group)).contains("You already have a booking at this time", path);
         assertThat(browser.send(group, "key=another", "note=For my sister"))
-                .contains("You have booked this time already", path, "For my sister</textarea>");
+                .contains("You already have a booking at this time", path, "For my sister</textarea>");
         assertThat(browser.send(group, "key=another", "note=For my sister", "again=1"))
                 .contains("Confirmed", "For my sister");
         assertThat(browser.path()).isNotEqualTo(path);
@@ -120,14 +120,14 @@ class MemberPagesTest {
         assertThat(stranger.open(path)).contains("Welcome");
         String signIn = stranger.path();
         assertThat(stranger.send(signIn, "who=known", "email=" + email, "password=a guess"))
-                .contains("does not fit this e-mail", "value=\"" + email + "\"");
+                .contains("Incorrect email or password", "value=\"" + email + "\"");
         assertThat(stranger.send(signIn, "who=known", "email=" + email, "password=long enough")).contains("Confirmed");
         stranger.send("/sign-out");
 
         String other = Program.newEmail();
         assertThat(stranger.send(signIn, "who=new", "name=Park", "email=" + other, "newPassword=long enough"))
-                .contains("There is nothing here");
-        assertThat(stranger.open(path + "/calendar.ics")).contains("There is nothing here");
+                .contains("We couldn’t find that");
+        assertThat(stranger.open(path + "/calendar.ics")).contains("We couldn’t find that");
         for (String evil : List.of("//evil.example", "/%5Cevil.example", "/%09/evil.example", "https://evil.example")) {
             stranger.send("/sign-in?back=" + evil, "who=known", "email=" + other, "password=long enough");
             assertThat(stranger.path()).isEqualTo("/");
@@ -137,7 +137,7 @@ class MemberPagesTest {
         stranger.open(search);
         stranger.send(stranger.path(), "who=known", "email=" + other, "password=long enough");
         assertThat(stranger.path()).isEqualTo(search);
-        assertThat(stranger.send("/sign-in", "forgot=1", "email=" + other)).contains("a link is on its way");
+        assertThat(stranger.send("/sign-in", "forgot=1", "email=" + other)).contains("we’ll email a reset link");
         assertThat(Program.token(other, "reset")).isNotEmpty();
     }
 
@@ -147,15 +147,15 @@ class MemberPagesTest {
         String path = browser.path();
         assertThat(browser.send("/account", "part=profile", "name=Lee", "locale=en", "timeZone=Europe/Berlin"))
                 .contains("Saved", "value=\"Lee\"");
-        assertThat(browser.open(path)).contains("For you in Berlin");
+        assertThat(browser.open(path)).contains("Your time in Berlin");
         assertThat(browser.send("/account", "part=reminders")).doesNotContain("value=\"1\" checked");
         assertThat(browser.send("/account", "part=email", "email=" + Program.newEmail(), "password=a guess"))
-                .contains("This is not your password");
+                .contains("Incorrect password");
         assertThat(browser.send("/account", "part=password", "password=long enough", "newPassword=longer than that"))
                 .contains("Changed");
         assertThat(browser.send("/account", "part=erase", "password=long enough"))
-                .contains("You have 1 booking ahead. It will be cancelled.", "This is not your password");
-        assertThat(browser.send("/account", "part=erase", "password=longer than that")).contains("is deleted");
+                .contains("You have 1 upcoming booking. It will be cancelled.", "Incorrect password");
+        assertThat(browser.send("/account", "part=erase", "password=longer than that")).contains("has been deleted");
         assertThat(browser.open("/account")).contains("Welcome");
     }
 
@@ -164,9 +164,9 @@ class MemberPagesTest {
         Program.DB.execute("insert into email_suppression (recipient, reply) values (?, '')", email);
         signUpAndBook(time(39), "");
         String path = browser.path();
-        Eventually.until(() -> browser.open(path).contains("The mailbox refused it."));
+        Eventually.until(() -> browser.open(path).contains("Couldn’t be delivered."));
         assertThat(Browser.losingFocus(browser.open(path), "class=\"steps\"")).isEmpty();
-        assertThat(browser.open("/account")).contains("This mailbox refused our last mail.");
+        assertThat(browser.open("/account")).contains("Our last email to this address couldn’t be delivered.");
     }
 
     @Test
@@ -186,12 +186,12 @@ class MemberPagesTest {
     @Test
     void a_member_sees_where_they_are_signed_in_and_ends_that_elsewhere() {
         signUpAndBook(time(41), "");
-        assertThat(browser.open("/account")).doesNotContain("Where you are signed in");
+        assertThat(browser.open("/account")).doesNotContain("Active sessions");
         Client elsewhere = Program.signIn(email);
-        assertThat(browser.open("/account")).contains("Where you are signed in", "This device", "Another program");
+        assertThat(browser.open("/account")).contains("Active sessions", "This device", "Unknown app");
         assertThat(browser.send("/account", "part=logins")).contains("Only this device is signed in");
         elsewhere.get("/api/members/me").expect(401);
-        assertThat(browser.open("/confirm?token=" + Program.token(email, "confirm"))).doesNotContain("This link is old");
+        assertThat(browser.open("/confirm?token=" + Program.token(email, "confirm"))).doesNotContain("This link has expired");
     }
 
     @Test

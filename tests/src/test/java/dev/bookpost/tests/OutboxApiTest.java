@@ -101,7 +101,7 @@ class OutboxApiTest {
     void a_mail_is_not_requeued_if_it_would_be_gone_at_once_or_tell_what_is_over() {
         String confirmed = add(true, kind);
         String cancelled = add(false, kind);
-        assertThat(requeue(confirmed).json().at("/errors/0/message").asText()).contains("a later one about the same booking");
+        assertThat(requeue(confirmed).json().at("/errors/0/message").asText()).contains("a newer one about the same booking");
         OPERATOR.sendForm("/console/mails/" + confirmed, "do=lift").expect(409);
         OPERATOR.post("/api/outbox/" + cancelled + "/discard", "").expect(200);
         assertThat(requeue(confirmed).problem()).isEqualTo("wrong-state");

@@ -17,7 +17,7 @@ class PagesTest {
     void shows_what_can_be_booked_in_the_language_of_the_reader() {
         String id = Program.resource("연습실");
         assertThat(page("/")).contains("Book a time", "Practice room", "/resources/" + id);
-        assertThat(page("/resources/" + id)).contains("Practice room", "Times are in Seoul time.");
+        assertThat(page("/resources/" + id)).contains("Practice room", "Times are shown in Seoul time.");
         assertThat(page("/resources/" + id + "?language=ko")).contains("연습실", "서울 시간 기준이에요.");
     }
 
@@ -60,8 +60,8 @@ class PagesTest {
         NOBODY.post("/api/members/forgot", "{'email': '%s'}".formatted(email)).expect(202);
         String link = "/reset?token=" + Program.token(email, "reset");
         assertThat(NOBODY.sendForm(link, "password=short").expect(400).response().body()).contains("Choose a password of 10");
-        assertThat(NOBODY.sendForm(link, "password=long+enough+too").expect(200).response().body()).contains("is saved");
-        assertThat(NOBODY.get(link).expect(400).response().body()).contains("This link is old").doesNotContain("<form");
+        assertThat(NOBODY.sendForm(link, "password=long+enough+too").expect(200).response().body()).contains("has been changed");
+        assertThat(NOBODY.get(link).expect(400).response().body()).contains("This link has expired").doesNotContain("<form");
     }
 
     @Test
@@ -102,13 +102,13 @@ class PagesTest {
     @Test
     void what_no_browser_sends_is_an_empty_field() {
         assertThat(NOBODY.sendForm("/sign-in", "email=%E0%A4%A").expect(401).response().body())
-                .contains("Enter an e-mail");
+                .contains("Enter an email");
     }
 
     @Test
     void answers_people_with_a_page_and_programs_with_json() {
-        assertThat(NOBODY.get("/nowhere").expect(404).response().body()).contains("<h1>There is nothing here.", "Hangang Studio");
-        assertThat(NOBODY.get("/resources/x").expect(404).response().body()).contains("<h1>There is nothing here.");
+        assertThat(NOBODY.get("/nowhere").expect(404).response().body()).contains("<h1>We couldn’t find that.", "Hangang Studio");
+        assertThat(NOBODY.get("/resources/x").expect(404).response().body()).contains("<h1>We couldn’t find that.");
         assertThat(NOBODY.get("/api/nowhere").expect(404).problem()).isEqualTo("not-found");
     }
 

@@ -115,12 +115,12 @@ class Pictures {
             my-bookings-empty, newcomer, en, /bookings
             sign-in,           nobody,   en, /sign-in
             account,           member,   en, /account
-            day,               operator, en, /studio/day > The day after
+            day,               operator, en, /studio/day > Next day
             resources,         operator, en, /studio/resources
             resource-form,     operator, en, /studio/resources/{lesson}
             mail-texts,        operator, en, /studio/mails
             console,           operator, en, /console
-            console-check,     operator, en, /console > Send all again
+            console-check,     operator, en, /console > Resend all
             console-mails,     operator, en, /console/mails
             console-mail,      operator, en, /console/mails/{mail}
             inbox,             nobody,   en, /inbox?secret=open
@@ -150,12 +150,12 @@ class Pictures {
     @Test
     void takeOutage() throws IOException {
         Chromium page = new Chromium(1280, true).as(OPERATOR).open("/inbox?secret=open")
-                .press("Try a fault").press("Refuses the password").press("Do it");
+                .press("Simulate a failure").press("Rejects the password").press("Apply");
         for (int i = 0; i < 12; i++) {
             Program.signUp(Program.newEmail());
         }
-        Eventually.until(() -> page.open("/console").text().contains("refuses our password"));
+        Eventually.until(() -> page.open("/console").text().contains("rejecting the password"));
         Files.write(FOLDER.resolve("console-failing-1280.png"), page.picture());
-        page.open("/inbox").press("Try a fault").press("Accepts every mail").press("Do it").open("/console").press("Try again now");
+        page.open("/inbox").press("Simulate a failure").press("Accepts all emails").press("Apply").open("/console").press("Retry now");
     }
 }

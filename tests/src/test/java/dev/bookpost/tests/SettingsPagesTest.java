@@ -39,7 +39,7 @@ class SettingsPagesTest {
         String id = path.substring(path.lastIndexOf('/') + 1);
         member.post("/api/bookings", Program.booking(id, Program.slot(55))).expect(201);
         assertThat(fillIn(path, "from=" + MONDAY.plusDays(2), "reason=Holiday & rest"))
-                .contains("Saved.", "Holiday &amp; rest", "1 booking is in this time.")
+                .contains("Saved.", "Holiday &amp; rest", "1 booking overlaps this closure.")
                 .contains("/studio/bookings?resource=" + id + "&amp;from=" + at(48) + "&to=" + at(72));
         assertThat(freeTimes(forMembers)).containsExactly(at(7), at(8), at(9), at(18), at(19));
 
@@ -61,7 +61,7 @@ class SettingsPagesTest {
                 path, "names.en=<script>", "hours.fri=07:00-13:00, 21:00-14:00", "capacity=many", "lengths=95",
                 "from=soon", "reason=Repairs", "holdTime=" + "9".repeat(10_000));
         assertThat(refused)
-                .contains("Not saved yet.", "4 things to correct:", "<a href=\"#hours.fri\">Friday, opening hours</a>")
+                .contains("Not saved yet.", "Fix these 4 fields:", "<a href=\"#hours.fri\">Friday, opening hours</a>")
                 .contains("21:00 to 14:00 ends before it starts. Did you mean 14:00-21:00?")
                 .contains("value=\"07:00-13:00, 21:00-14:00\"", "value=\"many\"", "value=\"95\" checked")
                 .contains("value=\"soon\"", "value=\"Repairs\"", "value=\"&lt;script>\"").doesNotContain("<script>");
@@ -74,7 +74,7 @@ class SettingsPagesTest {
     void what_nobody_could_ever_book_is_refused_and_several_lengths_are_added_at_once() {
         String path = RESOURCES + "/" + Program.resource("박지훈 강사 개인 레슨");
         assertThat(fillIn(path, "noticeHours=1000", "horizonDays=1", "lengths=50, 80"))
-                .contains("choose 42 or more");
+                .contains("Enter 42 or more");
         assertThat(fillIn(path, "lengths=2")).contains("each from 5 to");
         assertThat(fillIn(path, "lengths=50", "lengths=90, 120")).contains("value=\"90\" checked", "value=\"120\" checked");
         assertThat(fillIn(path, "lengths=50", "lengths=80")).contains("Saved.");
@@ -83,7 +83,7 @@ class SettingsPagesTest {
     @Test
     void the_studio_has_its_own_words_and_holidays() {
         assertThat(fillIn(RESOURCES, "names.en= ", "names.ko= ", "privacyUrl=javascript:alert(1)", "phone=call me"))
-                .contains("3 things to correct:", "#privacyUrl").doesNotContain("href=\"javascript");
+                .contains("Fix these 3 fields:", "#privacyUrl").doesNotContain("href=\"javascript");
         Program.signUp(Program.newEmail())
                 .post("/api/bookings", Program.booking(Program.resource("연습실"), Program.slot(84, 60))).expect(201);
         Object before = Program.DB.fetchValue("select to_jsonb(studio) from studio");
@@ -91,8 +91,8 @@ class SettingsPagesTest {
             LocalDate quiet = MONDAY.minusDays(1);
             fillIn(RESOURCES, "from=" + quiet);
             assertThat(fillIn(RESOURCES, "phone=02-1", "from=" + MONDAY, "to=" + MONDAY.plusDays(6)))
-                    .contains("<span>02-1</span>", "in this time.", "?from=" + at(0) + "&to=" + at(7 * 24))
-                    .containsSubsequence("in this time.", "value=\"" + quiet);
+                    .contains("<span>02-1</span>", "this closure.", "?from=" + at(0) + "&to=" + at(7 * 24))
+                    .containsSubsequence("this closure.", "value=\"" + quiet);
             assertThat(freeTimes("/resources/" + Program.resource("왕초보 매트 필라테스"))).isEmpty();
         } finally {
             Program.DB.execute("update studio set phone = '02-000-1170', closures = '[]'");
@@ -111,7 +111,7 @@ class SettingsPagesTest {
                 fillIn(path, field + "=1");
                 String asked = fillIn(path, old, field + "=2");
                 assertThat(asked)
-                        .contains("changed since you opened this page", "value=\"2\"").doesNotContain("to correct");
+                        .contains("changed since you opened this page", "value=\"2\"").doesNotContain("Fix th");
                 assertThat(operator.open(path)).contains("value=\"1\"").doesNotContain("value=\"2\"");
                 assertThat(fillIn(path, "seen=" + Browser.valueOf("seen", asked), field + "=2"))
                         .contains("Saved.", "value=\"2\"");
@@ -139,8 +139,8 @@ class SettingsPagesTest {
         Browser member = staff("MEMBER");
         for (String page : List.of(RESOURCES, path)) {
             assertThat(viewer.open(page)).contains("Practice room", "Closures").doesNotContain("<form", "<button");
-            assertThat(viewer.send(page, "names.en=Mine")).contains("You may not do this.");
-            assertThat(member.open(page)).contains("You may not do this.");
+            assertThat(viewer.send(page, "names.en=Mine")).contains("You don’t have permission to do this.");
+            assertThat(member.open(page)).contains("You don’t have permission to do this.");
             assertThat(new Browser().open(page)).contains("Welcome");
         }
     }

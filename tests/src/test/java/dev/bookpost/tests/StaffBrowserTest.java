@@ -30,20 +30,20 @@ class StaffBrowserTest {
     }
 
     private void pretend(String fault) {
-        page.open("/inbox").press("Try a fault").press(fault).press("Do it");
+        page.open("/inbox").press("Simulate a failure").press(fault).press("Apply");
     }
 
     @Test
     void an_outage_is_on_the_page_within_seconds_and_mails_leave_by_themselves_when_it_is_over() {
-        pretend("Refuses the password");
+        pretend("Rejects the password");
         page.open("/console");
         Program.signUp(guest);
-        Eventually.within(Duration.ofSeconds(5), () -> page.text().contains("The relay refuses our password since"));
+        Eventually.within(Duration.ofSeconds(5), () -> page.text().contains("The mail server has been rejecting the password since"));
         assertThat(page.text()).contains("535 ", "BOOKPOST_SMTP_PASSWORD");
 
-        pretend("Accepts every mail");
+        pretend("Accepts all emails");
         page.open("/console");
-        Eventually.until(() -> page.text().contains("All mail is flowing"));
+        Eventually.until(() -> page.text().contains("Sending normally"));
         Program.mails(guest, 1);
     }
 
@@ -57,10 +57,10 @@ class StaffBrowserTest {
         Program.DB.execute("update email_outbox set dead = true, reason = 'REFUSED' where recipient = ?", guest);
         OPERATOR.post("/api/outbox/resume", "").expect(200);
 
-        page.open("/console").press("Send all again: Refused");
-        assertThat(page.text()).contains("Send 1 mail again?", guest).doesNotContain(lost);
-        page.press("Send 1 mail");
-        assertThat(page.text()).contains("1 mail leaves again.");
+        page.open("/console").press("Resend all: Rejected");
+        assertThat(page.text()).contains("Resend 1 email?", guest).doesNotContain(lost);
+        page.press("Send 1 email");
+        assertThat(page.text()).contains("1 email was requeued.");
         Program.mails(guest, 1);
         assertThat(page.open("/console/mails?state=DEAD").text()).contains(lost).doesNotContain(guest);
     }
@@ -73,21 +73,21 @@ class StaffBrowserTest {
         for (String path : List.of(
                 "/studio/resources", "/studio/resources/new", "/studio/resources/" + lesson, "/studio/mails",
                 "/studio/bookings?from=2027-01-01T00:00:00Z&to=2028-01-01T00:00:00Z", "/console/mails/" + mail)) {
-            assertThat(page.open(path).text()).contains("Mail texts");
+            assertThat(page.open(path).text()).contains("Email templates");
         }
     }
 
     @Test
     void a_button_on_the_page_of_somebody_who_is_no_operator_any_longer_does_nothing() {
         page.open("/console").as(VIEWER).press("Pause");
-        assertThat(page.text()).contains("You may not do this.");
+        assertThat(page.text()).contains("You don’t have permission to do this.");
     }
 
     @Test
     void a_form_that_is_sent_loses_nothing_that_was_typed_in_another_one() {
         page.as(Program.signUp(guest)).open("/account").type("name", "Seo").type("email", "new-" + guest).press("Save");
         assertThat(page.text()).contains("Saved");
-        page.type("email-password", "long enough").press("Change the address");
+        page.type("email-password", "long enough").press("Change email");
         assertThat(Program.token("new-" + guest, "confirm")).isNotEmpty();
     }
 
@@ -96,7 +96,7 @@ class StaffBrowserTest {
         Client first = Program.signUp(guest);
         page.as(first).open("/account").type("name", "Secret");
         first.send("DELETE", "/api/sessions/current", "").expect(204);
-        page.press("Change the address");
+        page.press("Change email");
         page.as(Program.signUp(Program.newEmail())).open("/account");
         assertThat(page.value("name")).isEqualTo("Min-ji");
     }
