@@ -12,9 +12,14 @@ import java.util.function.BooleanSupplier;
 /**
  * For those who watch from afar: health and metrics.
  *
- * @param database whether it can be read
+ * @param database whether it can be read and written
+ * @param dispatcher false while a dispatcher of this process is stuck
  */
-public record Monitoring(BooleanSupplier database, PrometheusMeterRegistry metrics) {
+public record Monitoring(BooleanSupplier database, PrometheusMeterRegistry metrics, BooleanSupplier dispatcher) {
+
+    public Monitoring(BooleanSupplier database, PrometheusMeterRegistry metrics) {
+        this(database, metrics, () -> true);
+    }
 
     /** On a port of its own. */
     public AutoCloseable serve(String host, int port) {
@@ -28,7 +33,8 @@ public record Monitoring(BooleanSupplier database, PrometheusMeterRegistry metri
 
     /** @param withMetrics they tell strangers how a business is doing */
     void addTo(JavalinConfig config, boolean withMetrics) {
-        config.routes.get("/health/live", ctx -> ctx.json(Map.of("status", "ok", "parts", Map.of())));
+        config.routes.get("/health/live", this::live);
+        config.routes.head("/health/live", this::live);
         config.routes.get("/health/ready", this::ready);
         config.routes.head("/health/ready", this::ready); // else it would say that all is well
         if (withMetrics) {
@@ -37,11 +43,19 @@ public record Monitoring(BooleanSupplier database, PrometheusMeterRegistry metri
         }
     }
 
+    private void live(Context ctx) {
+        answer(ctx, dispatcher.getAsBoolean() ? Map.of() : Map.of("dispatcher", "stuck"));
+    }
+
     private void ready(Context ctx) {
-        boolean ready = database.getAsBoolean();
-        ctx.status(ready ? 200 : 503).json(Map.of(
-                "status", ready ? "ok" : "unavailable",
-                "parts", Map.of("database", ready ? "ok" : "cannot be read")));
+        answer(ctx, dispatcher.getAsBoolean()
+                ? Map.of("database", database.getAsBoolean() ? "ok" : "cannot be read")
+                : Map.of("dispatcher", "stuck", "database", "not responding"));
+    }
+
+    private static void answer(Context ctx, Map<String, String> parts) {
+        boolean healthy = parts.values().stream().allMatch("ok"::equals);
+        ctx.status(healthy ? 200 : 503).json(Map.of("status", healthy ? "ok" : "unavailable", "parts", parts));
     }
 
     void time(Context ctx, float millis) {

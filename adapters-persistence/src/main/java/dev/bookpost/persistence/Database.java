@@ -5,15 +5,23 @@ import static dev.bookpost.persistence.generated.Tables.OUTBOX_CONTROL;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
+import dev.bookpost.domain.outbox.AlertRepository;
+import dev.bookpost.domain.outbox.BounceRepository;
+import dev.bookpost.domain.outbox.InvalidCursorException;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
+import dev.bookpost.domain.outbox.PayloadCipher;
 import dev.bookpost.persistence.booking.JooqBookingRepository;
 import dev.bookpost.persistence.booking.JooqResourceRepository;
 import dev.bookpost.persistence.jdbc.JdbcTransactions;
 import dev.bookpost.persistence.member.JooqMemberRepository;
+import dev.bookpost.persistence.outbox.AesPayloadCipher;
+import dev.bookpost.persistence.outbox.JooqAlertRepository;
+import dev.bookpost.persistence.outbox.JooqBounceRepository;
 import dev.bookpost.persistence.outbox.JooqMailDesk;
 import dev.bookpost.persistence.outbox.JooqOutbox;
 import dev.bookpost.persistence.outbox.JooqOutboxRepository;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import javax.sql.DataSource;
@@ -31,6 +39,11 @@ public record Database(DataSource dataSource) {
 
     /** @param afterNewMail is run after each commit that enqueued a mail */
     public Transactions transactions(Runnable afterNewMail) {
+        return transactions(afterNewMail, new AesPayloadCipher(null));
+    }
+
+    /** @param cipher encrypts the secrets in the emails that are enqueued */
+    public Transactions transactions(Runnable afterNewMail, PayloadCipher cipher) {
         return new Transactions() {
             @Override
             public <R> R call(Function<Transaction, R> work) {
@@ -39,7 +52,9 @@ public record Database(DataSource dataSource) {
                 try {
                     result = inTransaction(db -> work.apply(new Transaction(
                             new JooqMemberRepository(db), new JooqResourceRepository(db),
-                            new JooqBookingRepository(db), new JooqOutbox(db, newMail), new JooqMailDesk(db))));
+                            new JooqBookingRepository(db), new JooqOutbox(db, newMail, cipher), new JooqMailDesk(db))));
+                } catch (InvalidCursorException e) {
+                    throw new Refusal(Map.of("cursor", "fault.cursor"));
                 } catch (DataException e) { // somebody sent what PostgreSQL cannot hold, such as a NUL
                     throw new Refusal(Refusal.Code.INVALID_REQUEST);
                 }
@@ -58,6 +73,14 @@ public record Database(DataSource dataSource) {
                 return inTransaction(db -> work.apply(new JooqOutboxRepository(db)));
             }
         };
+    }
+
+    public BounceRepository bounces() {
+        return new JooqBounceRepository(new JdbcTransactions(dataSource));
+    }
+
+    public AlertRepository alerts() {
+        return new JooqAlertRepository(new JdbcTransactions(dataSource));
     }
 
     /** Returns whether the database accepts writes. A standby does not, even though it answers queries. */

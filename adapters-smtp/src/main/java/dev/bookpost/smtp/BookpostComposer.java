@@ -10,28 +10,24 @@ import dev.bookpost.domain.booking.CalendarEntry;
 import dev.bookpost.domain.member.MemberMails;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.smtp.outbox.Composer;
+import dev.bookpost.smtp.outbox.EmailComposer;
+import dev.bookpost.smtp.outbox.MessageHeaders;
 import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
 import gg.jte.output.StringOutput;
 import jakarta.mail.Message.RecipientType;
-import jakarta.mail.MessagingException;
-import jakarta.mail.Session;
-import jakarta.mail.internet.MimeMessage;
-import jakarta.mail.util.StreamProvider;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Date;
-import java.util.Properties;
 import java.util.function.Supplier;
 import org.simplejavamail.api.email.CalendarMethod;
 import org.simplejavamail.api.email.ContentTransferEncoding;
+import org.simplejavamail.api.email.Email;
 import org.simplejavamail.api.email.EmailPopulatingBuilder;
 import org.simplejavamail.api.email.Recipient;
-import org.simplejavamail.converter.internal.mimemessage.MimeMessageProducerHelper;
 import org.simplejavamail.email.EmailBuilder;
-import org.simplejavamail.email.internal.InternalEmail;
 
 /**
  * Composes every kind of mail that Bookpost sends.
@@ -39,14 +35,11 @@ import org.simplejavamail.email.internal.InternalEmail;
  * @param idDomain stands in the ids of all mails
  * @param publicUrl where links in mails lead, without a slash at its end
  * @param logo gives the studio's own, a PNG file, without waiting for anything; or null: there is none
+ * @param senderName null: the studio's name
  */
-public record BookpostComposer(EmailAddress sender, String idDomain, String publicUrl, Supplier<byte[]> logo)
-        implements Composer {
-
-    static {
-        // Otherwise the mail client searches the class path for its own, many times for each mail.
-        System.setProperty(StreamProvider.class.getName(), MailStreams.class.getName());
-    }
+public record BookpostComposer(
+        EmailAddress sender, String idDomain, String publicUrl, Supplier<byte[]> logo, String senderName)
+        implements EmailComposer {
 
     private static final JsonMapper JSON = JsonMapper.builder()
             .addModule(new JavaTimeModule())
@@ -55,11 +48,14 @@ public record BookpostComposer(EmailAddress sender, String idDomain, String publ
     private static final TemplateEngine TEMPLATES =
             TemplateEngine.createPrecompiled(null, ContentType.Html, null, "dev.bookpost.smtp");
 
-    private static final Session SESSION = Session.getInstance(new Properties());
     private static final byte[] LOGO = usualLogo();
 
+    public BookpostComposer(EmailAddress sender, String idDomain, String publicUrl, Supplier<byte[]> logo) {
+        this(sender, idDomain, publicUrl, logo, null);
+    }
+
     @Override
-    public MimeMessage compose(Mail mail) throws IOException, MessagingException {
+    public Email describe(Mail mail) throws IOException {
         MailTexts texts = new MailTexts(publicUrl);
         EmailPopulatingBuilder message = switch (mail.kind()) {
             case MemberMails.WELCOME, MemberMails.PASSWORD_RESET, MemberMails.EMAIL_CHANGE -> message(
@@ -69,19 +65,7 @@ public record BookpostComposer(EmailAddress sender, String idDomain, String publ
                 aboutBooking(mail, texts, JSON.readValue(mail.contents(), BookingMails.Contents.class));
             default -> throw new IOException("There is no text for mails of kind " + mail.kind());
         };
-        return toMimeMessage(message);
-    }
-
-    /**
-     * What {@code EmailConverter} does, without the library's defaults and its search for images to embed. We use
-     * neither, and together they take as long as all the rest.
-     */
-    @SuppressWarnings("deprecation")
-    private static MimeMessage toMimeMessage(EmailPopulatingBuilder message)
-            throws IOException, MessagingException {
-        InternalEmail email = new InternalEmail(message);
-        email.markAsDefaultsAndOverridesApplied();
-        return MimeMessageProducerHelper.produceMimeMessage(email, SESSION);
+        return new Email(message); // buildEmail would search the HTML for images, which the Mailer does anyway
     }
 
     private EmailPopulatingBuilder aboutBooking(Mail mail, MailTexts texts, BookingMails.Contents booking) {
@@ -91,8 +75,12 @@ public record BookpostComposer(EmailAddress sender, String idDomain, String publ
         if (method != null) {
             CalendarEntry entry = new CalendarEntry(
                     booking.bookingId(), booking.revision(), booking.state(), booking.slot(), booking.resource(),
-                    booking.location(), text.link());
-            message.withCalendarText(method, entry.invitation(method.name(), sender, mail.recipient()));
+                    CalendarEntry.place(booking.location(), booking.studio().address()), text.link());
+            String invitation = entry.invitation(method.name(), sender, mail.recipient());
+            // Some clients read the inline part, and others only offer attachments.
+            message.withCalendarText(method, invitation).withAttachment(
+                    "booking.ics", invitation.getBytes(StandardCharsets.UTF_8), "application/ics", null,
+                    ContentTransferEncoding.BASE_64);
         }
         if (text.unsubscribe() != null) { // mail programs show a button for it (RFC 8058)
             message.withHeader("List-Unsubscribe", "<" + text.unsubscribe() + ">")
@@ -107,7 +95,7 @@ public record BookpostComposer(EmailAddress sender, String idDomain, String publ
         TEMPLATES.render("mail.jte", text, html);
         return EmailBuilder.startingBlank()
                 // Recipients built here are one mailbox each; the library would split a text with commas.
-                .from(new Recipient(text.studio().name(), sender.value(), null))
+                .from(new Recipient(requireNonNullElse(senderName, text.studio().name()), sender.value(), null))
                 .to(new Recipient(null, mail.recipient(), RecipientType.TO))
                 .withSubject(text.words().subject())
                 .withHTMLText(withCrLf(html.toString()))
@@ -117,7 +105,7 @@ public record BookpostComposer(EmailAddress sender, String idDomain, String publ
                 .withHeader("Auto-Submitted", "auto-generated")
                 .withHeader("X-Auto-Response-Suppress", "All")
                 .withHeader("References", "<" + mail.reference() + "@" + idDomain + ">")
-                .fixingMessageId("<" + mail.id() + "@" + idDomain + ">")
+                .fixingMessageId(MessageHeaders.messageId(mail, idDomain))
                 .fixingSentDate(Date.from(mail.dueAt()));
     }
 

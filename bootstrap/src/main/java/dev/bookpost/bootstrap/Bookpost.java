@@ -2,26 +2,23 @@ package dev.bookpost.bootstrap;
 
 import static java.util.Objects.requireNonNullElse;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
 import com.zaxxer.hikari.HikariDataSource;
-import dev.bookpost.application.outbox.DispatchObserver;
-import dev.bookpost.application.outbox.Dispatcher;
 import dev.bookpost.bootstrap.Settings.ProcessRole;
-import dev.bookpost.db.Migrations;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.outbox.MailGateway;
-import dev.bookpost.domain.outbox.MailRules;
+import dev.bookpost.domain.outbox.MailPreview;
 import dev.bookpost.http.HttpServer;
 import dev.bookpost.http.Monitoring;
 import dev.bookpost.http.pages.InboxPages.Inbox;
-import dev.bookpost.kafka.outbox.KafkaMailConsumer;
-import dev.bookpost.kafka.outbox.KafkaMailPublisher;
 import dev.bookpost.persistence.Database;
+import dev.bookpost.persistence.outbox.AesPayloadCipher;
 import dev.bookpost.smtp.BookpostComposer;
-import dev.bookpost.smtp.outbox.SmtpMailGateway;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 /** The whole program, put together. */
 public final class Bookpost implements AutoCloseable {
@@ -34,54 +31,53 @@ public final class Bookpost implements AutoCloseable {
      * @param inbox null: mails leave the service
      */
     public Bookpost(Settings settings, Inbox inbox) {
+        this(settings, inbox, null);
+    }
+
+    /** @param gateway sends the emails in place of the SMTP adapter, unless it is null. The caller closes it. */
+    public Bookpost(Settings settings, Inbox inbox, MailGateway gateway) {
         // PostgreSQL keeps microseconds; more would make an answer differ from what is read later.
         Clock clock = Clock.tick(Clock.systemUTC(), Duration.ofNanos(1_000));
+        settings.migrate();
         HikariDataSource pool = running.add(settings.pool());
-        Migrations.migrate(pool);
         Database database = new Database(pool);
         Metrics metrics = new Metrics(clock, database.transactions(() -> {}));
+        metrics.addBounceGauges(database.bounces());
         pool.setMetricRegistry(metrics.registry);
         AtomicReference<byte[]> logo = new AtomicReference<>();
-        BookpostComposer composer = new BookpostComposer(
-                settings.mailFrom, requireNonNullElse(settings.mailDomain, settings.mailFrom.domain()),
-                settings.publicUrl, logo::get);
-        List<Dispatcher> dispatchers = settings.roles.stream()
-                .filter(role -> role != ProcessRole.HTTP)
-                .map(role -> dispatcher(role, settings, database, composer, metrics))
-                .toList();
+        BookpostComposer composer = composer(settings, logo::get);
+        DeliveryService delivery = new DeliveryService(settings, database, running);
+        delivery.addDispatchers(gateway == null ? delivery.smtpGateway(composer) : gateway, metrics);
 
-        Transactions transactions = database.transactions(() -> dispatchers.forEach(Dispatcher::wakeUp));
+        Transactions transactions = database.transactions(delivery::wakeUp, new AesPayloadCipher(settings.secretKey));
         BookingService bookings = new BookingService(settings, transactions, composer, clock, running);
         Runnable readLogo = () -> logo.set(bookings.useCases().branding().logo().orElse(null));
         readLogo.run(); // before the first mail leaves
         running.every(Duration.ofSeconds(5), readLogo);
-        answer(settings, bookings, new Monitoring(metrics::canReadDatabase, metrics.registry), inbox);
-        dispatchers.forEach(Dispatcher::start); // after what can fail: a start in vain must leave no mail in hand
+        // Cached, because anybody can call the health check.
+        LoadingCache<Database, Boolean> writable =
+                Caffeine.newBuilder().expireAfterWrite(Duration.ofSeconds(2)).build(Database::isWritable);
+        Monitoring monitoring = new Monitoring(
+                () -> metrics.canReadDatabase() && writable.get(database), metrics.registry, delivery::isResponsive);
+        answer(settings, bookings, monitoring, inbox);
+        delivery.start(BounceCommands.useCase(database, clock), clock);
     }
 
-    private Dispatcher dispatcher(
-            ProcessRole role, Settings settings, Database database, BookpostComposer composer,
-            DispatchObserver observer) {
-        MailGateway gateway = switch (role) {
-            case PUBLISHER -> running.add(new KafkaMailPublisher(running.add(settings.topic())));
-            case CONSUMER -> running.add(new KafkaMailConsumer(
-                    running.add(settings.topic()), relay(settings, composer)));
-            case HTTP, DISPATCHER -> relay(settings, composer);
-        };
-        MailRules rules = new MailRules(settings.outboxLease, settings.outboxMaxAttempts, settings.outboxRetryDelay);
-        return running.add(new Dispatcher(
-                database.outboxTransactions(), gateway, rules, settings.dispatching(role), observer));
+    static MailPreview preview(Settings settings) {
+        return composer(settings, () -> null);
     }
 
-    private MailGateway relay(Settings settings, BookpostComposer composer) {
-        return running.add(new SmtpMailGateway(
-                settings.relay(), settings.mailFrom, composer, settings.outboxSendDeadline));
+    private static BookpostComposer composer(Settings settings, Supplier<byte[]> logo) {
+        return new BookpostComposer(
+                settings.mailFrom, requireNonNullElse(settings.mailDomain, settings.mailFrom.domain()),
+                settings.publicUrl, logo, settings.legacy.mailFromName);
     }
 
     /** Comes last: a process that answers must be complete. */
     private void answer(Settings settings, BookingService bookings, Monitoring monitoring, Inbox inbox) {
         if (settings.managementPort != null) {
-            running.add(monitoring.serve(settings.httpHost, settings.managementPort));
+            String host = requireNonNullElse(settings.legacy.managementHost, settings.httpHost);
+            running.add(monitoring.serve(host, settings.managementPort));
         }
         if (settings.roles.contains(ProcessRole.HTTP)) {
             http = bookings.serve(monitoring, inbox);

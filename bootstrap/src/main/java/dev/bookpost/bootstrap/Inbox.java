@@ -87,7 +87,7 @@ public final class Inbox implements AutoCloseable {
                 throw new DropConnectionException(421, "4.4.2 Timeout");
             }
             if (fault() == Fault.REFUSES_THREE && refusals.decrementAndGet() >= 0) {
-                throw new RejectException(451, "4.7.1 Greylisted, try again later");
+                throw new RejectException(451, "4.2.0 Try again later");
             }
             receive(recipient, bytes);
             return null;

@@ -6,6 +6,7 @@ import dev.bookpost.bootstrap.Settings.ProcessRole;
 import dev.bookpost.bootstrap.legacy.TemplatesCommand;
 import dev.bookpost.bootstrap.settings.Durations;
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.smtp.MailStreams;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -27,7 +28,7 @@ import picocli.CommandLine.TypeConversionException;
         description = "Takes bookings and sends their emails through a transactional outbox.",
         subcommands = {
             BackupCommand.class, RestoreCommand.class, TemplatesCommand.class,
-            OutboxCommands.class, RelayCommands.class, OperatorCommands.class
+            OutboxCommands.class, RelayCommands.class, BounceCommands.class, OperatorCommands.class
         },
         scope = ScopeType.INHERIT, // what follows holds for every command
         mixinStandardHelpOptions = true,
@@ -44,6 +45,8 @@ public final class Main implements IVersionProvider {
     private Main() {}
 
     public static void main(String[] arguments) {
+        // Otherwise Jakarta Mail searches the class path for its encoders, many times for each email.
+        System.setProperty("jakarta.mail.util.StreamProvider", MailStreams.class.getName());
         System.exit(execute(System.getenv(), arguments));
     }
 

@@ -4,6 +4,8 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.domain.Transactions;
+import dev.bookpost.domain.outbox.BounceRepository;
+import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailDesk.Stats;
 import dev.bookpost.domain.outbox.MailState;
@@ -25,9 +27,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.ToDoubleFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import java.util.function.ToDoubleFunction;
 
 /** What Prometheus can ask of this process. The log names each mail that is counted as dead. */
 final class Metrics implements DispatchObserver {
@@ -61,7 +63,15 @@ final class Metrics implements DispatchObserver {
         addGauge("bookpost.outbox.mails", Tags.of("state", "dead"), Stats::dead);
         addGauge("bookpost.outbox.oldest.due.seconds", Tags.empty(), Stats::oldestDueSeconds);
         addGauge("bookpost.outbox.paused", Tags.empty(), now -> now.paused() ? 1 : 0);
-        addGauge("bookpost.relay.up", Tags.empty(), now -> now.relay().state() == RelayState.REACHABLE ? 1 : 0);
+        addGauge("bookpost.relay.up", Tags.empty(), now -> now.relay().state().isUp() ? 1 : 0);
+        addGauge("bookpost.relay.throttled", Tags.empty(), now -> now.relay().state() == RelayState.THROTTLED ? 1 : 0);
+    }
+
+    /** Read from the database, because the bounces command records them in a process of its own. */
+    void addBounceGauges(BounceRepository bounces) {
+        for (BounceType type : List.of(BounceType.HARD, BounceType.SOFT, BounceType.COMPLAINT)) {
+            addGauge("bookpost.bounces", Tags.of("type", type.label()), now -> bounces.count(type));
+        }
     }
 
     private static Optional<Stats> look(Transactions transactions) {
@@ -113,7 +123,7 @@ final class Metrics implements DispatchObserver {
             String reason = mail.progress().reason().name();
             registry.counter("bookpost.mails.dead", "kind", mail.kind(), "reason", reason).increment();
             log.atWarn().addKeyValue("mail", mail.id()).addKeyValue("reference", mail.reference())
-                    .log("Mail {} about {} is dead: {}", mail.id(), mail.reference(), reason);
+                    .log("Email {} about {} is dead: {}", mail.id(), mail.reference(), reason);
         }
         if (mail.progress().uncertain()) {
             registry.counter("bookpost.mails.uncertain").increment();

@@ -10,6 +10,7 @@ import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.RelayCheck;
 import dev.bookpost.http.HttpSettings;
 import dev.bookpost.kafka.outbox.Topic;
+import dev.bookpost.kafka.outbox.TopicLayout;
 import dev.bookpost.smtp.outbox.Relay;
 import dev.bookpost.smtp.outbox.Relay.Security;
 import dev.bookpost.smtp.outbox.SmtpRelayCheck;
@@ -86,8 +87,9 @@ public final class Settings extends DatabaseSettings {
     public int outboxBatch = 20;
     @Option(names = "--outbox-lease", description = "How long a claimed email is reserved for its process.")
     public Duration outboxLease = Duration.ofSeconds(60);
-    @Option(names = "--outbox-send-deadline", description = "Timeout for sending one email.")
-    public Duration outboxSendDeadline = Duration.ofSeconds(20);
+    @Option(names = "--outbox-send-deadline", description =
+            "Timeout for sending one email. Unless you set it, the final reply may take ten more minutes.")
+    public Duration outboxSendDeadline = DispatcherSettings.DEFAULT.sendDeadline();
     @Option(names = "--outbox-max-attempts", description = "Number of failed attempts after which an email is dead.")
     public int outboxMaxAttempts = 3;
     @Option(names = "--outbox-retry-delay", description = "Delay before a failed email is retried.")
@@ -118,6 +120,9 @@ public final class Settings extends DatabaseSettings {
 
     @Option(names = "--log-format", description = "Log format: ${COMPLETION-CANDIDATES}.")
     public LogFormat logFormat = LogFormat.TEXT;
+
+    @Mixin
+    public DeliverySettings delivery = new DeliverySettings();
 
     @Mixin
     public LegacySettings legacy = new LegacySettings();
@@ -168,7 +173,12 @@ public final class Settings extends DatabaseSettings {
     }
 
     RelayCheck relayCheck() {
-        return new SmtpRelayCheck(relay(), mailFrom, outboxSendDeadline);
+        return new SmtpRelayCheck(relay(), mailFrom, outboxSendDeadline, delivery.smtpOptions(this));
+    }
+
+    /** Compares identity on purpose: a configured 20 s bounds the whole send, and the default does not. */
+    boolean hasExplicitSendDeadline() {
+        return outboxSendDeadline != DispatcherSettings.DEFAULT.sendDeadline();
     }
 
     boolean useKafka() {
@@ -185,7 +195,8 @@ public final class Settings extends DatabaseSettings {
         }
         clientConfig.put("bootstrap.servers", kafkaBootstrap);
         clientConfig.put("group.id", kafkaGroup);
-        return new Topic(kafkaTopic, clientConfig, outboxSendDeadline);
+        TopicLayout layout = new TopicLayout(legacy.kafkaPartitions, legacy.kafkaReplication, legacy.kafkaRetention);
+        return new Topic(kafkaTopic, clientConfig, outboxSendDeadline, layout);
     }
 
     DispatcherSettings dispatching(ProcessRole role) {
@@ -217,7 +228,8 @@ public final class Settings extends DatabaseSettings {
                 smtpSecurity == Security.NONE && smtpUser != null && smtpHost != null
                         && !smtpHost.matches("localhost|127\\..*|::1"));
         faults.put("BOOKPOST_SMTP_USER and BOOKPOST_SMTP_PASSWORD must be set together.",
-                (smtpUser == null) != (smtpPassword == null));
+                !delivery.usesOAuth() && (smtpUser == null) != (smtpPassword == null));
+        delivery.errors(this).forEach(error -> faults.put(error, true));
         faults.put("BOOKPOST_ADMIN_EMAIL and BOOKPOST_ADMIN_PASSWORD must be set together.",
                 (adminEmail == null) != (adminPassword == null));
         faults.put("BOOKPOST_ADMIN_PASSWORD must have 10 to 128 characters.",

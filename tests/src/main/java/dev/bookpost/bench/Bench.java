@@ -7,17 +7,18 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.application.outbox.Dispatcher;
 import dev.bookpost.application.outbox.DispatcherSettings;
+import dev.bookpost.db.LocalPostgres;
 import dev.bookpost.db.Migrations;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.persistence.Database;
 import dev.bookpost.smtp.BookpostComposer;
+import dev.bookpost.smtp.MailStreams;
 import dev.bookpost.smtp.outbox.Composer;
 import dev.bookpost.smtp.outbox.Relay;
 import dev.bookpost.smtp.outbox.Relay.Security;
 import dev.bookpost.smtp.outbox.SmtpMailGateway;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -72,20 +73,18 @@ public final class Bench {
     private final MailGateway gateway = gateway(
             new BookpostComposer(Sample.SENDER, Sample.SENDER.domain(), "https://hangang.example", () -> null));
 
-    private Bench(EmbeddedPostgres server, String database) throws IOException {
-        DSL.using(server.getPostgresDatabase(), SQLDialect.POSTGRES).createDatabase(database).execute();
-        pool.setJdbcUrl(server.getJdbcUrl("postgres", database));
+    private Bench(LocalPostgres server, String database) throws IOException {
+        DSL.using(server.dataSource("postgres"), SQLDialect.POSTGRES).createDatabase(database).execute();
+        pool.setJdbcUrl(server.url(database));
         Migrations.migrate(pool);
     }
 
     /** @param arguments {@code --quick}: too little for a verdict, enough to see that all of it runs */
     public static void main(String[] arguments) throws Exception {
+        System.setProperty("jakarta.mail.util.StreamProvider", MailStreams.class.getName()); // as the service does
         boolean quick = List.of(arguments).contains("--quick");
-        try (EmbeddedPostgres server = EmbeddedPostgres.builder()
-                .setServerConfig("fsync", "on") // the library's defaults are off
-                .setServerConfig("synchronous_commit", "on")
-                .setServerConfig("full_page_writes", "on")
-                .start()) {
+        try (LocalPostgres server =
+                LocalPostgres.temporary("fsync=on", "synchronous_commit=on", "full_page_writes=on")) {
             Bench bench = new Bench(server, "bench");
             bench.compareRates(quick ? 2_000 : 20_000, quick ? 2 : 5);
             bench.measureLatency(quick ? 100 : 1_000);

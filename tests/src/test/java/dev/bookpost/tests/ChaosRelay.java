@@ -16,7 +16,7 @@ final class ChaosRelay implements AutoCloseable {
 
     enum Mood { ACCEPTS, REFUSES, IS_SLOW, ANSWERS_TOO_LATE }
 
-    private static final Pattern ID = Pattern.compile("(?mi)^Message-ID:\\s*<([0-9a-f-]{36})@");
+    private static final Pattern ID = Pattern.compile("(?mi)^Message-ID:\\s*<([0-9a-f-]{36})[.@]");
     private static final long SECOND = 1_000_000_000;
 
     private final Map<UUID, Integer> delivered = new ConcurrentHashMap<>();

@@ -29,7 +29,7 @@ class ChaosTest {
     @ValueSource(strings = {"http,dispatcher", "http,publisher,consumer"})
     void no_mail_is_lost_and_none_comes_from_nothing(String roles, @TempDir Path folder) throws Exception {
         long seed = Long.getLong("chaos.seed", System.nanoTime());
-        try (ChaosDatabase database = ChaosDatabase.start(folder);
+        try (ChaosDatabase database = ChaosDatabase.start();
                 ChaosRelay relay = new ChaosRelay();
                 KafkaServer kafka = KafkaServer.start(folder);
                 ChaosServices services = new ChaosServices(roles, database.url(), relay.port(), kafka.address())) {

@@ -130,7 +130,7 @@ public final class Program {
         Eventually.until(() -> mailsSoFar(email).size() >= expected);
         List<?> ids = DB.fetchValues("select id::text from email where recipient = ? order by seq", email);
         return mailsSoFar(email).stream()
-                .sorted(Comparator.comparing(mail -> ids.indexOf(mail.mail().getId().replaceAll("<|@.*", ""))))
+                .sorted(Comparator.comparing(mail -> ids.indexOf(mail.mail().getId().replaceAll("<|[.@].*", ""))))
                 .toList();
     }
 

@@ -35,7 +35,7 @@ class StrangersTest {
 
     private static final int STRANGERS = Integer.getInteger("strangers", 40);
     private static final List<RejectException> REFUSALS = List.of(
-            new RejectException(450, "4.1.2 Domain not found"), new RejectException(450, "4.7.1 Greylisted"),
+            new RejectException(450, "4.1.2 Domain not found"), new RejectException(450, "4.2.0 later"),
             new RejectException(451, "Try again later"), new RejectException(554, "5.7.1 Relay access denied"));
     private static final EmailAddress STUDIO = new EmailAddress("studio@hangang.example");
     private static final DispatcherSettings SETTINGS = DispatcherSettings.DEFAULT;

@@ -4,14 +4,18 @@ import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.SendOutcome;
+import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.KafkaException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,16 +24,20 @@ public final class KafkaMailConsumer implements MailGateway, AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(KafkaMailConsumer.class);
 
+    private static final Duration RETRY_AFTER = Duration.ofSeconds(10);
+
+    private final Topic topic;
     private final MailGateway relay;
-    private final KafkaConsumer<UUID, UUID> consumer;
+    private KafkaConsumer<UUID, UUID> consumer;
+    private Unreachable failure;
+    private long failedAt;
 
     /** Mails that are still to be claimed, each with the lease of its publisher. */
     private final Map<UUID, UUID> records = new HashMap<>();
 
     public KafkaMailConsumer(Topic topic, MailGateway relay) {
         this.relay = relay;
-        consumer = new KafkaConsumer<>(topic.config, KafkaMailConsumer::read, KafkaMailConsumer::read);
-        consumer.subscribe(List.of(topic.name));
+        this.topic = topic;
     }
 
     /** @return null if no publisher can have written this */
@@ -43,17 +51,52 @@ public final class KafkaMailConsumer implements MailGateway, AutoCloseable {
 
     @Override
     public List<Mail> lockDue(OutboxRepository outbox, int limit) {
-        if (!records.isEmpty()) {
+        boolean hadRecords = !records.isEmpty();
+        if (hadRecords) {
             // Now it is certain whether the last claim was committed.
             records.keySet().retainAll(outbox.findPublished(records));
-            if (records.isEmpty()) {
-                consumer.commitAsync();
-            }
         }
-        poll(limit);
+        if (topic.monitor.topicExists() && !failedWithin(RETRY_AFTER)) {
+            exchange(hadRecords && records.isEmpty(), limit);
+        }
         return records.isEmpty() ? List.of() : outbox.lockPublished(records, limit).stream()
                 .map(mail -> mail.with(mail.progress().waitingFor(Duration.ZERO))) // its publisher is done with it
                 .toList();
+    }
+
+    /** A Kafka error is reported and retried later. Thrown on, it would look like a database outage. */
+    private void exchange(boolean commit, int limit) {
+        try {
+            if (consumer == null) { // the constructor fails while the broker's name does not resolve
+                consumer = new KafkaConsumer<>(topic.config, KafkaMailConsumer::read, KafkaMailConsumer::read);
+                consumer.subscribe(List.of(topic.name));
+            }
+            if (commit) {
+                consumer.commitAsync();
+            }
+            poll(limit);
+        } catch (KafkaException e) {
+            boolean isNew = !isFailing();
+            failure = TopicMonitor.unavailable("Could not read from Kafka: " + TopicMonitor.reason(e));
+            failedAt = System.nanoTime();
+            if (isNew) {
+                log.warn("{}", failure.reply().text());
+            }
+        }
+    }
+
+    private boolean failedWithin(Duration time) {
+        return failure != null && System.nanoTime() - failedAt < time.toNanos();
+    }
+
+    /** Errors surface a few polls after a retry, so one quiet poll proves nothing. */
+    private boolean isFailing() {
+        return failedWithin(RETRY_AFTER.multipliedBy(3));
+    }
+
+    @Override
+    public Optional<Unreachable> problem() {
+        return isFailing() ? Optional.of(failure) : topic.monitor.problem().or(relay::problem);
     }
 
     /** Also when enough records are here, or Kafka would give their partitions to another consumer. */
@@ -65,7 +108,7 @@ public final class KafkaMailConsumer implements MailGateway, AutoCloseable {
         }
         consumer.poll(Duration.ZERO).forEach(record -> records.put(record.key(), record.value()));
         if (records.keySet().remove(null)) {
-            log.warn("Skipped records in {} that name no mail", consumer.subscription());
+            log.warn("Skipped records in {} that do not refer to an email", consumer.subscription());
         }
     }
 
@@ -75,7 +118,14 @@ public final class KafkaMailConsumer implements MailGateway, AutoCloseable {
     }
 
     @Override
+    public SendOutcome send(Mail mail, BooleanSupplier mayKeepWaiting) {
+        return relay.send(mail, mayKeepWaiting);
+    }
+
+    @Override
     public void close() {
-        consumer.close(CloseOptions.timeout(Duration.ofSeconds(2)));
+        if (consumer != null) {
+            consumer.close(CloseOptions.timeout(Duration.ofSeconds(2)));
+        }
     }
 }

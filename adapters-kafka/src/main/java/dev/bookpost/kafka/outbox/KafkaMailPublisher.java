@@ -2,39 +2,109 @@ package dev.bookpost.kafka.outbox;
 
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
+import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.OutboxRepository;
-import dev.bookpost.domain.outbox.Reply;
+import dev.bookpost.domain.outbox.Publication;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendOutcome.Published;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.serialization.UUIDSerializer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Leaves mails to consumers. A record is the id of a mail and the lease of its publisher. */
 public final class KafkaMailPublisher implements MailGateway, AutoCloseable {
 
+    private static final Logger log = LoggerFactory.getLogger(KafkaMailPublisher.class);
+    private static final int MAX_BATCHES_PER_CLAIM = 50;
+
     private final Topic topic;
-    private final KafkaProducer<UUID, UUID> producer;
+    private final Duration checkAgainAfter;
+    private KafkaProducer<UUID, UUID> producer;
 
     public KafkaMailPublisher(Topic topic) {
+        this(topic, MailRules.CHECK_PUBLICATION_AFTER);
+    }
+
+    /** @param checkAgainAfter how often to check that the record of a waiting email can still be consumed */
+    public KafkaMailPublisher(Topic topic, Duration checkAgainAfter) {
         this.topic = topic;
-        producer = new KafkaProducer<>(topic.config, new UUIDSerializer(), new UUIDSerializer());
+        this.checkAgainAfter = checkAgainAfter;
     }
 
     @Override
     public SendOutcome send(Mail mail) {
         try {
-            producer.send(new ProducerRecord<>(topic.name, mail.id(), mail.progress().lease())).get();
-            return new Published();
+            // Writing to a missing topic would make the broker create it with its own number of partitions.
+            TopicDescription existing = topic.monitor.awaitTopic(topic.timeout).orElse(null);
+            if (existing == null) {
+                return problem().orElse(TopicMonitor.unavailable("Kafka has not answered yet."));
+            }
+            RecordMetadata written =
+                    producer().send(new ProducerRecord<>(topic.name, mail.id(), mail.progress().lease())).get();
+            return new Published(UnreadOffsets.positionOf(existing, written));
         } catch (ExecutionException | InterruptedException | KafkaException e) {
-            return new Unreachable(new Reply(0, "Kafka did not take the mail: " + e.getMessage()));
+            return TopicMonitor.unavailable("Kafka did not accept the email: " + TopicMonitor.reason(e));
         }
+    }
+
+    /** Created on first use, because the constructor fails while the broker's name does not resolve. */
+    private synchronized KafkaProducer<UUID, UUID> producer() {
+        if (producer == null) {
+            producer = new KafkaProducer<>(topic.config, new UUIDSerializer(), new UUIDSerializer());
+        }
+        return producer;
+    }
+
+    /** Leaves out published emails whose record can still be consumed, so that lag alone never republishes. */
+    @Override
+    public List<Mail> lockDue(OutboxRepository outbox, int limit) {
+        for (int batch = 1; ; batch++) {
+            Map<Boolean, List<Mail>> due =
+                    outbox.lockDue(limit).stream().collect(Collectors.partitioningBy(this::staysPublished));
+            List<Mail> staying = due.get(true);
+            if (!staying.isEmpty()) {
+                outbox.keepPublished(staying, checkAgainAfter);
+            }
+            if (staying.isEmpty() || batch == MAX_BATCHES_PER_CLAIM) {
+                return due.get(false);
+            }
+        }
+    }
+
+    private boolean staysPublished(Mail mail) {
+        Publication publication = mail.publication();
+        if (publication == null || mail.isExpired()) {
+            return false;
+        }
+        long age = Duration.between(publication.at(), mail.readAt()).toNanos();
+        Optional<TopicMonitor.Snapshot> offsets =
+                topic.monitor.snapshot().filter(snapshot -> System.nanoTime() - snapshot.takenAt() < age);
+        if (offsets.isPresent() && publication.position() != null) {
+            return offsets.get().unread().contains(publication.position());
+        }
+        boolean overdue = publication.isOverdue(mail.readAt());
+        if (overdue) {
+            log.warn("Publishing email {} again, because its Kafka offset is unknown", mail.id());
+        }
+        return !overdue;
+    }
+
+    @Override
+    public Optional<Unreachable> problem() {
+        return topic.monitor.problem();
     }
 
     /** Consumers take lost mails one at a time: together, one that kills its consumer would harm the others. */
@@ -44,7 +114,9 @@ public final class KafkaMailPublisher implements MailGateway, AutoCloseable {
     }
 
     @Override
-    public void close() {
-        producer.close(Duration.ZERO);
+    public synchronized void close() {
+        if (producer != null) {
+            producer.close(Duration.ZERO);
+        }
     }
 }

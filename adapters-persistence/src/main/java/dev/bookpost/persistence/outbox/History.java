@@ -37,7 +37,7 @@ final class History {
                                 FINISHED.ID, FINISHED.SEQ, FINISHED.KIND, FINISHED.REFERENCE, FINISHED.GROUP_KEY,
                                 FINISHED.RECIPIENT, FINISHED.LOCALE, FINISHED.ENQUEUED_AT, FINISHED.DUE_AT,
                                 currentInstant(), attempts, uncertain, val(state.name()),
-                                val(reason == null ? null : reason.name()), log, FINISHED.ACT)
+                                val(reason == null ? null : reason.name()), log, FINISHED.ACT, FINISHED.TRACKING_ID)
                         .from(name("finished")))
                 .execute();
     }

@@ -5,20 +5,18 @@ import static dev.bookpost.persistence.outbox.JooqOutboxRepository.currentInstan
 import static org.jooq.Records.mapping;
 import static org.jooq.impl.DSL.*;
 
-import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.InvalidCursorException;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
-import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.persistence.generated.tables.records.OutboxActRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -47,14 +45,22 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
 
     @Override
     public Page<TrackedMail> list(Set<MailState> states, Filter filter, Page.Request page) {
-        Long after = Faults.readOne("cursor", page.after(), null, "fault.cursor", Long::valueOf);
-        List<TrackedMail> mails = db.selectFrom(EMAIL)
+        Long after = page.after() == null ? null : parseCursor(page.after());
+        List<TrackedMail> mails = JooqOutbox.selectTracked(db)
                 .where(isOneOf(states).and(matches(filter, EMAIL)))
                 .and(isNullOr(after, EMAIL.SEQ::lt))
                 .orderBy(EMAIL.SEQ.desc())
                 .limit(page.limit() + 1)
                 .fetch(JooqOutbox::toTrackedMail);
         return Page.of(mails, page, mail -> String.valueOf(mail.seq()));
+    }
+
+    private static long parseCursor(String cursor) {
+        try {
+            return Long.parseLong(cursor);
+        } catch (NumberFormatException e) {
+            throw new InvalidCursorException(e);
+        }
     }
 
     @Override
@@ -98,7 +104,7 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
 
     @Override
     public Optional<TrackedMail> find(UUID id) {
-        return db.fetchOptional(EMAIL, EMAIL.ID.eq(id)).map(JooqOutbox::toTrackedMail);
+        return JooqOutbox.selectTracked(db).where(EMAIL.ID.eq(id)).fetchOptional(JooqOutbox::toTrackedMail);
     }
 
     @Override
@@ -147,6 +153,8 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
                 .execute();
         int mails = db.update(EMAIL_OUTBOX)
                 .set(EMAIL_OUTBOX.DEAD, false)
+                .set(EMAIL_OUTBOX.TRACKING_ID, coalesce( // one that may have arrived keeps its Message-ID
+                        EMAIL_OUTBOX.TRACKING_ID, when(not(EMAIL_OUTBOX.UNCERTAIN), DSL.uuid())))
                 .setNull(EMAIL_OUTBOX.REASON)
                 .set(EMAIL_OUTBOX.ATTEMPT_COUNT, 0)
                 .setNull(EMAIL_OUTBOX.FAILING_SINCE)
@@ -225,15 +233,24 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
     private static SelectField<Stats> stats(int most) {
         // After a long outage very many are due, but the oldest is among those that leave next.
         Table<?> next = waiting(IS_DUE.and(JooqOutboxRepository.isFirstOfItsGroup()), 1_000);
+        Table<?> published = select(EMAIL_OUTBOX.DUE_AT)
+                .from(EMAIL_OUTBOX)
+                .where(EMAIL_OUTBOX.PUBLISHED_AT.isNotNull())
+                .orderBy(EMAIL_OUTBOX.PUBLISHED_AT)
+                .limit(1_000)
+                .asTable(EMAIL_OUTBOX);
         return row(
                         field(selectCount().from(waiting(EMAIL_OUTBOX.STATE.eq(nameOf(MailState.PENDING)), most))),
                         field(selectCount().from(waiting(IS_DUE, most))),
                         countUpTo(EMAIL_OUTBOX, EMAIL_OUTBOX.LEASE.isNotNull(), most),
                         countUpTo(EMAIL_OUTBOX, EMAIL_OUTBOX.PUBLISHED_AT.isNotNull(), most),
                         countUpTo(EMAIL_OUTBOX, IS_DEAD, most),
+                        DSL.greatest(
                         secondsSinceFirst(EMAIL_OUTBOX.DUE_AT, next),
+                        secondsSinceFirst(EMAIL_OUTBOX.DUE_AT, published)),
                         field(exists(selectOne().from(OUTBOX_CONTROL).where(OUTBOX_CONTROL.PAUSED_SINCE.isNotNull()))),
-                        relay())
+                        DispatcherReports.worstState(),
+                        field(select(OUTBOX_CONTROL.PAUSED_SINCE).from(OUTBOX_CONTROL)))
                 .mapping(Stats::new);
     }
 
@@ -244,20 +261,6 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
     /** 0 if there is no such time. */
     private static Field<Integer> seconds(Field<?> interval) {
         return coalesce(extract(interval, DatePart.EPOCH).cast(SQLDataType.INTEGER), 0); // it has decimals
-    }
-
-    /** As the dispatcher finds it that is worst off. */
-    private static Field<Relay> relay() {
-        Field<Instant> lately = currentInstant().sub(DayToSecond.valueOf(Duration.ofSeconds(30)));
-        return multiset(select(
-                                OUTBOX_DISPATCHER.RELAY_STATE.convertFrom(RelayState::valueOf),
-                                OUTBOX_DISPATCHER.RELAY_SINCE, OUTBOX_DISPATCHER.LAST_ERROR)
-                        .from(OUTBOX_DISPATCHER)
-                        .where(OUTBOX_DISPATCHER.SEEN_AT.gt(lately)))
-                .convertFrom(dispatchers -> dispatchers.stream()
-                        .map(mapping(Relay::new))
-                        .max(Comparator.comparing(Relay::state))
-                        .orElse(new Relay(RelayState.UNKNOWN, null, null)));
     }
 
     /** One statement, for many people may watch. */
@@ -282,8 +285,11 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
                         field(selectCount().from(waiting)), secondsSinceFirst(EMAIL_OUTBOX.DUE_AT, waiting),
                         countUpTo(EMAIL_OUTBOX, IS_RETRIED, MOST_COUNTED),
                         field(selectCount().from(latest)), field(select(seconds(slowest)).from(latest)),
-                        minutes(currentInstant().sub(HOUR), isSent), deadGroups())
-                .fetchSingle(mapping(Overview::new));
+                        minutes(currentInstant().sub(HOUR), isSent), deadGroups(),
+                        DispatcherReports.figures())
+                .fetchSingle(row -> new Overview(
+                        row.value1(), row.value2(), row.value3(), row.value4(), row.value5(), row.value6(),
+                        row.value7(), row.value8(), row.value9(), row.value10(), row.value11()));
     }
 
     /** In the order of their index, or PostgreSQL may read all mails to find a few. */
@@ -336,7 +342,8 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
                 .where(isNullOr(page.after(), EMAIL_SUPPRESSION.RECIPIENT::gt))
                 .orderBy(EMAIL_SUPPRESSION.RECIPIENT)
                 .limit(page.limit() + 1)
-                .fetch(row -> new Suppression(row.getRecipient(), row.getReply(), row.getSuppressedAt()));
+                .fetch(row -> new Suppression(
+                        row.getRecipient(), row.getReply(), row.getSuppressedAt(), row.getEmailId()));
         return Page.of(suppressions, page, Suppression::address);
     }
 
@@ -359,6 +366,7 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
     public int forget(Instant before, int limit) {
         db.deleteFrom(OUTBOX_ACT).where(OUTBOX_ACT.AT.lt(before)).execute();
         db.deleteFrom(OUTBOX_DISPATCHER).where(OUTBOX_DISPATCHER.SEEN_AT.lt(before)).execute();
+        db.deleteFrom(EMAIL_BOUNCE).where(EMAIL_BOUNCE.RECEIVED_AT.lt(before)).execute();
         int deleted = db.deleteFrom(EMAIL_HISTORY).where(EMAIL_HISTORY.FINISHED_AT.lt(before)).limit(limit).execute();
         int discarded = History.receive(
                 db, EMAIL_OUTBOX.ID.in(select(EMAIL_OUTBOX.ID)

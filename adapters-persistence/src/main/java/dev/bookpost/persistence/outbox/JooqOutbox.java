@@ -9,6 +9,7 @@ import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.NewMail;
 import dev.bookpost.domain.outbox.Outbox;
+import dev.bookpost.domain.outbox.PayloadCipher;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.persistence.Json;
@@ -23,9 +24,17 @@ import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.JSONB;
+import org.jooq.Record;
+import org.jooq.SelectJoinStep;
 
 /** @param newMail set when there is one */
-public record JooqOutbox(DSLContext db, AtomicBoolean newMail) implements Outbox {
+public record JooqOutbox(DSLContext db, AtomicBoolean newMail, PayloadCipher cipher) implements Outbox {
+
+    private static final PayloadCipher NO_KEY = new AesPayloadCipher(null);
+
+    public JooqOutbox(DSLContext db, AtomicBoolean newMail) {
+        this(db, newMail, NO_KEY);
+    }
 
     @Override
     public void add(NewMail mail) {
@@ -37,7 +46,8 @@ public record JooqOutbox(DSLContext db, AtomicBoolean newMail) implements Outbox
                 .set(EMAIL_OUTBOX.GROUP_KEY, mail.group())
                 .set(EMAIL_OUTBOX.RECIPIENT, mail.recipient().value())
                 .set(EMAIL_OUTBOX.LOCALE, mail.locale().toLanguageTag())
-                .set(EMAIL_OUTBOX.PAYLOAD, Json.write(mail.contents()))
+                .set(EMAIL_OUTBOX.PAYLOAD, JSONB.valueOf(cipher.encrypt(Json.write(mail.contents()).data())))
+                .set(EMAIL_OUTBOX.BULK, mail.bulk())
                 .set(EMAIL_OUTBOX.DUE_AT, dueAt)
                 .set(EMAIL_OUTBOX.NEXT_ATTEMPT_AT, dueAt)
                 .set(EMAIL_OUTBOX.EXPIRES_AT, mail.expiresAt())
@@ -87,17 +97,22 @@ public record JooqOutbox(DSLContext db, AtomicBoolean newMail) implements Outbox
 
     @Override
     public List<TrackedMail> about(Collection<UUID> references) {
-        return db.selectFrom(EMAIL)
+        return selectTracked(db)
                 .where(EMAIL.REFERENCE.eq(any(references.toArray(UUID[]::new))))
                 .orderBy(EMAIL.SEQ)
                 .fetch(JooqOutbox::toTrackedMail);
     }
 
-    static TrackedMail toTrackedMail(EmailRecord row) {
+    static SelectJoinStep<Record> selectTracked(DSLContext db) {
+        return db.select(EMAIL.fields()).select(JooqBounceRepository.OF_EMAIL).from(EMAIL);
+    }
+
+    static TrackedMail toTrackedMail(Record selected) {
+        EmailRecord row = selected.into(EMAIL);
         return new TrackedMail(
                 row.getId(), row.getSeq(), row.getKind(), row.getReference(), row.getGroupKey(), row.getRecipient(),
                 Locale.forLanguageTag(row.getLocale()), MailState.valueOf(row.getState()),
                 row.get(EMAIL.REASON, Reason.class), row.getAttemptCount(), row.getUncertain(), row.getEnqueuedAt(),
-                row.getNextAttemptAt(), row.getFinishedAt(), JooqOutboxRepository.logOf(row.getLog()));
+                row.getNextAttemptAt(), row.getFinishedAt(), JooqOutboxRepository.logOf(row.getLog()), selected.get(JooqBounceRepository.OF_EMAIL), row.getDueAt());
     }
 }

@@ -8,11 +8,13 @@ import static org.jooq.impl.DSL.*;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import dev.bookpost.domain.outbox.Attempt;
+import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.NewMail;
 import dev.bookpost.domain.outbox.OutboxRepository;
+import dev.bookpost.domain.outbox.Publication;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.persistence.Json;
@@ -20,28 +22,49 @@ import dev.bookpost.persistence.generated.tables.EmailOutbox;
 import dev.bookpost.persistence.generated.tables.records.EmailOutboxRecord;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.JSONB;
+import org.jooq.impl.DSL;
 import org.jooq.impl.SQLDataType;
 import org.jooq.types.DayToSecond;
 
-public record JooqOutboxRepository(DSLContext db) implements OutboxRepository {
+public record JooqOutboxRepository(DSLContext db, Set<String> skippedDomains) implements OutboxRepository {
 
     private static final TypeReference<List<Attempt>> ATTEMPTS = new TypeReference<>() {};
+
+    public JooqOutboxRepository(DSLContext db) {
+        this(db, Set.of());
+    }
+
+    @Override
+    public OutboxRepository skippingDomains(Set<String> domains) {
+        return new JooqOutboxRepository(db, domains);
+    }
 
     @Override
     public List<Mail> lockDue(int limit) {
         Condition waits = EMAIL_OUTBOX.LEASE.isNull().and(not(EMAIL_OUTBOX.DEAD));
-        return lock(isDue().and(waits).and(isFirstOfItsGroup()), limit);
+        Condition ready = isDue().and(waits).and(isFirstOfItsGroup());
+        if (!skippedDomains.isEmpty()) {
+            ready = ready.and(DSL.splitPart(EMAIL_OUTBOX.RECIPIENT, "@", 2).notIn(skippedDomains));
+        }
+        List<Mail> mails = new ArrayList<>(lock(ready.and(not(EMAIL_OUTBOX.BULK)), limit));
+        if (mails.size() < limit) {
+            mails.addAll(lock(ready.and(EMAIL_OUTBOX.BULK), limit - mails.size()));
+        }
+        return mails;
     }
 
     @Override
@@ -110,13 +133,30 @@ public record JooqOutboxRepository(DSLContext db) implements OutboxRepository {
                 .fetchMap(EMAIL_OUTBOX.ID, EMAIL_OUTBOX.LEASE);
     }
 
+    @Override
+    public Set<UUID> findRevoked(Map<UUID, UUID> leases) {
+        Map<UUID, UUID> stored = db.select(EMAIL_OUTBOX.ID, EMAIL_OUTBOX.LEASE)
+                .from(EMAIL_OUTBOX)
+                .where(isOneOf(leases.keySet()))
+                .fetchMap(EMAIL_OUTBOX.ID, EMAIL_OUTBOX.LEASE);
+        return leases.keySet().stream().filter(id -> !leases.get(id).equals(stored.get(id))).collect(Collectors.toSet());
+    }
+
+    @Override
+    public void keepPublished(Collection<Mail> mails, Duration delay) {
+        db.update(EMAIL_OUTBOX)
+                .set(EMAIL_OUTBOX.NEXT_ATTEMPT_AT, currentInstant().add(DayToSecond.valueOf(delay)))
+                .where(isOneOf(mails.stream().map(Mail::id).toList()))
+                .execute();
+    }
+
     /** Runs one statement for all mails with the same progress: usually one for the whole batch. */
     @Override
     public void save(Collection<Mail> mails) {
         mails.stream().collect(groupingBy(Mail::progress)).forEach((progress, alike) -> {
             Map<UUID, List<Attempt>> logs = alike.stream().collect(toMap(Mail::id, Mail::log));
             switch (progress.state()) {
-                case PENDING, SENDING, PUBLISHED, DEAD -> update(progress, logs);
+                case PENDING, SENDING, PUBLISHED, DEAD -> update(progress, logs, alike);
                 case SENT, WITHDRAWN, EXPIRED, DISCARDED -> History.receive(
                         db, isOneOf(logs.keySet()), progress.state(), progress.reason(),
                         val(progress.attempts()), val(progress.uncertain()), logFrom(logs, FINISHED.ID));
@@ -124,6 +164,7 @@ public record JooqOutboxRepository(DSLContext db) implements OutboxRepository {
             if (progress.reason() == Reason.NO_SUCH_ADDRESS) {
                 alike.forEach(mail -> db.insertInto(EMAIL_SUPPRESSION)
                         .set(EMAIL_SUPPRESSION.RECIPIENT, mail.recipient())
+                        .set(EMAIL_SUPPRESSION.EMAIL_ID, mail.id())
                         .set(EMAIL_SUPPRESSION.REFERENCE, mail.reference())
                         .set(EMAIL_SUPPRESSION.REPLY, mail.log().getLast().text())
                         .onConflictDoNothing()
@@ -132,12 +173,13 @@ public record JooqOutboxRepository(DSLContext db) implements OutboxRepository {
         });
     }
 
-    private void update(MailProgress progress, Map<UUID, List<Attempt>> logs) {
+    private void update(MailProgress progress, Map<UUID, List<Attempt>> logs, List<Mail> mails) {
         boolean published = progress.state() == MailState.PUBLISHED;
         db.update(EMAIL_OUTBOX)
                 .set(EMAIL_OUTBOX.LEASE, progress.lease())
                 .set(EMAIL_OUTBOX.NEXT_ATTEMPT_AT, currentInstant().add(DayToSecond.valueOf(progress.delay())))
                 .set(EMAIL_OUTBOX.PUBLISHED_AT, published ? currentInstant() : val((Instant) null))
+                .set(published ? publicationsOf(mails) : Map.of())
                 .set(EMAIL_OUTBOX.ATTEMPT_COUNT, progress.attempts())
                 .set(EMAIL_OUTBOX.FAILING_SINCE, progress.failingSince())
                 .set(EMAIL_OUTBOX.UNCERTAIN, progress.uncertain())
@@ -148,18 +190,25 @@ public record JooqOutboxRepository(DSLContext db) implements OutboxRepository {
                 .execute();
     }
 
+    private static Map<Field<?>, Field<?>> publicationsOf(List<Mail> mails) {
+        Map<UUID, Publication> byId = new HashMap<>();
+        mails.forEach(mail -> byId.put(mail.id(), mail.publication()));
+        Field<JSONB> own = jsonbGetAttribute(
+                field(select(val(Json.write(byId)))), EMAIL_OUTBOX.ID.cast(SQLDataType.VARCHAR));
+        Field<Integer> count = DSL.jsonbGetAttributeAsText(own, "republishCount").cast(SQLDataType.INTEGER);
+        return Map.of(
+                EMAIL_OUTBOX.PUBLISHED_POSITION, DSL.jsonbGetAttributeAsText(own, "position"),
+                EMAIL_OUTBOX.REPUBLISH_COUNT, DSL.coalesce(count, 0));
+    }
+
     @Override
     public Instant report(UUID dispatcher, RelayState relay, String lastError) {
-        Condition same = OUTBOX_DISPATCHER.RELAY_STATE.eq(relay.name());
-        db.insertInto(OUTBOX_DISPATCHER)
-                .columns(OUTBOX_DISPATCHER.ID, OUTBOX_DISPATCHER.RELAY_STATE, OUTBOX_DISPATCHER.LAST_ERROR)
-                .values(dispatcher, relay.name(), lastError)
-                .onConflict(OUTBOX_DISPATCHER.ID)
-                .doUpdate()
-                .setNonKeyToExcluded()
-                .set(OUTBOX_DISPATCHER.SEEN_AT, currentInstant())
-                .set(OUTBOX_DISPATCHER.RELAY_SINCE, when(same, OUTBOX_DISPATCHER.RELAY_SINCE).else_(currentInstant()))
-                .execute();
+        return report(dispatcher, new DispatcherReport(relay, lastError, 0, 0));
+    }
+
+    @Override
+    public Instant report(UUID dispatcher, DispatcherReport report) {
+        DispatcherReports.write(db, dispatcher, report);
         return db.fetchValue(OUTBOX_CONTROL.RETRY_AT);
     }
 
@@ -181,10 +230,13 @@ public record JooqOutboxRepository(DSLContext db) implements OutboxRepository {
         MailProgress progress = new MailProgress(
                 row.getLease() == null ? MailState.PENDING : MailState.SENDING, null, row.getLease(), Duration.ZERO,
                 row.getAttemptCount(), row.getFailingSince(), row.getUncertain());
+        Publication publication = row.getPublishedAt() == null
+                ? null
+                : new Publication(row.getPublishedAt(), row.getPublishedPosition(), row.getRepublishCount());
         return new Mail(
                 row.getId(), row.getKind(), row.getReference(), row.getRecipient(),
                 Locale.forLanguageTag(row.getLocale()), row.getPayload().data(), row.getDueAt(), row.getExpiresAt(),
-                suppressed, readAt, progress, logOf(row.getLog()));
+                suppressed, readAt, progress, logOf(row.getLog()), row.getTrackingId(), publication);
     }
 
     /** A damaged log is forgotten: one bad row must not stop every claim. */

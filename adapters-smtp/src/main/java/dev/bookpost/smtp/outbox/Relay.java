@@ -63,6 +63,7 @@ public record Relay(String host, int port, Security security, String user, Strin
     String withoutPassword(String answer) {
         return answer
                 .replace(base64(user + "\0" + user + "\0" + password), "***")
+                .replace(base64("user=" + user + "\1auth=Bearer " + password + "\1\1"), "***")
                 .replace(base64(password), "***")
                 .replace(password, "***");
     }

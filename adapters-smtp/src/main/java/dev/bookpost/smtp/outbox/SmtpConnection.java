@@ -2,6 +2,7 @@ package dev.bookpost.smtp.outbox;
 
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.RejectionCause;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
@@ -43,11 +44,13 @@ final class SmtpConnection extends SMTPTransport {
     private final EmailAddress sender;
     private final Socket socket; // under any encryption
     private volatile boolean aborted;
+    private volatile boolean awaitsReply;
     private boolean proved;
     private boolean inStep = true;
     private volatile long lastUsed;
 
-    private Stage stage = Stage.CONNECT;
+    private volatile long stageStart;
+    private volatile Stage stage = Stage.CONNECT;
     private boolean answersStage = true;
     private boolean encrypts;
     private int code; // of the last answer at this stage; 0: there was none
@@ -99,7 +102,7 @@ final class SmtpConnection extends SMTPTransport {
             throws MessagingException {
         super.protocolConnect(host, port, relay.user(), relay.password());
         if (relay.user() != null && code != 235) {
-            throw new MessagingException("the relay does not offer AUTH");
+            throw new MessagingException("the mail server does not offer AUTH");
         }
         return true;
     }
@@ -113,14 +116,28 @@ final class SmtpConnection extends SMTPTransport {
             return new Delivered(new Reply(code, reply), local);
         }
         boolean refused = code >= 400;
+        RejectionCause cause = refused
+                ? SmtpReplies.classify(new Reply(code, reply), sender, recipient)
+                : RejectionCause.OTHER;
         if (stage.compareTo(Stage.RCPT) < 0) {
-            return new Unreachable(new Reply(refused ? code : 0, explain(failure)), trouble(failure));
+            Reply explained = new Reply(refused ? code : 0, explain(failure));
+            return switch (cause) {
+                case RATE_LIMIT, CONNECTION_LIMIT, QUOTA -> Rejected.because(cause, explained);
+                case AUTHENTICATION -> new Unreachable(explained,
+                        reply.contains("STARTTLS") ? RelayState.NOT_ENCRYPTED : RelayState.PASSWORD_REFUSED);
+                case SENDER -> new Unreachable(explained, RelayState.SENDER_REFUSED);
+                default -> new Unreachable(explained, trouble(failure));
+            };
         }
         Reply said = refused ? new Reply(code, reply) : new Reply(0, explain(failure));
         boolean namesRecipient = stage == Stage.RCPT && NAMES_RECIPIENT.matcher(reply).lookingAt();
         boolean noSuchAddress = stage == Stage.RCPT && NO_SUCH_ADDRESS.matcher(reply).lookingAt();
         Reason forGood = noSuchAddress ? Reason.NO_SUCH_ADDRESS : code >= 500 ? Reason.REFUSED : null;
-        return new Rejected(said, forGood, namesRecipient, stage == Stage.DOT && !refused);
+        return new Rejected(said, forGood, namesRecipient, stage == Stage.DOT && !refused, cause, stage == Stage.RCPT);
+    }
+
+    private boolean usesOAuth() {
+        return "XOAUTH2".equals(session.getProperty("mail.smtp.auth.mechanisms"));
     }
 
     private RelayState trouble(Exception failure) {
@@ -145,8 +162,8 @@ final class SmtpConnection extends SMTPTransport {
     /** For operators, to whom the name of an exception says nothing. */
     private String explain(Exception failure) {
         Throwable cause = causeOf(failure);
-        String why = code < 0 || code >= 400 ? reply.replace("[EOF]", "the relay closed the connection")
-                : aborted ? "no answer in time"
+        String why = code < 0 || code >= 400 ? reply.replace("[EOF]", "the mail server closed the connection")
+                : aborted ? "timed out"
                 : cause instanceof GeneralSecurityException ? "certificate not accepted: " + cause.getMessage()
                 : cause.getMessage();
         return switch (stage) {
@@ -168,6 +185,11 @@ final class SmtpConnection extends SMTPTransport {
         return stage.compareTo(Stage.RCPT) >= 0 && inStep && code / 100 != 4 && !socket.isClosed();
     }
 
+    /** Whether the whole message was handed over less than this long ago. May be called from another thread. */
+    boolean awaitsFinalReplyWithin(Duration timeout) {
+        return stage == Stage.DOT && awaitsReply && System.nanoTime() - stageStart < timeout.toNanos();
+    }
+
     boolean isUnusedFor(Duration time) {
         return System.nanoTime() - lastUsed > time.toNanos();
     }
@@ -182,11 +204,15 @@ final class SmtpConnection extends SMTPTransport {
         };
         answersStage = next != stage;
         encrypts |= next == Stage.STARTTLS;
+        if (answersStage) {
+            stageStart = System.nanoTime();
+        }
         stage = next;
         if (answersStage) {
             code = 0;
             reply = "";
         }
+        awaitsReply = answersStage;
         inStep = false; // until there is an answer
         super.sendCommand(command);
     }
@@ -194,6 +220,11 @@ final class SmtpConnection extends SMTPTransport {
     @Override
     protected int readServerResponse() throws MessagingException {
         int answer = super.readServerResponse();
+        if (answer == 334 && stage == Stage.AUTH && usesOAuth()) {
+            // Google describes a rejected token in a challenge, and sends the 535 only after an empty line.
+            super.sendCommand("");
+            answer = super.readServerResponse();
+        }
         inStep = answer >= 200 && answer / 100 != 3; // after a 3xx it is our turn again
         if (answersStage) {
             code = answer;

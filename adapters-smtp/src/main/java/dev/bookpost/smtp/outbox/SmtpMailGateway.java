@@ -1,115 +1,140 @@
 package dev.bookpost.smtp.outbox;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
-import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
 import dev.bookpost.domain.outbox.SendOutcome.Unsendable;
-import dev.bookpost.smtp.outbox.Relay.Security;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Deque;
 import java.util.Properties;
-import java.util.concurrent.ConcurrentLinkedDeque;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.simplejavamail.api.email.Email;
+import org.simplejavamail.api.mailer.CustomMailer;
+import org.simplejavamail.api.mailer.Mailer;
+import org.simplejavamail.api.mailer.config.OperationalConfig;
+import org.simplejavamail.email.EmailBuilder;
+import org.simplejavamail.mailer.MailerBuilder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends mails to one relay, over connections that stay open from one mail to the next. */
+/**
+ * Sends emails to one mail server through Simple Java Mail. Its {@link Mailer} builds each message and passes it to our
+ * own connections, which know how far the message got when something fails.
+ */
 public final class SmtpMailGateway implements MailGateway, AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(SmtpMailGateway.class);
 
-    private final Relay relay;
     private final EmailAddress sender;
     private final Composer composer;
-    private final Duration deadline;
-    private final Session session;
-    private final Deque<SmtpConnection> idle = new ConcurrentLinkedDeque<>();
-    private final ScheduledThreadPoolExecutor watchdog =
-            new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("relay-watchdog").factory());
+    private final SmtpOptions options;
+    private final SmtpConnectionPool connections;
+    private final Mailer mailer;
 
+    /** A {@link CustomMailer} takes no context and returns nothing, but it runs on the caller's thread. */
+    private final ThreadLocal<Transfer> current = new ThreadLocal<>();
+
+    /** The deadline covers the whole send, including the wait for the final reply. */
     public SmtpMailGateway(Relay relay, EmailAddress sender, Composer composer, Duration deadline) {
-        this.relay = relay;
+        this(relay, sender, composer, deadline, SmtpOptions.DEFAULT.withFinalReplyTimeout(Duration.ZERO));
+    }
+
+    public SmtpMailGateway(
+            Relay relay, EmailAddress sender, Composer composer, Duration deadline, SmtpOptions options) {
         this.sender = sender;
         this.composer = composer;
-        this.deadline = deadline;
-        watchdog.setRemoveOnCancelPolicy(true);
-        watchdog.scheduleWithFixedDelay(
-                this::closeIdleConnections, deadline.toNanos(), deadline.toNanos(), TimeUnit.NANOSECONDS);
-        Properties properties = new Properties();
-        properties.put("mail.smtp.from", sender.value());
-        properties.put("mail.smtp.localhost", sender.domain()); // else it would look up the name of this machine
-        properties.put("mail.smtp.quitwait", false);
-        properties.put("mail.smtp.ssl.protocols", "TLSv1.3 TLSv1.2");
-        properties.put("mail.smtp.starttls.required", relay.security() == Security.STARTTLS);
-        session = Session.getInstance(properties);
+        this.options = options;
+        mailer = MailerBuilder.usingSession(Session.getInstance(new Properties()))
+                .withCustomMailer(new StageTrackingMailer())
+                // Ignores a host application's simplejavamail.properties, which could add a Bcc or turn sending off.
+                .withEmailDefaults(EmailBuilder.startingBlank().buildEmail())
+                .withTransportModeLoggingOnly(false)
+                .clearProxy()
+                .clearEmailValidator() // EmailAddress is stricter
+                .disablingAllClientValidation(true) // or a harmless "%0A" in a subject would make the email dead
+                .buildMailer();
+        connections = new SmtpConnectionPool(relay, sender, deadline, options);
     }
 
     @Override
     public SendOutcome send(Mail mail) {
-        EmailAddress recipient;
-        MimeMessage message;
-        try {
-            recipient = new EmailAddress(mail.recipient());
-            message = composer.compose(mail);
-        } catch (IOException | MessagingException | RuntimeException e) {
-            log.atWarn().addKeyValue("mail", mail.id()).setCause(e).log("Mail {} cannot be composed", mail.id());
-            return new Unsendable(new Reply(0, "The mail cannot be composed or addressed. The log says why."));
-        }
-        long end = System.nanoTime() + deadline.toNanos();
-        SmtpConnection kept = idle.pollFirst();
-        SendOutcome outcome = kept == null ? null : send(message, recipient, kept, end);
-        if (outcome != null) {
-            return outcome;
-        }
-        try {
-            return send(message, recipient, new SmtpConnection(session, relay, sender, relay.connect(end)), end);
-        } catch (IOException e) {
-            return new Unreachable(new Reply(0, "Cannot connect to " + relay + ": " + e.getMessage()));
-        }
+        return send(mail, () -> false);
     }
 
-    /** @return null: the relay had closed the connection since the last mail, and there is time for another one */
-    private SendOutcome send(MimeMessage message, EmailAddress recipient, SmtpConnection connection, long end) {
-        Future<?> alarm = watchdog.schedule(connection::abort, end - System.nanoTime(), TimeUnit.NANOSECONDS);
-        Exception failure = null;
+    @Override
+    public SendOutcome send(Mail mail, BooleanSupplier mayKeepWaiting) {
         try {
-            connection.send(message, recipient);
-        } catch (IOException | MessagingException e) {
-            failure = e;
-        }
-        SendOutcome outcome = connection.outcome(recipient, failure);
-        boolean needsAnother = connection.isWornOut() && end - System.nanoTime() > 0;
-        if (alarm.cancel(false) && connection.isReusable()) {
-            idle.addFirst(connection); // from now on it tells about the mail of another thread
-            if (watchdog.isShutdown()) {
-                closeIdleConnections();
+            Transfer transfer = new Transfer(mail, mayKeepWaiting);
+            if (composer instanceof EmailComposer emails) {
+                current.set(transfer);
+                mailer.sendMail(emails.describe(mail), false);
+            } else { // the message is already built, and a Mailer cannot send one unchanged
+                MimeMessage message = composer.compose(mail);
+                message.saveChanges();
+                transfer.run(message);
             }
-        } else {
-            connection.abort();
+            return transfer.outcome;
+        } catch (IOException | MessagingException | RuntimeException e) {
+            Throwable cause = requireNonNullElse(e.getCause(), e); // the Mailer's own message can quote the subject
+            log.atWarn().addKeyValue("mail", mail.id()).setCause(cause).log("Could not compose email {}", mail.id());
+            return new Unsendable(new Reply(0, "The email could not be composed or addressed. See the log."));
+        } finally {
+            current.remove();
         }
-        return needsAnother ? null : outcome;
     }
 
-    private void closeIdleConnections() {
-        idle.stream()
-                .filter(connection -> watchdog.isShutdown() || connection.isUnusedFor(deadline))
-                .filter(idle::remove)
-                .forEach(SmtpConnection::close);
+    /** One attempt to send one email. */
+    private final class Transfer {
+
+        private final Mail mail;
+        private final EmailAddress recipient;
+        private final BooleanSupplier mayKeepWaiting;
+        private SendOutcome outcome;
+
+        Transfer(Mail mail, BooleanSupplier mayKeepWaiting) {
+            this.mail = mail;
+            this.recipient = new EmailAddress(mail.recipient());
+            this.mayKeepWaiting = mayKeepWaiting;
+        }
+
+        void run(MimeMessage message) throws IOException, MessagingException {
+            // An id that is not derived from the email would change with each attempt.
+            if (!String.valueOf(message.getMessageID()).contains(mail.id().toString())) {
+                message.setHeader("Message-ID", MessageHeaders.messageId(mail, sender.domain()));
+            }
+            outcome = connections.send(MessageHeaders.complete(message, mail, options), recipient, mayKeepWaiting);
+        }
+    }
+
+    private final class StageTrackingMailer implements CustomMailer {
+
+        @Override
+        public void sendMessage(OperationalConfig config, Session session, Email email, MimeMessage message) {
+            try {
+                MessageHeaders.addRelatedType(message);
+                current.get().run(message);
+            } catch (IOException | MessagingException e) {
+                throw new IllegalStateException(e);
+            }
+        }
+
+        @Override
+        public void testConnection(OperationalConfig config, Session session) {
+            throw new UnsupportedOperationException("Use SmtpRelayCheck, which also tests the sender address");
+        }
     }
 
     /** Mails that are being sent still end, well or at their deadline. */
     @Override
     public void close() {
-        watchdog.shutdown();
-        closeIdleConnections();
+        connections.close();
+        mailer.shutdownConnectionPool();
     }
 }

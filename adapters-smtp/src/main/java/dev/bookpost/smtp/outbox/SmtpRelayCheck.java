@@ -3,6 +3,7 @@ package dev.bookpost.smtp.outbox;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.RelayCheck;
+import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendOutcome.Delivered;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
@@ -23,9 +24,14 @@ import org.simplejavamail.converter.EmailConverter;
 import org.simplejavamail.email.EmailBuilder;
 
 /** Sends as a dispatcher does, and looks closer if that fails. */
-public record SmtpRelayCheck(Relay relay, EmailAddress sender, Duration deadline) implements RelayCheck {
+public record SmtpRelayCheck(Relay relay, EmailAddress sender, Duration deadline, SmtpOptions options)
+        implements RelayCheck {
 
     private static final int GREETING_MILLIS = 3_000;
+
+    public SmtpRelayCheck(Relay relay, EmailAddress sender, Duration deadline) {
+        this(relay, sender, deadline, SmtpOptions.DEFAULT);
+    }
 
     @Override
     public Result run(EmailAddress recipient) {
@@ -33,7 +39,7 @@ public record SmtpRelayCheck(Relay relay, EmailAddress sender, Duration deadline
         Mail mail = new Mail(
                 id, "relay-test", id, recipient.value(), Locale.ENGLISH, "", Instant.EPOCH, null, false, Instant.EPOCH,
                 null, List.of());
-        try (SmtpMailGateway gateway = new SmtpMailGateway(relay, sender, this::compose, deadline)) {
+        try (SmtpMailGateway gateway = new SmtpMailGateway(relay, sender, this::compose, deadline, options)) {
             SendOutcome outcome = gateway.send(mail);
             return new Result(finding(outcome), outcome.reply());
         }
@@ -43,23 +49,39 @@ public record SmtpRelayCheck(Relay relay, EmailAddress sender, Duration deadline
         return EmailConverter.emailToMimeMessage(EmailBuilder.startingBlank()
                 .from(sender.value())
                 .to(mail.recipient())
-                .withSubject("A test of Bookpost")
-                .withPlainText("Mails of this booking service reach you.\r\n")
+                .withSubject("Test email from Bookpost")
+                .withPlainText("Your email settings work.\r\n")
                 .buildEmail());
     }
 
     private Finding finding(SendOutcome outcome) {
         return switch (outcome) {
             case Delivered delivered -> Finding.WORKS;
-            case Rejected rejected -> Finding.RECIPIENT_REFUSED;
+            case Rejected rejected -> switch (rejected.cause()) {
+                case SENDER -> Finding.SENDER_REFUSED;
+                case AUTHENTICATION -> authenticationFinding(rejected.reply());
+                case RATE_LIMIT, CONNECTION_LIMIT, QUOTA -> Finding.LIMIT_REACHED;
+                case GREYLISTING -> Finding.DEFERRED;
+                default -> rejected.atRecipient() ? Finding.RECIPIENT_REFUSED : Finding.OTHER;
+            };
             case Unreachable unreachable -> switch (unreachable.why()) {
-                case PASSWORD_REFUSED -> Finding.PASSWORD_REFUSED;
+                case PASSWORD_REFUSED -> authenticationFinding(unreachable.reply());
                 case SENDER_REFUSED -> Finding.SENDER_REFUSED;
-                case NOT_ENCRYPTED -> lookCloser(Finding.NOT_ENCRYPTED);
+                case NOT_ENCRYPTED -> relay.security() == Security.NONE
+                        ? Finding.PORT_WANTS_STARTTLS
+                        : lookCloser(Finding.NOT_ENCRYPTED);
                 default -> lookCloser(Finding.OTHER);
             };
             default -> Finding.OTHER;
         };
+    }
+
+    private Finding authenticationFinding(Reply reply) {
+        if (options.oauth() != null) {
+            return Finding.OAUTH_REFUSED;
+        }
+        boolean passwordsAreDisabled = reply.text().matches("(?i).*(5\\.7\\.30\\b|basic authentication is).*");
+        return passwordsAreDisabled ? Finding.OAUTH_REQUIRED : Finding.PASSWORD_REFUSED;
     }
 
     /** A relay that speaks in clear begins by itself; one that expects encryption waits. */

@@ -108,12 +108,12 @@ class RelaySecurityTest {
         // what the relay answers, and what operators read
         "STARTTLS, EHLO,     250 relay,                  EHLO: STARTTLS is required but host does not support STARTTLS",
         "STARTTLS, STARTTLS, 454 4.7.0 not now,          Cannot encrypt the connection to RELAY: 454 4.7.0 not now",
-        "TLS,      EHLO,     250 relay,                  EHLO: the relay does not offer AUTH",
+        "TLS,      EHLO,     250 relay,                  EHLO: the mail server does not offer AUTH",
         "STARTTLS, AUTH,     535 5.7.8 wrong password,   Cannot sign in to RELAY: 535 5.7.8 wrong password",
         "TLS,      AUTH,     454 4.7.0 ask again later,  Cannot sign in to RELAY: 454 4.7.0 ask again later",
         "TLS,      AUTH,     500 what is LOGIN?,         Cannot sign in to RELAY: 500 what is AUTH PLAIN ***?",
         "TLS,      AUTH,     what is LOGIN?,             Cannot sign in to RELAY: what is AUTH PLAIN ***?",
-        "TLS,      AUTH,     drop the connection,        Cannot sign in to RELAY: the relay closed the connection"
+        "TLS,      AUTH,     drop the connection,        Cannot sign in to RELAY: the mail server closed the connection"
     })
     void without_encryption_and_password_nothing_is_sent(Security security, String step, String answer, String read)
             throws IOException {
@@ -159,7 +159,7 @@ class RelaySecurityTest {
     })
     void a_handshake_ends_at_the_deadline(Security security, String answer) throws IOException {
         deadline = Duration.ofMillis(500);
-        assertThat(whyNotEncrypted(security, "relay.example", answer)).isEqualTo("no answer in time");
+        assertThat(whyNotEncrypted(security, "relay.example", answer)).isEqualTo("timed out");
     }
 
     @ParameterizedTest

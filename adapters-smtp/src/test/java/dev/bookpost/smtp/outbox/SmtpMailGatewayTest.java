@@ -278,7 +278,7 @@ class SmtpMailGatewayTest {
                 (step, connection, mail) -> step.equals("MAIL") && mail == 2 ? ScriptedRelay.SILENCE : null;
         try (ScriptedRelay relay = new ScriptedRelay(script)) {
             assertThat(send(relay, 2)).last()
-                    .isEqualTo(new Unreachable(new Reply(0, "MAIL FROM studio@hangang.example: no answer in time")));
+                    .isEqualTo(new Unreachable(new Reply(0, "MAIL FROM studio@hangang.example: timed out")));
         }
     }
 

@@ -54,6 +54,12 @@ public record Accounts(
         });
     }
 
+    /** Turns off reminders for the member with this address, if there is one, after they reported spam. */
+    public void stopReminders(EmailAddress address) {
+        transactions.call(tx -> tx.members().find(address))
+                .ifPresent(account -> change(account.member(), new Profile(null, null, null, null, false)));
+    }
+
     /** @param token of any reminder */
     public void unsubscribe(String token) {
         Proof proof = transactions.call(tx -> tx.members().findProof(Purpose.UNSUBSCRIBE, token, clock.instant()))

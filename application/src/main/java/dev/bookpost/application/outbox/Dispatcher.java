@@ -1,68 +1,70 @@
 package dev.bookpost.application.outbox;
 
-import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailRules;
-import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
-import dev.bookpost.domain.outbox.Reply;
-import dev.bookpost.domain.outbox.SendOutcome;
-import dev.bookpost.domain.outbox.SendOutcome.NotStarted;
-import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.UUID;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Claims due mails, sends them outside any transaction, and writes the results. One thread speaks to the database, a
- * few speak to the relay. Any number of processes may do this at once.
+ * Schedules the three use cases of the outbox. One thread runs {@link ClaimEmailsUseCase} and
+ * {@link SettleEmailsUseCase}, and a few run {@link SendEmailUseCase}. Any number of processes may do this at once.
  */
 public final class Dispatcher implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(Dispatcher.class);
+    private static final Duration STUCK_AFTER = Duration.ofSeconds(20);
+    private static final Duration BUSY_POLL = Duration.ofMillis(500);
+    private static final Duration BUSY_DOMAIN_DELAY = Duration.ofSeconds(1);
+    private static final Duration TIME_TO_SETTLE = Duration.ofSeconds(3);
 
-    private final OutboxTransactions transactions;
-    private final MailGateway gateway;
-    private final MailRules rules;
+    private final ClaimEmailsUseCase claim;
+    private final SendEmailUseCase send;
+    private final SettleEmailsUseCase settle;
     private final DispatcherSettings settings;
-    private final DispatchObserver observer;
-    private final RelayHealth relay = new RelayHealth();
-    private final RelayReports reports = new RelayReports();
-    private final Settler settler;
-    private final ThreadPoolExecutor senders;
+    private final Duration renewWhenLeft;
+    private final SendQueue queue;
+    private final RelayReports reports;
+    private final BlockingQueue<SendResult> results = new LinkedBlockingQueue<>();
     private final Thread thread = Thread.ofPlatform().daemon().name("outbox").unstarted(this::run);
     private volatile boolean closed;
+    private volatile OptionalLong roundStart = OptionalLong.empty();
 
-    // Of the thread that speaks to the database:
-    private int inHand;
-    private UUID lostMailInHand;
+    // Used only by the thread that talks to the database:
+    private final Set<ClaimedEmail> held = new HashSet<>();
+    private final List<SendResult> unsettled = new ArrayList<>();
+    private List<ClaimedEmail> lastAbandoned = List.of();
     private long nextLookForLostMails;
     private boolean databaseFailed;
 
     public Dispatcher(
             OutboxTransactions transactions, MailGateway gateway, MailRules rules, DispatcherSettings settings,
             DispatchObserver observer) {
-        this.transactions = transactions;
-        this.gateway = gateway;
-        this.rules = rules;
         this.settings = settings;
-        this.observer = observer;
-        settler = new Settler(transactions, observer);
-        // Platform threads: before JDK 24 the mail client's synchronized methods pin virtual ones.
-        senders = new ThreadPoolExecutor(
-                settings.senders(), settings.senders(), 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
-                Thread.ofPlatform().daemon().name("outbox-sender-", 1).factory());
+        claim = new ClaimEmailsUseCase(transactions, gateway, rules, observer);
+        send = new SendEmailUseCase(gateway, rules, settings, observer);
+        settle = new SettleEmailsUseCase(transactions, observer);
+        queue = new SendQueue(settings, send.pacer());
+        reports = new RelayReports(transactions, send.health());
+        renewWhenLeft = rules.leaseLength().plus(settings.margin()).dividedBy(2);
     }
 
     public void start() {
+        // Platform threads: before JDK 24 the mail client's synchronized methods pin virtual ones.
+        Thread.Builder senders = Thread.ofPlatform().daemon().name("outbox-sender-", 1);
+        for (int i = 0; i < queue.maxConnections(); i++) {
+            senders.start(this::sendUntilClosed);
+        }
         waitBeforeLostMails();
         thread.start();
     }
@@ -72,46 +74,107 @@ public final class Dispatcher implements AutoCloseable {
         LockSupport.unpark(thread);
     }
 
+    /** Whether a call to the database has been blocking this dispatcher for too long. Meant for health checks. */
+    public boolean isStuck() {
+        OptionalLong start = roundStart;
+        return start.isPresent() && System.nanoTime() - start.getAsLong() > STUCK_AFTER.toNanos();
+    }
+
     /** Finishes the sends under way and gives back the other mails. */
     @Override
     public void close() {
+        send.stop();
         closed = true;
         wakeUp();
         try {
-            thread.join(settings.sendDeadline().plus(settings.margin()));
+            if (thread.isAlive()) {
+                thread.join(settings.deadlineWithMargin().plus(TIME_TO_SETTLE));
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // what is left counts as lost when its lease ends
         }
-        senders.shutdown();
+        queue.close();
+        thread.interrupt();
     }
 
     private void run() {
-        while (!closed || inHand > 0) {
+        while (!isDone()) {
             boolean moreMayBeDue = false;
+            roundStart = OptionalLong.of(System.nanoTime());
             try {
-                settle();
-                reports.exchange(transactions, relay);
-                if (!closed) {
-                    claimLostMail();
-                    int wanted = wanted();
-                    moreMayBeDue = wanted > 0 && claim(outbox -> gateway.lockDue(outbox, wanted)).size() == wanted;
-                }
+                moreMayBeDue = round();
                 databaseFailed = false;
             } catch (RuntimeException | Error e) { // whatever it is, mails must go on
                 if (!databaseFailed) { // else the same line every second
-                    log.warn("The outbox cannot be read or written; trying again until it can", e);
+                    log.warn("Could not read or write the outbox. Retrying until it is available", e);
                 }
                 databaseFailed = true;
                 waitBeforeLostMails();
             }
-            if (!moreMayBeDue) {
-                long poll = settings.poll().toNanos();
-                LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(poll * 3 / 4, poll * 5 / 4));
+            roundStart = OptionalLong.empty();
+            if (!moreMayBeDue && !isDone()) {
+                waitForNextRound();
             }
         }
         if (!databaseFailed) {
-            reports.end(transactions);
+            reports.end();
         }
+    }
+
+    private boolean isDone() {
+        return closed && (held.isEmpty() || thread.isInterrupted());
+    }
+
+    private void waitForNextRound() {
+        long poll = settings.poll().toNanos();
+        if (!held.isEmpty()) { // leases need renewing, however rarely the outbox is polled
+            poll = Math.min(poll, BUSY_POLL.toNanos());
+        }
+        LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(poll * 3 / 4, poll * 5 / 4));
+    }
+
+    /** Returns whether more emails may be due. */
+    private boolean round() {
+        Set<String> busyDomains = queue.busyDomains();
+        releaseBlocked(busyDomains);
+        settleResults();
+        claim.renew(queue.inFlight().stream().filter(email -> !email.lease().lastsAnother(renewWhenLeft)).toList());
+        reports.exchange(send.report(queue.slowSends()));
+        if (closed || send.isPaused()) {
+            return false;
+        }
+        claimAbandoned();
+        int wanted = wanted();
+        return wanted > 0 && enqueue(claim.claimDue(wanted, busyDomains)).found() == wanted;
+    }
+
+    /** Returns emails that cannot start soon to the outbox, which makes room for others. */
+    private void releaseBlocked(Set<String> busyDomains) {
+        release(queue.removeIf(email -> !send.mayStart(email)), Duration.ZERO);
+        if (!busyDomains.isEmpty()) {
+            release(queue.removeIf(email -> busyDomains.contains(email.mail().recipientDomain())), BUSY_DOMAIN_DELAY);
+        }
+        release(queue.removeExcess(), Duration.ZERO);
+        queue.recheck();
+    }
+
+    private void release(List<ClaimedEmail> emails, Duration delay) {
+        emails.forEach(email -> results.add(send.release(email, delay)));
+    }
+
+    private void settleResults() {
+        results.drainTo(unsettled);
+        List<SendResult> pending = settle.settle(unsettled);
+        unsettled.stream().filter(result -> !pending.contains(result)).forEach(result -> held.remove(result.claim()));
+        unsettled.retainAll(pending);
+    }
+
+    /** How many due mails to claim. */
+    private int wanted() {
+        if (send.isProbing()) {
+            return held.size() <= queue.slowSends() ? 1 : 0; // a ten-minute wait must not hold up the probe
+        }
+        return queue.room();
     }
 
     /** Leaves other processes time to write their results after a database outage. */
@@ -119,76 +182,35 @@ public final class Dispatcher implements AutoCloseable {
         nextLookForLostMails = System.nanoTime() + settings.margin().toNanos();
     }
 
-    private void settle() {
-        for (UUID mailId : settler.write()) {
-            inHand--;
-            if (mailId.equals(lostMailInHand)) {
-                lostMailInHand = null;
-            }
-        }
-    }
-
-    /** How many due mails to claim. */
-    private int wanted() {
-        if (relay.isPaused()) {
-            return 0;
-        }
-        if (relay.isUnproved()) {
-            return inHand == 0 ? 1 : 0;
-        }
-        return senders.getQueue().size() <= settings.batch() ? settings.batch() : 0;
-    }
-
-    /** One at a time: if a mail kills its process, no other lost mail is in its hands. */
-    private void claimLostMail() {
-        if (lostMailInHand != null || relay.isPaused() || System.nanoTime() - nextLookForLostMails < 0) {
+    /** One at a time: if an email crashes its process, no other abandoned email loses an attempt with it. */
+    private void claimAbandoned() {
+        if (lastAbandoned.stream().anyMatch(held::contains) || System.nanoTime() - nextLookForLostMails < 0) {
             return;
         }
-        List<Mail> lost = claim(outbox -> gateway.lockLost(outbox).stream().toList());
-        if (lost.isEmpty()) {
+        ClaimEmailsUseCase.Batch batch = enqueue(claim.claimAbandoned());
+        lastAbandoned = batch.leased();
+        if (batch.found() == 0) {
             waitBeforeLostMails();
-        } else if (lost.getFirst().isLeased()) {
-            lostMailInHand = lost.getFirst().id();
         }
     }
 
-    /** @return the claimed mails, those too that ended with the claim */
-    private List<Mail> claim(Function<OutboxRepository, List<Mail>> lock) {
-        Lease lease = Lease.begin(rules.leaseLength());
-        long begin = System.nanoTime();
-        List<Mail> claimed = transactions.call(outbox -> {
-            List<Mail> decided = lock.apply(outbox).stream()
-                    .map(mail -> mail.with(rules.onClaim(mail, lease.id())))
-                    .toList();
-            outbox.save(decided);
-            return decided;
-        });
-        observer.claimed(claimed, Duration.ofNanos(System.nanoTime() - begin));
-        claimed.stream().filter(Mail::isLeased).forEach(mail -> {
-            inHand++;
-            senders.execute(() -> send(mail, lease));
-        });
-        return claimed;
+    private ClaimEmailsUseCase.Batch enqueue(ClaimEmailsUseCase.Batch batch) {
+        held.addAll(batch.leased());
+        queue.add(batch.leased());
+        return batch;
     }
 
-    private void send(Mail mail, Lease lease) {
-        Duration needed = settings.sendDeadline().plus(settings.margin());
-        boolean mayStart = !closed && !relay.isPaused() && lease.lastsAnother(needed);
-        SendOutcome outcome = mayStart ? attempt(mail) : new NotStarted();
-        observer.attempted(outcome);
-        boolean relayIsAtFault = relay.learn(mail.id(), outcome);
-        settler.add(mail.with(rules.onOutcome(mail, outcome, relayIsAtFault), outcome.reply()), lease);
-        if (senders.getQueue().size() <= settings.batch()) {
-            wakeUp();
-        }
-    }
-
-    private SendOutcome attempt(Mail mail) {
+    private void sendUntilClosed() {
         try {
-            return gateway.send(mail);
-        } catch (Throwable e) { // an Error too: without a result the mail would stay in hand for ever
-            log.atError().addKeyValue("mail", mail.id()).setCause(e).log("The gateway failed on mail {}", mail.id());
-            return new Rejected(new Reply(0, "The sender failed. The log says why."), null, false, true);
+            for (ClaimedEmail email = queue.take(null); email != null; email = queue.take(email)) {
+                results.add(send.send(email));
+                Thread.interrupted(); // a gateway may leave the flag set, which must not end this sender
+                if (queue.room() > 0) {
+                    wakeUp();
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 }

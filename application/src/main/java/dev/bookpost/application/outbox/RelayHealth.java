@@ -1,5 +1,6 @@
 package dev.bookpost.application.outbox;
 
+import dev.bookpost.domain.outbox.RejectionCause;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
@@ -23,17 +24,22 @@ final class RelayHealth {
     private static final long SHORTEST_PAUSE = TimeUnit.SECONDS.toNanos(1);
     private static final long LONGEST_PAUSE = TimeUnit.MINUTES.toNanos(1);
 
+    private static final long LONGEST_RETRY = TimeUnit.MINUTES.toNanos(65);
+
     private final Set<UUID> rejected = new HashSet<>();
     private final Set<UUID> rejectedWithoutBlame = new HashSet<>();
     private long pause;
     private long pauseEnds;
     private RelayState trouble;
     private String lastError;
+    private RelayState accountTrouble;
+    private long accountTroubleAt;
 
     /** @return whether the relay, and not the mail, is the cause of this outcome */
     synchronized boolean learn(UUID mailId, SendOutcome outcome) {
         return switch (outcome) {
             case Delivered delivered -> {
+                accountTrouble = null;
                 pause = 0;
                 if (!delivered.local()) { // a relay that denies relaying still takes the studio's own mail
                     rejected.clear();
@@ -45,6 +51,10 @@ final class RelayHealth {
                 pause = Math.min(pause, 1); // one mail at a time is enough: its content may be the cause
                 pause(RelayState.UNREACHABLE, silence.reply());
                 yield false; // an endless row of mails that arrive would be worse
+            }
+            case Rejected rejection when concernsOurAccount(rejection) -> {
+                learnAboutAccount(rejection);
+                yield true;
             }
             case Rejected rejection -> {
                 pause = 0;
@@ -64,6 +74,37 @@ final class RelayHealth {
         };
     }
 
+    private static boolean concernsOurAccount(Rejected rejection) {
+        return rejection.cause() != RejectionCause.OTHER && rejection.cause() != RejectionCause.GREYLISTING;
+    }
+
+    private void learnAboutAccount(Rejected rejection) {
+        switch (rejection.cause()) {
+            case QUOTA -> pauseOrShow(RelayState.QUOTA_EXCEEDED, rejection);
+            case AUTHENTICATION -> pauseOrShow(RelayState.PASSWORD_REFUSED, rejection);
+            case SENDER -> show(RelayState.SENDER_REFUSED, rejection); // other emails may have another sender
+            case RATE_LIMIT, CONNECTION_LIMIT -> show(RelayState.THROTTLED, rejection);
+            default -> { } // the mail server was not involved
+        }
+    }
+
+    /** A stranger's domain can dictate the reply to RCPT, so that reply never pauses other emails. */
+    private void pauseOrShow(RelayState why, Rejected rejection) {
+        if (rejection.atRecipient()) {
+            show(why, rejection);
+        } else {
+            pause(why, rejection.reply());
+        }
+    }
+
+    /** Operators see the state until an email is accepted. */
+    private void show(RelayState why, Rejected rejection) {
+        pause = 0;
+        accountTrouble = why;
+        accountTroubleAt = System.nanoTime();
+        lastError = rejection.reply().withoutAddresses();
+    }
+
     private boolean isOneOfMany(UUID mailId, Rejected rejection) {
         if (rejected.size() < REJECTIONS_OF_RECIPIENTS) {
             rejected.add(mailId);
@@ -78,6 +119,9 @@ final class RelayHealth {
     synchronized RelayState state() {
         boolean rejecting = rejected.size() == REJECTIONS_OF_RECIPIENTS || rejectedWithoutBlame.size() == REJECTIONS;
         boolean lately = pause > 0 && System.nanoTime() - pauseEnds < 2 * LONGEST_PAUSE; // else nothing was tried since
+        if (!lately && accountTrouble != null && System.nanoTime() - accountTroubleAt < LONGEST_RETRY) {
+            return accountTrouble;
+        }
         return lately ? trouble : rejecting ? RelayState.REJECTING : RelayState.REACHABLE;
     }
 
@@ -89,7 +133,9 @@ final class RelayHealth {
         trouble = why;
         lastError = why == RelayState.SENDER_REFUSED ? reply.text() : reply.withoutAddresses();
         if (!isPaused()) { // several senders notice the same outage
-            pause = Math.clamp(2 * pause, SHORTEST_PAUSE, LONGEST_PAUSE);
+            // A quota is probed more often: the server is up, and may accept emails again at any moment.
+            long longer = why == RelayState.QUOTA_EXCEEDED ? pause * 9 / 8 : 2 * pause;
+            pause = Math.clamp(longer, SHORTEST_PAUSE, LONGEST_PAUSE);
             pauseEnds = System.nanoTime() + pause;
         }
     }

@@ -1,5 +1,6 @@
 package dev.bookpost.application.outbox;
 
+import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.RelayState;
 import java.time.Instant;
@@ -16,30 +17,40 @@ final class RelayReports {
     private static final long EVERY = TimeUnit.SECONDS.toNanos(10);
 
     private final UUID dispatcher = UUID.randomUUID();
+    private final OutboxTransactions transactions;
+    private final RelayHealth relay;
     private RelayState told;
+    private int toldSlowSends;
     private long toldAt;
     private Instant retryAt;
 
+    RelayReports(OutboxTransactions transactions, RelayHealth relay) {
+        this.transactions = transactions;
+        this.relay = relay;
+    }
+
     /** To be called at each poll; it has something to do on news, during a pause, and every ten seconds. */
-    void exchange(OutboxTransactions transactions, RelayHealth relay) {
-        RelayState state = relay.state();
-        if (state == told && !relay.isPaused() && System.nanoTime() - toldAt < EVERY) {
+    void exchange(DispatcherReport report) {
+        RelayState state = report.state();
+        boolean unchanged = state == told && report.slowSends() == toldSlowSends;
+        if (unchanged && !relay.isPaused() && System.nanoTime() - toldAt < EVERY) {
             return;
         }
-        Instant asked = transactions.call(outbox -> outbox.report(dispatcher, state, relay.lastError()));
+        Instant asked = transactions.call(outbox -> outbox.report(dispatcher, report));
         if (!Objects.equals(asked, retryAt)) {
             relay.endPause();
         }
         if (told != null && told != state) {
-            log.info("The relay is {} now", state);
+            log.info("The sending state is now {}", state);
         }
         told = state;
+        toldSlowSends = report.slowSends();
         toldAt = System.nanoTime();
         retryAt = asked;
     }
 
     /** Or operators would read of the troubles of a process that has ended. */
-    void end(OutboxTransactions transactions) {
+    void end() {
         transactions.call(outbox -> outbox.report(dispatcher, RelayState.UNKNOWN, null));
     }
 }

@@ -25,6 +25,12 @@ public record CalendarEntry(
     private static final Pattern NOT_PLAIN = Pattern.compile("[^a-z0-9.@_-]");
     private static final int MAX_LINE_BYTES = 75;
 
+    /** Joins the room and the street address, so that a calendar can show a map. Either may be empty. */
+    public static String place(String room, String address) {
+        return Stream.of(room, address).flatMap(String::lines).filter(line -> !line.isBlank())
+                .collect(Collectors.joining(", "));
+    }
+
     /** For a file that the member opens. */
     public String text() {
         return write(state.status() == Status.PENDING ? "TENTATIVE" : state.isLive() ? "CONFIRMED" : "CANCELLED",

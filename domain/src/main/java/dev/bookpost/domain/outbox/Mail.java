@@ -15,14 +15,41 @@ import java.util.regex.Pattern;
  * @param suppressed a relay has said that the address does not exist
  * @param readAt the database's clock at that moment; no decision depends on the clock of this machine
  * @param log the latest attempts, oldest first
+ * @param trackingId a random value that a genuine bounce quotes; null if the email has none
+ * @param publication null unless the email is waiting in Kafka
  */
 public record Mail(
         UUID id, String kind, UUID reference, String recipient, Locale locale, String contents,
-        Instant dueAt, Instant expiresAt, boolean suppressed, Instant readAt, MailProgress progress,
-        List<Attempt> log) {
+        Instant dueAt, Instant expiresAt, boolean suppressed, Instant readAt, MailProgress progress, List<Attempt> log,
+        UUID trackingId, Publication publication) {
 
     private static final int LONGEST_LOG = 10;
     private static final Pattern TOKEN = Pattern.compile("(\"\\w*[tT]oken\": *\")[^\"]*");
+
+    public Mail(
+            UUID id, String kind, UUID reference, String recipient, Locale locale, String contents, Instant dueAt,
+            Instant expiresAt, boolean suppressed, Instant readAt, MailProgress progress, List<Attempt> log) {
+        this(id, kind, reference, recipient, locale, contents, dueAt, expiresAt, suppressed, readAt, progress, log,
+                null, null);
+    }
+
+    public String recipientDomain() {
+        return recipient.substring(recipient.lastIndexOf('@') + 1);
+    }
+
+    public Mail withContents(String newContents) {
+        return new Mail(
+                id, kind, reference, recipient, locale, newContents, dueAt, expiresAt, suppressed, readAt, progress,
+                log, trackingId, publication);
+    }
+
+    /** Records where the Kafka record that was just written is. */
+    public Mail publishedAt(String position) {
+        int republishCount = publication == null ? 0 : publication.republishCount() + 1;
+        return new Mail(
+                id, kind, reference, recipient, locale, contents, dueAt, expiresAt, suppressed, readAt, progress, log,
+                trackingId, new Publication(readAt, position, republishCount));
+    }
 
     public boolean isExpired() {
         return expiresAt != null && readAt.isAfter(expiresAt);
@@ -55,6 +82,7 @@ public record Mail(
 
     private Mail with(MailProgress next, List<Attempt> newLog) {
         return new Mail(
-                id, kind, reference, recipient, locale, contents, dueAt, expiresAt, suppressed, readAt, next, newLog);
+                id, kind, reference, recipient, locale, contents, dueAt, expiresAt, suppressed, readAt, next, newLog,
+                trackingId, publication);
     }
 }

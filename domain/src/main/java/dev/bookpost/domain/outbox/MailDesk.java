@@ -101,7 +101,14 @@ public interface MailDesk {
     /** @param oldestDueSeconds for how long a mail has been due that waits for no other */
     record Stats(
             int pending, int due, int sending, int published, int dead, int oldestDueSeconds, boolean paused,
-            Relay relay) {}
+            Relay relay, Instant pausedSince) {
+
+        public Stats(
+                int pending, int due, int sending, int published, int dead, int oldestDueSeconds, boolean paused,
+                Relay relay) {
+            this(pending, due, sending, published, dead, oldestDueSeconds, paused, relay, null);
+        }
+    }
 
     record Relay(RelayState state, Instant since, String lastError) {}
 
@@ -126,7 +133,15 @@ public interface MailDesk {
      */
     record Overview(
             Stats stats, int lateSeconds, int publishedForSeconds, int waiting, int oldestSeconds, int retrying,
-            int sent, int slowestSeconds, List<Minute> lastHour, List<DeadGroup> dead) {}
+            int sent, int slowestSeconds, List<Minute> lastHour, List<DeadGroup> dead, DeliveryFigures delivery) {
+
+        public Overview(
+                Stats stats, int lateSeconds, int publishedForSeconds, int waiting, int oldestSeconds, int retrying,
+                int sent, int slowestSeconds, List<Minute> lastHour, List<DeadGroup> dead) {
+            this(stats, lateSeconds, publishedForSeconds, waiting, oldestSeconds, retrying, sent, slowestSeconds,
+                    lastHour, dead, new DeliveryFigures(0, 0, List.of()));
+        }
+    }
 
     int MOST_COUNTED = 10_001;
 
@@ -134,7 +149,12 @@ public interface MailDesk {
     Overview overview(Instant since);
 
     /** @param reply with which a relay said that the address does not exist */
-    record Suppression(String address, String reply, Instant suppressedAt) {}
+    record Suppression(String address, String reply, Instant suppressedAt, UUID mailId) {
+
+        public Suppression(String address, String reply, Instant suppressedAt) {
+            this(address, reply, suppressedAt, null);
+        }
+    }
 
     Page<Suppression> suppressions(Page.Request page);
 

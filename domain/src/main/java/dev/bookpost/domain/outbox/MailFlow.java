@@ -10,14 +10,16 @@ public enum MailFlow {
     /** Mails are due for long although others are being sent. */
     RELAY_SLOW,
     /** Mails are due for long, and nobody takes them. */
-    DATABASE_BEHIND;
+    DATABASE_BEHIND,
+    THROTTLED, QUOTA_EXCEEDED, KAFKA_UNAVAILABLE, KEY_MISSING;
 
     private static final int LONG_SECONDS = 60;
 
     public static MailFlow of(Overview now) {
         return now.stats().paused() ? PAUSED : switch (now.stats().relay().state()) {
             case UNKNOWN -> NO_DISPATCHER;
-            case UNREACHABLE, NOT_ENCRYPTED, PASSWORD_REFUSED, SENDER_REFUSED, REJECTING ->
+            case UNREACHABLE, NOT_ENCRYPTED, PASSWORD_REFUSED, SENDER_REFUSED, REJECTING, THROTTLED, QUOTA_EXCEEDED,
+                    KAFKA_UNAVAILABLE, KEY_MISSING ->
                 valueOf(now.stats().relay().state().name());
             case REACHABLE -> now.publishedForSeconds() > LONG_SECONDS ? KAFKA_BEHIND
                     : now.lateSeconds() <= LONG_SECONDS ? FLOWING

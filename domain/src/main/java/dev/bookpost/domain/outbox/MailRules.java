@@ -9,12 +9,23 @@ import java.util.UUID;
  *
  * @param maxAttempts rejections after which a mail is dead
  * @param retryDelay from a rejection to the next attempt
+ * @param checkPublicationAfter when a published email that is still unsent becomes due again
  */
-public record MailRules(Duration leaseLength, int maxAttempts, Duration retryDelay) {
+public record MailRules(
+        Duration leaseLength, int maxAttempts, Duration retryDelay, RetryPolicy policy,
+        Duration checkPublicationAfter) {
 
     private static final Duration LONGEST_DELAY = Duration.ofHours(1);
     private static final Duration GIVE_UP_AFTER = Duration.ofDays(3);
-    private static final Duration PUBLISH_AGAIN_AFTER = Duration.ofMinutes(10);
+    private static final Duration GREYLISTING_GRACE = Duration.ofHours(1);
+    private static final Duration SHORTEST_DELAY = Duration.ofSeconds(1);
+
+    /** How often a publisher checks that the Kafka record of a waiting email can still be consumed. */
+    public static final Duration CHECK_PUBLICATION_AFTER = Duration.ofMinutes(10);
+
+    public MailRules(Duration leaseLength, int maxAttempts, Duration retryDelay) {
+        this(leaseLength, maxAttempts, retryDelay, RetryPolicy.DEFAULT, CHECK_PUBLICATION_AFTER);
+    }
 
     /** What becomes of a due mail that was just locked. */
     public MailProgress onClaim(Mail mail, UUID lease) {
@@ -30,7 +41,7 @@ public record MailRules(Duration leaseLength, int maxAttempts, Duration retryDel
         if (lost) {
             // The mail may be why its sender vanished. It dies when lost at the limit, not on reaching it: a neighbour
             // of the guilty mail gets one more chance.
-            return progress.attempts() >= maxAttempts
+            return progress.attempts() >= maxAttempts || policy.holdUncertain().contains(mail.kind())
                     ? progress.ended(MailState.DEAD, Reason.LOST)
                     : progress.counted().leasedTo(lease, leaseLength);
         }
@@ -44,7 +55,9 @@ public record MailRules(Duration leaseLength, int maxAttempts, Duration retryDel
         MailProgress progress = mail.progress();
         return switch (outcome) {
             case Delivered delivered -> progress.ended(MailState.SENT, null);
-            case Published published -> progress.publishedFor(PUBLISH_AGAIN_AFTER);
+            case Published published -> progress.publishedFor(checkPublicationAfter);
+            case Unreachable unreachable when policy.countAllFailures() -> retryOrDie(progress.counted());
+            case Unsendable unsendable when policy.countAllFailures() -> retryOrDie(progress.counted());
             case Unreachable unreachable -> progress.waitingFor(Duration.ZERO);
             case NotStarted notStarted -> progress.waitingFor(Duration.ZERO);
             case Unsendable unsendable -> progress.counted().ended(MailState.DEAD, Reason.UNSENDABLE);
@@ -56,21 +69,63 @@ public record MailRules(Duration leaseLength, int maxAttempts, Duration retryDel
         MailProgress progress = mail.progress().rejected(mail.readAt());
         if (rejected.uncertain()) {
             progress = progress.markedUncertain(); // and counted in any case, or it could arrive again and again
-        } else if (relayIsAtFault) {
+            if (policy.holdUncertain().contains(mail.kind())) {
+                return progress.counted().ended(MailState.DEAD, Reason.ATTEMPTS);
+            }
+        } else if (rejected.cause() == RejectionCause.MISSING_KEY) {
+            return mail.progress().waitingFor(retryDelay); // nothing was attempted, and another process may have it
+        } else if (!policy.countAllFailures() && isExempt(rejected, failingFor(mail, progress))) {
+            return defer(mail, progress, rejected);
+        } else if (!policy.countAllFailures() && relayIsAtFault) {
             return waitForRelay(mail, progress);
         }
         progress = progress.counted();
-        if (rejected.forGood() != null) {
+        if (rejected.forGood() != null && !policy.countAllFailures()) {
             return progress.ended(MailState.DEAD, rejected.forGood());
         }
-        return progress.attempts() < maxAttempts
-                ? progress.waitingFor(retryDelay)
-                : progress.ended(MailState.DEAD, Reason.ATTEMPTS);
+        return retryOrDie(progress);
+    }
+
+    private MailProgress retryOrDie(MailProgress counted) {
+        return counted.attempts() < maxAttempts
+                ? counted.waitingFor(policy.backoff().delay(retryDelay, counted.attempts()))
+                : counted.ended(MailState.DEAD, Reason.ATTEMPTS);
+    }
+
+    private static Duration failingFor(Mail mail, MailProgress progress) {
+        return Duration.between(progress.failingSince(), mail.readAt());
+    }
+
+    private static boolean isExempt(Rejected rejected, Duration failing) {
+        return switch (rejected.cause()) {
+            case OTHER -> false;
+            case GREYLISTING -> failing.compareTo(GREYLISTING_GRACE) < 0;
+            case RATE_LIMIT, CONNECTION_LIMIT, QUOTA, SENDER, AUTHENTICATION, MISSING_KEY -> true;
+        };
+    }
+
+    /** Retries without counting, after a tenth of the time for which the email has been failing. */
+    private MailProgress defer(Mail mail, MailProgress progress, Rejected rejected) {
+        Duration failing = failingFor(mail, progress);
+        if (failing.compareTo(GIVE_UP_AFTER) > 0) {
+            return progress.ended(MailState.DEAD, Reason.GIVEN_UP);
+        }
+        long millis = Math.max(failing.dividedBy(10).toMillis(), shortestDeferral(rejected).toMillis());
+        return progress.waitingFor(Duration.ofMillis(Math.min(millis, LONGEST_DELAY.toMillis())));
+    }
+
+    /** Zero where the whole sender slows down or pauses. It never does so for a reply to RCPT. */
+    private Duration shortestDeferral(Rejected rejected) {
+        return switch (rejected.cause()) {
+            case RATE_LIMIT, CONNECTION_LIMIT -> rejected.atRecipient() ? SHORTEST_DELAY : Duration.ZERO;
+            case QUOTA, AUTHENTICATION -> rejected.atRecipient() ? retryDelay : Duration.ZERO;
+            default -> retryDelay;
+        };
     }
 
     /** Waits as long as the mail has been failing: soon back after a short fault, and no burden in a long one. */
     private MailProgress waitForRelay(Mail mail, MailProgress progress) {
-        Duration failing = Duration.between(progress.failingSince(), mail.readAt());
+        Duration failing = failingFor(mail, progress);
         if (failing.compareTo(GIVE_UP_AFTER) > 0) {
             return progress.ended(MailState.DEAD, Reason.GIVEN_UP);
         }

@@ -13,14 +13,26 @@ import java.util.UUID;
  * @param contents what the text needs, kept as JSON: a mail says what was true when it was enqueued
  * @param dueAt null: now
  * @param expiresAt after this moment the mail is no longer sent; null: it never expires
+ * @param bulk nobody is waiting for it, so other due emails are sent first
  */
 public record NewMail(
         String kind, UUID reference, String group, EmailAddress recipient, Locale locale,
-        Record contents, Instant dueAt, Instant expiresAt) {
+        Record contents, Instant dueAt, Instant expiresAt, boolean bulk) {
 
     /**
      * Of all kinds and their contents. Raise it with a new kind, or with contents that an older program would misread:
      * older processes then leave these mails to newer ones.
      */
-    public static final int VERSION = 1;
+    public static final int VERSION = 2;
+
+    public NewMail(
+            String kind, UUID reference, String group, EmailAddress recipient, Locale locale, Record contents,
+            Instant dueAt, Instant expiresAt) {
+        this(kind, reference, group, recipient, locale, contents, dueAt, expiresAt, false);
+    }
+
+    /** The same email, to be sent after those that somebody is waiting for. */
+    public NewMail asBulk() {
+        return new NewMail(kind, reference, group, recipient, locale, contents, dueAt, expiresAt, true);
+    }
 }

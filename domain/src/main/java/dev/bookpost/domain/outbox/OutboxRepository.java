@@ -1,5 +1,6 @@
 package dev.bookpost.domain.outbox;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.UUID;
  */
 public interface OutboxRepository {
 
-    /** Locks mails that nobody holds, the longest due first, and of each group only the first. */
+    /** Locks mails that nobody holds, the longest due first, bulk ones last, and of each group only the first. */
     List<Mail> lockDue(int limit);
 
     /** Locks one mail whose lease has run out. */
@@ -37,4 +38,29 @@ public interface OutboxRepository {
 
     /** @return when an operator last asked to try the relay again; null: never */
     Instant report(UUID dispatcher, RelayState relay, String lastError);
+
+    /** Like {@link #report(UUID, RelayState, String)}, with figures for the console. */
+    default Instant report(UUID dispatcher, DispatcherReport report) {
+        return report(dispatcher, report.state(), report.lastError());
+    }
+
+    /** Returns a view whose {@link #lockDue} leaves out recipients at these domains. Adapters may ignore the hint. */
+    default OutboxRepository skippingDomains(Set<String> domains) {
+        return this;
+    }
+
+    /**
+     * Finds the emails that certainly no longer have the given lease, without locking anything. With the default, a
+     * sender holds on to the result for such an email until the lease would have ended.
+     *
+     * @param leases by email id
+     */
+    default Set<UUID> findRevoked(Map<UUID, UUID> leases) {
+        return Set.of();
+    }
+
+    /** Leaves locked, published emails waiting in Kafka, and makes them due for another check after the delay. */
+    default void keepPublished(Collection<Mail> mails, Duration delay) {
+        save(mails.stream().map(mail -> mail.with(mail.progress().publishedFor(delay))).toList());
+    }
 }

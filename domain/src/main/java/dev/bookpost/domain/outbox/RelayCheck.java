@@ -12,7 +12,14 @@ public interface RelayCheck {
         PORT_WANTS_STARTTLS,
         NOT_ENCRYPTED, PASSWORD_REFUSED, SENDER_REFUSED, RECIPIENT_REFUSED,
         /** None of these; the reply says more. */
-        OTHER
+        OTHER,
+        /** The server no longer accepts passwords. */
+        OAUTH_REQUIRED,
+        OAUTH_REFUSED,
+        /** The account has reached a rate, connection or daily limit. */
+        LIMIT_REACHED,
+        /** The server is greylisting, or one of its lookups failed. */
+        DEFERRED
     }
 
     record Result(Finding finding, Reply reply) {}

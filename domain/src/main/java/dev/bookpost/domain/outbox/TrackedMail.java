@@ -11,8 +11,23 @@ import java.util.UUID;
  * @param reason null: it is neither dead nor discarded
  * @param nextAttemptAt null: it does not wait for one
  * @param finishedAt null: it is still in the outbox
+ * @param bounce the most serious report that came back; null if there is none
  */
 public record TrackedMail(
         UUID id, long seq, String kind, UUID reference, String group, String recipient, Locale locale,
         MailState state, Reason reason, int attempts, boolean uncertain,
-        Instant enqueuedAt, Instant nextAttemptAt, Instant finishedAt, List<Attempt> log) {}
+        Instant enqueuedAt, Instant nextAttemptAt, Instant finishedAt, List<Attempt> log, Bounce bounce, Instant dueAt) {
+
+    public TrackedMail(
+            UUID id, long seq, String kind, UUID reference, String group, String recipient, Locale locale,
+            MailState state, Reason reason, int attempts, boolean uncertain, Instant enqueuedAt, Instant nextAttemptAt,
+            Instant finishedAt, List<Attempt> log) {
+        this(id, seq, kind, reference, group, recipient, locale, state, reason, attempts, uncertain, enqueuedAt,
+                nextAttemptAt, finishedAt, log, null, enqueuedAt);
+    }
+
+    /** Whether the mail server accepted the email but could not deliver it. A complaint means that it arrived. */
+    public boolean bounced() {
+        return bounce != null && bounce.type() != BounceType.COMPLAINT;
+    }
+}

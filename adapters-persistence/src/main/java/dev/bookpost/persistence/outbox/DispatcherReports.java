@@ -1,0 +1,96 @@
+package dev.bookpost.persistence.outbox;
+
+import static dev.bookpost.persistence.generated.tables.OutboxDispatcher.OUTBOX_DISPATCHER;
+import static dev.bookpost.persistence.outbox.JooqOutboxRepository.currentInstant;
+import static org.jooq.Records.mapping;
+import static org.jooq.impl.DSL.coalesce;
+import static org.jooq.impl.DSL.field;
+import static org.jooq.impl.DSL.multiset;
+import static org.jooq.impl.DSL.row;
+import static org.jooq.impl.DSL.select;
+import static org.jooq.impl.DSL.sum;
+import static org.jooq.impl.DSL.when;
+
+import dev.bookpost.domain.outbox.DeliveryFigures;
+import dev.bookpost.domain.outbox.DispatcherReport;
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.RelayState;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.UUID;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.SelectField;
+import org.jooq.impl.DSL;
+import org.jooq.types.DayToSecond;
+import org.jspecify.annotations.NullMarked;
+
+/** Writes what each dispatcher reports about itself, and combines the reports for operators. */
+@NullMarked
+final class DispatcherReports {
+
+    private static final Condition IS_RUNNING =
+            OUTBOX_DISPATCHER.SEEN_AT.gt(currentInstant().sub(DayToSecond.valueOf(Duration.ofSeconds(30))));
+    private static final Field<String> STATE = coalesce(OUTBOX_DISPATCHER.EXACT_STATE, OUTBOX_DISPATCHER.RELAY_STATE);
+
+    private DispatcherReports() {}
+
+    static void write(DSLContext db, UUID dispatcher, DispatcherReport report) {
+        Condition isUnchanged = STATE.eq(report.state().name());
+        db.insertInto(OUTBOX_DISPATCHER)
+                .set(OUTBOX_DISPATCHER.ID, dispatcher)
+                .set(
+                        OUTBOX_DISPATCHER.RELAY_STATE,
+                        forEarlierReleases(report.state()).name())
+                .set(OUTBOX_DISPATCHER.EXACT_STATE, report.state().name())
+                .set(OUTBOX_DISPATCHER.LAST_ERROR, report.lastError())
+                .set(OUTBOX_DISPATCHER.SENDS_PER_SECOND, report.sendsPerSecond())
+                .set(OUTBOX_DISPATCHER.SLOW_SENDS, report.slowSends())
+                .onConflict(OUTBOX_DISPATCHER.ID)
+                .doUpdate()
+                .setNonKeyToExcluded()
+                .set(OUTBOX_DISPATCHER.SEEN_AT, currentInstant())
+                .set(
+                        OUTBOX_DISPATCHER.RELAY_SINCE,
+                        when(isUnchanged, OUTBOX_DISPATCHER.RELAY_SINCE).else_(currentInstant()))
+                .execute();
+    }
+
+    /** Returns the closest state that older processes can read during a rolling upgrade. */
+    private static RelayState forEarlierReleases(RelayState state) {
+        return switch (state) {
+            case THROTTLED -> RelayState.REACHABLE;
+            case QUOTA_EXCEEDED, KEY_MISSING -> RelayState.REJECTING;
+            case KAFKA_UNAVAILABLE -> RelayState.UNREACHABLE;
+            default -> state;
+        };
+    }
+
+    static Field<MailDesk.Relay> worstState() {
+        return multiset(select(
+                                STATE.convertFrom(RelayState::valueOf),
+                                OUTBOX_DISPATCHER.RELAY_SINCE,
+                                OUTBOX_DISPATCHER.LAST_ERROR)
+                        .from(OUTBOX_DISPATCHER)
+                        .where(IS_RUNNING))
+                .convertFrom(dispatchers -> dispatchers.stream()
+                        .map(mapping(MailDesk.Relay::new))
+                        .max(Comparator.comparingInt(relay -> relay.state().severity()))
+                        .orElseGet(() -> new MailDesk.Relay(RelayState.UNKNOWN, null, null)));
+    }
+
+    static SelectField<DeliveryFigures> figures() {
+        return row(
+                        total(OUTBOX_DISPATCHER.SENDS_PER_SECOND),
+                        total(OUTBOX_DISPATCHER.SLOW_SENDS),
+                        JooqBounceRepository.recent())
+                .mapping(DeliveryFigures::new);
+    }
+
+    private static <T extends Number> Field<T> total(Field<T> column) {
+        return field(select(coalesce(sum(column), DSL.zero()).cast(column))
+                .from(OUTBOX_DISPATCHER)
+                .where(IS_RUNNING));
+    }
+}

@@ -1,0 +1,49 @@
+package dev.bookpost.persistence.outbox;
+
+import static dev.bookpost.persistence.generated.tables.OutboxAlert.OUTBOX_ALERT;
+import static dev.bookpost.persistence.outbox.JooqOutboxRepository.currentInstant;
+
+import dev.bookpost.domain.outbox.AlertRepository;
+import dev.bookpost.persistence.jdbc.JdbcTransactions;
+import java.time.Duration;
+import org.jooq.types.DayToSecond;
+import org.jspecify.annotations.NullMarked;
+
+/** Stores the state of alerts in PostgreSQL. */
+@NullMarked
+public final class JooqAlertRepository implements AlertRepository {
+
+    private static final DayToSecond RESERVATION = DayToSecond.valueOf(Duration.ofSeconds(30));
+
+    private final JdbcTransactions transactions;
+
+    public JooqAlertRepository(JdbcTransactions transactions) {
+        this.transactions = transactions;
+    }
+
+    @Override
+    public boolean reserve(String kind, boolean active) {
+        return transactions.call(db -> {
+            db.insertInto(OUTBOX_ALERT)
+                    .set(OUTBOX_ALERT.KIND, kind)
+                    .onConflictDoNothing()
+                    .execute();
+            int reserved = db.update(OUTBOX_ALERT)
+                    .set(OUTBOX_ALERT.CLAIMED_UNTIL, currentInstant().add(RESERVATION))
+                    .where(OUTBOX_ALERT.KIND.eq(kind))
+                    .and(OUTBOX_ALERT.ACTIVE.ne(active))
+                    .and(OUTBOX_ALERT.CLAIMED_UNTIL.le(currentInstant()))
+                    .execute();
+            return reserved > 0;
+        });
+    }
+
+    @Override
+    public void confirm(String kind, boolean active) {
+        transactions.call(db -> db.update(OUTBOX_ALERT)
+                .set(OUTBOX_ALERT.ACTIVE, active)
+                .set(OUTBOX_ALERT.CLAIMED_UNTIL, currentInstant())
+                .where(OUTBOX_ALERT.KIND.eq(kind))
+                .execute());
+    }
+}

@@ -1,0 +1,113 @@
+package dev.bookpost.persistence.outbox;
+
+import static dev.bookpost.persistence.generated.tables.Email.EMAIL;
+import static dev.bookpost.persistence.generated.tables.EmailBounce.EMAIL_BOUNCE;
+import static dev.bookpost.persistence.generated.tables.EmailHistory.EMAIL_HISTORY;
+import static dev.bookpost.persistence.generated.tables.EmailOutbox.EMAIL_OUTBOX;
+import static dev.bookpost.persistence.generated.tables.EmailSuppression.EMAIL_SUPPRESSION;
+import static org.jooq.Records.mapping;
+import static org.jooq.impl.DSL.field;
+import static org.jooq.impl.DSL.multiset;
+import static org.jooq.impl.DSL.select;
+import static org.jooq.impl.DSL.selectOne;
+import static org.jooq.impl.DSL.val;
+
+import dev.bookpost.domain.outbox.Bounce;
+import dev.bookpost.domain.outbox.BounceRepository;
+import dev.bookpost.domain.outbox.BounceType;
+import dev.bookpost.domain.outbox.DeliveryFigures;
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.TrackingCode;
+import dev.bookpost.persistence.jdbc.JdbcTransactions;
+import java.util.Comparator;
+import java.util.List;
+import java.util.UUID;
+import org.jooq.Condition;
+import org.jooq.Field;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Stores bounces in PostgreSQL. */
+@NullMarked
+public final class JooqBounceRepository implements BounceRepository {
+
+    private static final int MAX_RECENT = 10;
+    private static final Field<BounceType> TYPE = EMAIL_BOUNCE.TYPE.convertFrom(BounceType::valueOf);
+
+    /** The most serious bounce of the selected row of {@code EMAIL}, or null. */
+    static final Field<Bounce> OF_EMAIL = multiset(select(TYPE, EMAIL_BOUNCE.STATUS, EMAIL_BOUNCE.RECEIVED_AT)
+                    .from(EMAIL_BOUNCE)
+                    .where(EMAIL_BOUNCE.EMAIL_ID.eq(EMAIL.ID)))
+            .as("bounce")
+            .convertFrom(rows -> rows.stream()
+                    .map(mapping(Bounce::new))
+                    .max(Comparator.comparing(Bounce::type))
+                    .orElse(null));
+
+    private final JdbcTransactions transactions;
+
+    public JooqBounceRepository(JdbcTransactions transactions) {
+        this.transactions = transactions;
+    }
+
+    @Override
+    public boolean awaits(TrackingCode code, EmailAddress recipient, BounceType type) {
+        Condition isRecorded = EMAIL_BOUNCE.EMAIL_ID.eq(code.emailId()).and(EMAIL_BOUNCE.TYPE.eq(type.name()));
+        // One statement for both tables, because the email may be moving from one to the other.
+        return transactions.call(db -> !db.fetchExists(EMAIL_BOUNCE, isRecorded)
+                && db.fetchExists(selectOne()
+                        .from(EMAIL_HISTORY)
+                        .where(EMAIL_HISTORY.ID.eq(code.emailId()))
+                        .and(EMAIL_HISTORY.TRACKING_ID.eq(code.secret()))
+                        .and(EMAIL_HISTORY.RECIPIENT.eq(recipient.value()))
+                        .unionAll(selectOne()
+                                .from(EMAIL_OUTBOX)
+                                .where(EMAIL_OUTBOX.ID.eq(code.emailId()))
+                                .and(EMAIL_OUTBOX.TRACKING_ID.eq(code.secret()))
+                                .and(EMAIL_OUTBOX.RECIPIENT.eq(recipient.value())))));
+    }
+
+    @Override
+    public boolean add(UUID emailId, BounceType type, @Nullable String status) {
+        return transactions.call(db -> {
+            int added = db.insertInto(EMAIL_BOUNCE)
+                    .set(EMAIL_BOUNCE.EMAIL_ID, emailId)
+                    .set(EMAIL_BOUNCE.TYPE, type.name())
+                    .set(EMAIL_BOUNCE.STATUS, status)
+                    .onConflictDoNothing()
+                    .execute();
+            if (added > 0 && type == BounceType.HARD) {
+                String reply = "Bounced: the address does not exist" + (status == null ? "" : " (" + status + ")");
+                db.insertInto(EMAIL_SUPPRESSION)
+                        .columns(
+                                EMAIL_SUPPRESSION.RECIPIENT,
+                                EMAIL_SUPPRESSION.REFERENCE,
+                                EMAIL_SUPPRESSION.REPLY,
+                                EMAIL_SUPPRESSION.EMAIL_ID)
+                        .select(select(EMAIL.RECIPIENT, EMAIL.REFERENCE, val(reply), EMAIL.ID)
+                                .from(EMAIL)
+                                .where(EMAIL.ID.eq(emailId))
+                                .and(EMAIL.RECIPIENT.ne("")))
+                        .onConflictDoNothing()
+                        .execute();
+            }
+            return added > 0;
+        });
+    }
+
+    @Override
+    public int count(BounceType type) {
+        return transactions.call(db -> db.fetchCount(EMAIL_BOUNCE, EMAIL_BOUNCE.TYPE.eq(type.name())));
+    }
+
+    static Field<List<DeliveryFigures.BouncedEmail>> recent() {
+        Field<String> recipient = field(select(EMAIL.RECIPIENT).from(EMAIL).where(EMAIL.ID.eq(EMAIL_BOUNCE.EMAIL_ID)));
+        return multiset(select(EMAIL_BOUNCE.EMAIL_ID, recipient, TYPE, EMAIL_BOUNCE.STATUS, EMAIL_BOUNCE.RECEIVED_AT)
+                        .from(EMAIL_BOUNCE)
+                        .where(recipient.ne(""))
+                        .orderBy(EMAIL_BOUNCE.RECEIVED_AT.desc())
+                        .limit(MAX_RECENT))
+                .convertFrom(rows -> rows.map(mapping((id, address, type, status, at) ->
+                        new DeliveryFigures.BouncedEmail(id, address, new Bounce(type, status, at)))));
+    }
+}

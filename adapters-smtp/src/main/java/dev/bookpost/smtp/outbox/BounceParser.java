@@ -1,0 +1,132 @@
+package dev.bookpost.smtp.outbox;
+
+import static dev.bookpost.smtp.outbox.BounceMessage.field;
+
+import dev.bookpost.domain.outbox.BounceReport;
+import dev.bookpost.domain.outbox.BounceType;
+import dev.bookpost.domain.outbox.TrackingCode;
+import jakarta.mail.MessagingException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Reads delivery reports (RFC 3464), complaints (RFC 5965) and, as a fallback, bounces in free text. */
+@NullMarked
+public final class BounceParser {
+
+    /** The size of the largest message that is read. */
+    public static final int MAX_BYTES = 10 * 1024 * 1024;
+
+    static final int MAX_DEPTH = 10;
+    private static final int MAX_RECIPIENTS = 100;
+    private static final Set<String> COMPLAINT_TYPES = Set.of("abuse", "fraud", "opt-out");
+    private static final Pattern SYSTEM_SENDER = Pattern.compile("(?i)daemon|post_?master|mail delivery|^<>$");
+    private static final Pattern FAILURE_SUBJECT =
+            Pattern.compile("(?i)undeliver|returned mail|failure notice|delivery (status|fail|has failed|problem)");
+    private static final Pattern REPLY_SUBJECT =
+            Pattern.compile("(?i)^(re|fwd?):|auto\\w*[ -]?(reply|response)|out of (the )?office");
+    private static final Pattern DELAY = Pattern.compile(
+            "(?i)delayed|\\(delay\\)|warning( message)? only|will (be retried|retry|keep trying|continue)|still (being retried|trying)");
+    private static final Pattern FAILURE = Pattern.compile(
+            "(?i)fail|error|undeliver|unable|unknown|reject|returned|(not|n't) (be )?(deliver|reach)|\\b5\\d\\d\\b");
+    private static final Pattern START_OF_ORIGINAL =
+            Pattern.compile("(?mi)^[ >|]{0,4}(Received|Return-Path|Message-ID|DKIM-Signature|MIME-Version|From):");
+
+    /** The message is too large or too deeply nested to be read. */
+    public static final class LimitException extends IOException {
+        LimitException(String message) {
+            super(message);
+        }
+    }
+
+    private BounceParser() {}
+
+    /** Returns one report per recipient, or a single one of type {@code NONE} if the message is not a report. */
+    public static List<BounceReport> parse(InputStream input) throws IOException {
+        byte[] source = input.readNBytes(MAX_BYTES + 1);
+        if (source.length > MAX_BYTES) {
+            throw new LimitException("The message is larger than the limit of 10 MiB.");
+        }
+        try {
+            BounceMessage message = new BounceMessage(source);
+            List<BounceReport> reports = read(message);
+            return reports.isEmpty() ? List.of(new BounceReport(null, BounceType.NONE, null, List.of())) : reports;
+        } catch (MessagingException e) {
+            throw new IOException("The input is not an email message.", e);
+        }
+    }
+
+    private static List<BounceReport> read(BounceMessage message) throws MessagingException {
+        String feedbackType = field(message.report(), "Feedback-Type").toLowerCase(Locale.ROOT);
+        if (!feedbackType.isEmpty()) {
+            return complaint(message, feedbackType);
+        }
+        List<BounceReport> reports = deliveryStatus(message, message.report());
+        if (reports.isEmpty() && isFromMailSystem(message)) {
+            reports = deliveryStatus(message, message.explanation());
+            return reports.isEmpty() ? freeText(message) : reports;
+        }
+        return reports;
+    }
+
+    private static List<BounceReport> complaint(BounceMessage message, String feedbackType) throws MessagingException {
+        BounceType type = COMPLAINT_TYPES.contains(feedbackType) ? BounceType.COMPLAINT : BounceType.NONE;
+        String recipient =
+                firstAddress(field(message.report(), "Original-Rcpt-To") + " " + field(message.original(), "To"));
+        return List.of(new BounceReport(recipient, type, null, message.trackingCodes()));
+    }
+
+    private static List<BounceReport> deliveryStatus(BounceMessage message, String report) throws MessagingException {
+        List<TrackingCode> codes = message.trackingCodes();
+        List<BounceReport> reports = new ArrayList<>();
+        for (String block : report.split("\n\n+", MAX_RECIPIENTS + 1)) {
+            // After forwarding, only the original recipient is the address that we sent to.
+            String recipient = firstAddress(field(block, "Original-Recipient") + " " + field(block, "Final-Recipient"));
+            if (recipient != null) {
+                String cause = field(block, "Status") + " " + field(block, "Diagnostic-Code");
+                boolean failed = field(block, "Action").matches("(?i)(fail|expired).*");
+                BounceType type = failed ? BounceText.typeOfFailure(cause) : BounceType.NONE;
+                reports.add(new BounceReport(recipient, type, BounceText.status(cause), codes));
+            }
+        }
+        return reports;
+    }
+
+    private static boolean isFromMailSystem(BounceMessage message) throws MessagingException {
+        if (REPLY_SUBJECT.matcher(message.subject()).find()) {
+            return false;
+        }
+        return SYSTEM_SENDER.matcher(message.header("From")).find()
+                || FAILURE_SUBJECT.matcher(message.subject()).find()
+                || !message.header("X-Failed-Recipients").isEmpty();
+    }
+
+    /** We send to one recipient at a time, so the first address that is not ours or the server's is the one. */
+    private static List<BounceReport> freeText(BounceMessage message) throws MessagingException {
+        String text = START_OF_ORIGINAL.split(message.explanation(), 2)[0];
+        String quoted = message.original() + message.explanation().substring(text.length());
+        String summary = message.subject() + " " + text.replaceAll("\\s+", " ");
+        List<String> parties = BounceText.addresses(message.header("From") + " " + message.header("To"));
+        String candidates = String.join(" ", message.header("X-Failed-Recipients"), text, field(quoted, "To"));
+        Optional<String> recipient = BounceText.addresses(candidates).stream()
+                .filter(address -> !parties.contains(address)
+                        && !SYSTEM_SENDER.matcher(address).find())
+                .findFirst();
+        if (recipient.isEmpty() || !FAILURE.matcher(summary).find()) {
+            return List.of();
+        }
+        BounceType type = DELAY.matcher(summary).find() ? BounceType.NONE : BounceText.typeOfFailure(text);
+        return List.of(new BounceReport(recipient.get(), type, BounceText.status(text), message.trackingCodes()));
+    }
+
+    private static @Nullable String firstAddress(String text) {
+        return BounceText.addresses(text).stream().findFirst().orElse(null);
+    }
+}

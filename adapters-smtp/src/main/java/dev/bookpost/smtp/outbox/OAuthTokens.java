@@ -1,0 +1,136 @@
+package dev.bookpost.smtp.outbox;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNullElse;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Fetches and renews OAuth 2.0 access tokens for XOAUTH2. No token or secret appears in a message or a log. */
+@NullMarked
+public final class OAuthTokens {
+
+    /** The scope for Microsoft 365, which covers both SMTP and IMAP. */
+    public static final String MICROSOFT_SCOPE = "https://outlook.office365.com/.default";
+
+    private static final JsonMapper JSON = new JsonMapper();
+    private static final long DEFAULT_LIFETIME_SECONDS = 300;
+
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final ReentrantLock lock = new ReentrantLock();
+    private final URI endpoint;
+    private final Map<String, String> form;
+    private volatile @Nullable String token;
+    private long renewAt;
+
+    private OAuthTokens(URI endpoint, String clientId, String clientSecret, Map<String, String> grant) {
+        String host = requireNonNullElse(endpoint.getHost(), "");
+        boolean isLocal = "http".equals(endpoint.getScheme()) && host.matches("localhost|127(\\.\\d+){3}|\\[::1]");
+        if (host.isEmpty() || !(isLocal || "https".equals(endpoint.getScheme()))) {
+            throw new IllegalArgumentException("The OAuth token URL must start with https://.");
+        }
+        this.endpoint = endpoint;
+        form = new HashMap<>(grant);
+        form.put("client_id", clientId);
+        form.put("client_secret", clientSecret);
+    }
+
+    /** Uses the client credentials grant, as Microsoft 365 does. */
+    public static OAuthTokens clientCredentials(URI endpoint, String clientId, String clientSecret, String scope) {
+        return new OAuthTokens(
+                endpoint, clientId, clientSecret, Map.of("grant_type", "client_credentials", "scope", scope));
+    }
+
+    /** Uses the refresh token grant, as Google does. */
+    public static OAuthTokens refreshToken(URI endpoint, String clientId, String clientSecret, String refreshToken) {
+        return new OAuthTokens(
+                endpoint, clientId, clientSecret, Map.of("grant_type", "refresh_token", "refresh_token", refreshToken));
+    }
+
+    /** Returns a valid token by the deadline, which is on the clock of {@link System#nanoTime}. */
+    String get(long deadline) throws IOException {
+        try {
+            if (!lock.tryLock(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+                throw failure("the request timed out");
+            }
+            try {
+                String current = token;
+                return current != null && System.nanoTime() - renewAt < 0 ? current : fetch(deadline);
+            } finally {
+                lock.unlock();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw failure("the request was interrupted");
+        }
+    }
+
+    /** Forgets the token after a server rejected it. */
+    void invalidate() {
+        token = null;
+    }
+
+    private String fetch(long deadline) throws IOException, InterruptedException {
+        HttpResponse<String> response = post(deadline);
+        JsonNode body;
+        try {
+            body = JSON.readTree(response.body());
+        } catch (JsonProcessingException e) { // its message would quote the body
+            throw failure("HTTP " + response.statusCode() + " without JSON");
+        }
+        String fetched = body.path("access_token").asText("");
+        if (response.statusCode() != 200 || fetched.isEmpty()) {
+            String error = body.path("error").asText("");
+            throw failure("HTTP " + response.statusCode() + (error.matches("[a-z_]{1,40}") ? " " + error : ""));
+        }
+        if (body.hasNonNull("refresh_token")) {
+            form.replace("refresh_token", body.get("refresh_token").asText());
+        }
+        long lifetime = TimeUnit.SECONDS.toNanos(body.path("expires_in").asLong(DEFAULT_LIFETIME_SECONDS));
+        renewAt = System.nanoTime() + lifetime / 5 * 4;
+        token = fetched;
+        return fetched;
+    }
+
+    private HttpResponse<String> post(long deadline) throws IOException, InterruptedException {
+        String body = form.entrySet().stream()
+                .map(field -> field.getKey() + "=" + URLEncoder.encode(field.getValue(), UTF_8))
+                .collect(Collectors.joining("&"));
+        HttpRequest request = HttpRequest.newBuilder(endpoint)
+                .header("Content-Type", "application/x-www-form-urlencoded")
+                .POST(HttpRequest.BodyPublishers.ofString(body))
+                .build();
+        Future<HttpResponse<String>> response = http.sendAsync(request, HttpResponse.BodyHandlers.ofString());
+        try {
+            return response.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+        } catch (ExecutionException e) {
+            throw failure("the connection failed");
+        } catch (TimeoutException e) {
+            throw failure("the request timed out");
+        } finally {
+            response.cancel(true);
+        }
+    }
+
+    private IOException failure(String reason) {
+        return new IOException("Could not get an OAuth token from " + endpoint.getHost() + ": " + reason);
+    }
+}

@@ -1,0 +1,184 @@
+package dev.bookpost.smtp.outbox;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.RejectionCause;
+import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.Reply;
+import dev.bookpost.domain.outbox.SendOutcome;
+import dev.bookpost.domain.outbox.SendOutcome.NotStarted;
+import dev.bookpost.domain.outbox.SendOutcome.Rejected;
+import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
+import jakarta.mail.MessagingException;
+import jakarta.mail.Session;
+import jakarta.mail.internet.MimeMessage;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Deque;
+import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Sends finished messages over connections that stay open, and closes any connection that runs out of time. */
+@NullMarked
+final class SmtpConnectionPool implements AutoCloseable {
+
+    private static final long CHECK_EVERY_MILLIS = 100;
+
+    private record Send(long deadline, BooleanSupplier mayKeepWaiting) {}
+
+    private final Relay relay;
+    private final EmailAddress sender;
+    private final Duration timeout;
+    private final SmtpOptions options;
+    private final Session session;
+    private final Deque<SmtpConnection> idle = new ConcurrentLinkedDeque<>();
+    private final Map<SmtpConnection, Send> busy = new ConcurrentHashMap<>();
+    private final AtomicInteger callers = new AtomicInteger();
+    private volatile boolean closed;
+
+    SmtpConnectionPool(Relay relay, EmailAddress sender, Duration timeout, SmtpOptions options) {
+        this.relay = relay;
+        this.sender = requireNonNullElse(options.envelopeFrom(), sender);
+        this.timeout = timeout;
+        this.options = options;
+        Properties properties = new Properties();
+        properties.setProperty("mail.smtp.from", this.sender.value());
+        properties.setProperty("mail.smtp.localhost", sender.domain()); // avoids looking up this machine's name
+        properties.setProperty("mail.smtp.quitwait", "false");
+        properties.setProperty("mail.smtp.ssl.protocols", "TLSv1.3 TLSv1.2");
+        properties.setProperty(
+                "mail.smtp.starttls.required", String.valueOf(relay.security() == Relay.Security.STARTTLS));
+        SSLContext tls = options.tls();
+        if (tls != null) {
+            properties.put("mail.smtp.ssl.socketFactory", tls.getSocketFactory());
+        }
+        if (options.oauth() != null) {
+            properties.setProperty("mail.smtp.auth.mechanisms", "XOAUTH2");
+        }
+        session = Session.getInstance(properties);
+        Thread.ofPlatform().daemon().name("relay-watchdog").start(this::watch);
+    }
+
+    SendOutcome send(MimeMessage message, EmailAddress recipient, BooleanSupplier mayKeepWaiting) {
+        callers.incrementAndGet();
+        try {
+            if (closed) {
+                return new NotStarted();
+            }
+            Send send = new Send(System.nanoTime() + timeout.toNanos(), mayKeepWaiting);
+            SmtpConnection kept = idle.pollFirst();
+            SendOutcome outcome = kept == null ? null : sendOn(kept, message, recipient, send);
+            if (outcome == null || isTokenRejected(outcome)) {
+                outcome = sendOnNewConnection(message, recipient, send);
+            }
+            OAuthTokens oauth = options.oauth();
+            if (oauth != null && isTokenRejected(outcome)) { // it may have been revoked before it expired
+                oauth.invalidate();
+                outcome = sendOnNewConnection(message, recipient, send);
+            }
+            return outcome;
+        } finally {
+            callers.decrementAndGet();
+        }
+    }
+
+    private boolean isTokenRejected(SendOutcome outcome) {
+        return options.oauth() != null
+                && switch (outcome) {
+                    case Unreachable failed ->
+                        failed.why() == RelayState.PASSWORD_REFUSED
+                                && failed.reply().code() > 0;
+                    case Rejected rejected ->
+                        rejected.cause() == RejectionCause.AUTHENTICATION && !rejected.atRecipient();
+                    default -> false;
+                };
+    }
+
+    private SendOutcome sendOnNewConnection(MimeMessage message, EmailAddress recipient, Send send) {
+        Relay account = relay;
+        OAuthTokens oauth = options.oauth();
+        if (oauth != null) {
+            try {
+                account = new Relay(
+                        relay.host(), relay.port(), relay.security(), relay.user(), oauth.get(send.deadline()));
+            } catch (IOException e) {
+                return new Unreachable(new Reply(0, String.valueOf(e.getMessage())), RelayState.PASSWORD_REFUSED);
+            }
+        }
+        try {
+            SmtpConnection connection = new SmtpConnection(session, account, sender, relay.connect(send.deadline()));
+            return requireNonNull(sendOn(connection, message, recipient, send));
+        } catch (IOException e) {
+            return new Unreachable(new Reply(0, "Cannot connect to " + relay + ": " + e.getMessage()));
+        }
+    }
+
+    /** Returns null if the server had closed a reused connection and there is still time to open another. */
+    private @Nullable SendOutcome sendOn(
+            SmtpConnection connection, MimeMessage message, EmailAddress recipient, Send send) {
+        busy.put(connection, send);
+        Exception failure = null;
+        try {
+            connection.send(message, recipient);
+        } catch (IOException | MessagingException | RuntimeException e) {
+            failure = e;
+        }
+        SendOutcome outcome = connection.outcome(recipient, failure);
+        boolean needsAnother =
+                outcome instanceof Unreachable && connection.isWornOut() && send.deadline() - System.nanoTime() > 0;
+        if (busy.remove(connection, send) && connection.isReusable() && !isTokenRejected(outcome)) {
+            idle.addFirst(connection); // another thread may use it from here on
+            if (closed) {
+                closeIdleConnections();
+            }
+        } else {
+            connection.abort();
+        }
+        return needsAnother ? null : outcome;
+    }
+
+    private void watch() {
+        while (!closed || callers.get() > 0) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(CHECK_EVERY_MILLIS));
+            busy.forEach((connection, send) -> {
+                if (isOverdue(connection, send) && busy.remove(connection, send)) {
+                    connection.abort();
+                }
+            });
+            closeIdleConnections();
+        }
+    }
+
+    private boolean isOverdue(SmtpConnection connection, Send send) {
+        if (System.nanoTime() - send.deadline() < 0) {
+            return false;
+        }
+        return !connection.awaitsFinalReplyWithin(options.finalReplyTimeout())
+                || !send.mayKeepWaiting().getAsBoolean();
+    }
+
+    private void closeIdleConnections() {
+        for (SmtpConnection connection : idle) {
+            if ((closed || connection.isUnusedFor(timeout)) && idle.remove(connection)) {
+                connection.close();
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        closeIdleConnections();
+    }
+}

@@ -1,0 +1,79 @@
+package dev.bookpost.smtp.outbox;
+
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.RejectionCause;
+import dev.bookpost.domain.outbox.Reply;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
+/** The replies that we recognise as saying nothing about the email. Any other rejection counts as an attempt. */
+@NullMarked
+final class SmtpReplies {
+
+    private record Rule(RejectionCause cause, Pattern pattern) {}
+
+    /** The first match wins. The comment above each row names the server that sends it. */
+    private static final List<Rule> RULES = List.of(
+            // Amazon SES: 454 Throttling failure: Daily message quota exceeded
+            rule(RejectionCause.QUOTA, "daily message quota exceeded"),
+            // Gmail: 550 5.4.5 Daily user sending limit exceeded; Daily SMTP relay limit exceeded
+            rule(RejectionCause.QUOTA, "^550[ -]5\\.4\\.5\\b|daily (user |smtp )?(sending|relay) (limit|quota)"),
+            // Microsoft 365: 554 5.2.0 (recipients per day) and 554 5.2.2 (our own mailbox is full)
+            rule(RejectionCause.QUOTA, "Submission(\\.Exception:)?QuotaExceededException"),
+            // Microsoft 365: 550 5.2.251 to 5.2.255 Sender throttled due to continuous errors
+            rule(RejectionCause.QUOTA, "^550[ -]5\\.2\\.25[1-5]\\b"),
+            // Microsoft 365: 432 4.3.2 Concurrent connections limit exceeded; sender thread limit exceeded
+            rule(RejectionCause.CONNECTION_LIMIT, "^432[ -]4\\.3\\.2\\b|concurrent connections? limit"),
+            // Amazon SES: 421 Too many concurrent SMTP connections. Postfix: 421 4.7.0 too many connections
+            rule(RejectionCause.CONNECTION_LIMIT, "too many (concurrent )?(smtp )?connections"),
+            // Amazon SES: 454 Throttling failure: Maximum sending rate exceeded
+            rule(RejectionCause.RATE_LIMIT, "throttling failure|sending rate exceeded"),
+            // Exchange: 421 4.4.2 Message submission rate for this client has exceeded the configured limit
+            rule(RejectionCause.RATE_LIMIT, "submission rate for this client"),
+            // Gmail: 421 4.7.0 Try again later, closing connection; 421 4.7.28 unusual rate of email
+            rule(RejectionCause.RATE_LIMIT, "^421[ -]4\\.7\\.(0 try again later|28\\b)"),
+            // Postfix: 450 4.7.1 Error: too much mail from; too many recipients from. Rspamd: Ratelimit exceeded
+            rule(RejectionCause.RATE_LIMIT, "too (much mail|many recipients) from|rate ?limit.{0,40}exceeded"),
+            // RFC 4954: 530 Authentication required. Microsoft 365: 5.7.30 Basic authentication is not supported
+            rule(RejectionCause.AUTHENTICATION, "^53[05][ -]|^5\\d\\d[ -]5\\.7\\.(30|57)\\b.*authenticat"),
+            // Postfix: 550 5.1.0 Sender address rejected. RFC 3463: x.1.7 and x.1.8 are about the sender
+            rule(RejectionCause.SENDER, "sender address rejected|^\\d{3}[ -][45]\\.1\\.[78]\\b"),
+            // Microsoft 365: 550 5.7.60 and 554 5.2.252 SendAsDenied. Exim: 550 Sender verify failed
+            rule(RejectionCause.SENDER, "^550[ -]5\\.7\\.60\\b|SendAsDenied|sender verify failed"),
+            // SendGrid: 550 The from address does not match a verified Sender Identity
+            rule(RejectionCause.SENDER, "verified sender identity|sender (address )?(is )?not verified"),
+            // Postgrey: 450 4.2.0 Greylisted. Milters: 451 4.7.1
+            rule(RejectionCause.GREYLISTING, "^4.*gr[ae]y-?list|^451[ -]4\\.7\\.1\\b"),
+            // Postfix: 451 4.3.0 Temporary lookup failure. RFC 3463: 4.4.3 is a directory server failure
+            rule(RejectionCause.GREYLISTING, "^4.*lookup failure|^4\\d\\d[ -]4\\.4\\.3\\b"));
+
+    /** Amazon SES says this about our sender and, in its sandbox, also about recipients. */
+    private static final String UNVERIFIED = "email address is not verified";
+
+    /** Postfix puts this before what the recipient's own server said, which is never about our account. */
+    private static final String QUOTES_ANOTHER_SERVER = " said: ";
+
+    private SmtpReplies() {}
+
+    private static Rule rule(RejectionCause cause, String pattern) {
+        return new Rule(cause, Pattern.compile(pattern, Pattern.CASE_INSENSITIVE));
+    }
+
+    static RejectionCause classify(Reply reply, EmailAddress sender, EmailAddress recipient) {
+        // Servers repeat the recipient, and anybody can sign up as greylisted@example.com.
+        String text = reply.withoutAddresses();
+        String lowerCase = reply.text().toLowerCase(Locale.ROOT);
+        if (lowerCase.contains(UNVERIFIED)) {
+            boolean namesOnlyRecipient = lowerCase.contains(recipient.value()) && !lowerCase.contains(sender.value());
+            return namesOnlyRecipient ? RejectionCause.OTHER : RejectionCause.SENDER;
+        }
+        return RULES.stream()
+                .filter(rule -> rule.pattern().matcher(text).find())
+                .map(Rule::cause)
+                .filter(cause -> cause == RejectionCause.GREYLISTING || !text.contains(QUOTES_ANOTHER_SERVER))
+                .findFirst()
+                .orElse(RejectionCause.OTHER);
+    }
+}

@@ -1,0 +1,39 @@
+package dev.bookpost.smtp.outbox;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.NullMarked;
+
+/** Reads the certificates of a private certificate authority. */
+@NullMarked
+public final class TrustedCertificates {
+
+    private TrustedCertificates() {}
+
+    /** Returns a TLS context that trusts only the certificates in this PEM file. */
+    public static SSLContext read(Path file) throws IOException {
+        try {
+            KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+            store.load(null, null);
+            CertificateFactory factory = CertificateFactory.getInstance("X.509");
+            for (byte[] encoded : PemFile.read(file, "CERTIFICATE")) {
+                Certificate certificate = factory.generateCertificate(new ByteArrayInputStream(encoded));
+                store.setCertificateEntry("certificate-" + store.size(), certificate);
+            }
+            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            trust.init(store);
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, trust.getTrustManagers(), null);
+            return context;
+        } catch (GeneralSecurityException e) {
+            throw new IOException(file + " contains an invalid certificate.", e);
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package dev.bookpost.application.outbox;
+
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MailGateway;
+import dev.bookpost.domain.outbox.OutboxRepository;
+import dev.bookpost.domain.outbox.PayloadCipher;
+import dev.bookpost.domain.outbox.RejectionCause;
+import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.Reply;
+import dev.bookpost.domain.outbox.SendOutcome;
+import dev.bookpost.domain.outbox.SendOutcome.Rejected;
+import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.NullMarked;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Decrypts payloads for another gateway. An email encrypted with another key stays queued, and is reported. */
+@NullMarked
+public final class DecryptingGateway implements MailGateway {
+
+    private static final Logger log = LoggerFactory.getLogger(DecryptingGateway.class);
+    private static final Reply MISSING_KEY =
+            new Reply(0, "The email was encrypted with a BOOKPOST_SECRET_KEY that this process does not have.");
+
+    private final MailGateway next;
+    private final PayloadCipher cipher;
+    private final Duration reportFor;
+    private volatile long reportUntil = System.nanoTime();
+
+    /** Takes the retry delay, after which an unreadable email comes up again if it is still there. */
+    public DecryptingGateway(MailGateway next, PayloadCipher cipher, Duration retryDelay) {
+        this.next = next;
+        this.cipher = cipher;
+        this.reportFor = retryDelay.plusMinutes(1);
+    }
+
+    @Override
+    public SendOutcome send(Mail mail) {
+        return send(mail, () -> false);
+    }
+
+    @Override
+    public SendOutcome send(Mail mail, BooleanSupplier mayKeepWaiting) {
+        Optional<String> contents = cipher.decrypt(mail.contents());
+        if (contents.isPresent()) {
+            return next.send(mail.withContents(contents.get()), mayKeepWaiting);
+        }
+        if (!isKeyMissing()) {
+            log.error("Email {} stays queued. {}", mail.id(), MISSING_KEY.text());
+        }
+        reportUntil = System.nanoTime() + reportFor.toNanos();
+        return Rejected.because(RejectionCause.MISSING_KEY, MISSING_KEY);
+    }
+
+    private boolean isKeyMissing() {
+        return System.nanoTime() - reportUntil < 0;
+    }
+
+    @Override
+    public Optional<Unreachable> problem() {
+        return isKeyMissing() ? Optional.of(new Unreachable(MISSING_KEY, RelayState.KEY_MISSING)) : next.problem();
+    }
+
+    @Override
+    public List<Mail> lockDue(OutboxRepository outbox, int limit) {
+        return next.lockDue(outbox, limit);
+    }
+
+    @Override
+    public Optional<Mail> lockLost(OutboxRepository outbox) {
+        return next.lockLost(outbox);
+    }
+}

@@ -1,0 +1,150 @@
+package dev.bookpost.application.outbox;
+
+import dev.bookpost.domain.outbox.RejectionCause;
+import dev.bookpost.domain.outbox.SendOutcome;
+import dev.bookpost.domain.outbox.SendOutcome.Delivered;
+import dev.bookpost.domain.outbox.SendOutcome.Rejected;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Learns how fast, and over how many connections, the mail server accepts emails from this process. A rate limit halves
+ * the rate, and every accepted email raises it a little. Replies to RCPT are ignored, because a stranger's domain can
+ * dictate them.
+ */
+@NullMarked
+final class Pacer {
+
+    private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
+    private static final double MIN_RATE = 1;
+    private static final long FIRST_RETRY = SECOND / 5;
+    private static final long SLOWEST_RETRY = 5 * SECOND;
+
+    /** Per accepted email. At any speed, a halved rate is back after about a second without a rejection. */
+    private static final double RATE_INCREASE = 0.7;
+
+    private static final long FORGET_AFTER = 30 * SECOND;
+    private static final long ADD_CONNECTION_AFTER = 10 * SECOND;
+
+    /** Time for the server to notice that a refused connection has closed. */
+    private static final long CONNECTION_PAUSE = SECOND / 10;
+
+    private final double maxRate;
+    private final LongSupplier clock;
+    private final RateMeter accepted = new RateMeter();
+    private double rate;
+    private long lastStart;
+    private long rateLoweredAt;
+    private OptionalLong rejectingSince = OptionalLong.empty();
+    private int inFlight;
+    private int connectionLimit = Integer.MAX_VALUE;
+    private long connectionsLoweredAt;
+    private long throttledAt;
+
+    /** Takes the configured limit in emails per second, which may be infinite, and a monotonic clock in nanoseconds. */
+    Pacer(double maxRate, LongSupplier clock) {
+        this.maxRate = maxRate;
+        this.clock = clock;
+        rate = maxRate;
+        long longAgo = clock.getAsLong() - TimeUnit.DAYS.toNanos(1);
+        lastStart = longAgo;
+        rateLoweredAt = longAgo;
+        connectionsLoweredAt = longAgo;
+        throttledAt = longAgo;
+    }
+
+    /** Takes the next turn to send and returns 0, or returns how many nanoseconds remain until that turn. */
+    synchronized long tryAcquire() {
+        long now = clock.getAsLong();
+
+        long wait = Math.max(lastStart + interval() - now, connectionsLoweredAt + CONNECTION_PAUSE - now);
+        if (wait > 0) {
+            return wait;
+        }
+        lastStart = now;
+        return 0;
+    }
+
+    /** A rejected email uses up no allowance, so the next try comes soon and then backs off until one is accepted. */
+    private long interval() {
+        long regular = (long) (SECOND / rate());
+        if (rejectingSince.isEmpty()) {
+            return regular;
+        }
+        long rejectingFor = lastStart - rejectingSince.getAsLong();
+        long retry = Math.clamp(rejectingFor / 4, Math.min(regular, FIRST_RETRY), SLOWEST_RETRY);
+        return Math.max(retry, (long) (SECOND / maxRate));
+    }
+
+    synchronized void onStart() {
+        inFlight++;
+    }
+
+    synchronized void onFinish(SendOutcome outcome) {
+        long now = clock.getAsLong();
+        if (outcome instanceof Delivered) {
+            accepted.add(now);
+            rejectingSince = OptionalLong.empty();
+            rate = Math.min(maxRate, rate + RATE_INCREASE);
+        } else if (outcome instanceof Rejected rejected && !rejected.atRecipient()) {
+            if (rejected.cause() == RejectionCause.CONNECTION_LIMIT) {
+                lowerConnections(now);
+            } else if (rejected.cause() == RejectionCause.RATE_LIMIT) {
+                lowerRate(now);
+            }
+        }
+        inFlight--;
+    }
+
+    /** Notes that a backlog is waiting for its turn, which counts as throttling under a configured limit too. */
+    synchronized void onBacklog() {
+        throttledAt = clock.getAsLong();
+    }
+
+    private void lowerRate(long now) {
+        if (rejectingSince.isEmpty()) {
+            rejectingSince = OptionalLong.of(now);
+        }
+        throttledAt = now;
+        if (now - rateLoweredAt < SECOND) {
+            return; // several senders hit the same limit
+        }
+        // Half of an unlimited rate is still unlimited, so also go no faster than the server just allowed.
+        double allowed = accepted.countInLastSecond(now);
+        rate = Math.min(maxRate, Math.max(MIN_RATE, Math.min(rate() / 2, allowed)));
+        rateLoweredAt = now;
+    }
+
+    private void lowerConnections(long now) {
+        throttledAt = now;
+        if (now - connectionsLoweredAt < CONNECTION_PAUSE) {
+            return;
+        }
+        if (connectionLimit() == 1) {
+            lowerRate(now); // other processes are using up the account's connections
+        }
+        connectionLimit = Math.max(1, Math.min(connectionLimit(), inFlight) - 1);
+        connectionsLoweredAt = now;
+    }
+
+    /** Returns how many sends may run at once. After a refusal, one more is tried every ten seconds. */
+    synchronized int connectionLimit() {
+        long regained = (clock.getAsLong() - connectionsLoweredAt) / ADD_CONNECTION_AFTER;
+        return (int) Math.min(Integer.MAX_VALUE, connectionLimit + regained);
+    }
+
+    /** Returns the current limit in emails per second, which may be infinite. */
+    synchronized double rate() {
+        return clock.getAsLong() - rateLoweredAt > FORGET_AFTER ? maxRate : rate;
+    }
+
+    synchronized boolean isThrottled() {
+        return clock.getAsLong() - throttledAt < FORGET_AFTER;
+    }
+
+    synchronized double acceptedPerSecond() {
+        return accepted.perSecond(clock.getAsLong());
+    }
+}

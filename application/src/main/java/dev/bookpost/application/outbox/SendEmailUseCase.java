@@ -1,0 +1,140 @@
+package dev.bookpost.application.outbox;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.bookpost.domain.outbox.DispatcherReport;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MailGateway;
+import dev.bookpost.domain.outbox.MailRules;
+import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.Reply;
+import dev.bookpost.domain.outbox.SendOutcome;
+import dev.bookpost.domain.outbox.SendOutcome.NotStarted;
+import dev.bookpost.domain.outbox.SendOutcome.Published;
+import dev.bookpost.domain.outbox.SendOutcome.Rejected;
+import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.NullMarked;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Step two: hands one claimed email to the gateway and decides what the reply means. It has no access to the database,
+ * so no connection is held while the mail server is slow. Several threads may call it at once.
+ */
+@NullMarked
+public final class SendEmailUseCase {
+
+    private static final Logger log = LoggerFactory.getLogger(SendEmailUseCase.class);
+
+    private final MailGateway gateway;
+    private final MailRules rules;
+    private final DispatcherSettings settings;
+    private final DispatchObserver observer;
+    private final RelayHealth health = new RelayHealth();
+    private final Pacer pacer;
+    private volatile OptionalLong stoppedAt = OptionalLong.empty();
+
+    public SendEmailUseCase(
+            MailGateway gateway, MailRules rules, DispatcherSettings settings, DispatchObserver observer) {
+        this.gateway = gateway;
+        this.rules = rules;
+        this.settings = settings;
+        this.observer = observer;
+        this.pacer = new Pacer(settings.maxPerSecond(), System::nanoTime);
+    }
+
+    /** Attempts the email, unless the mail server is being left alone or the send could outlast the lease. */
+    public SendResult send(ClaimedEmail email) {
+        if (!mayStart(email)) {
+            return release(email, Duration.ZERO);
+        }
+        Mail mail = email.mail();
+        SendOutcome outcome = attempt(email);
+        observe(outcome);
+        boolean serverIsAtFault = health.learn(mail.id(), outcome);
+        Mail decided = mail.with(rules.onOutcome(mail, outcome, serverIsAtFault), outcome.reply());
+        if (outcome instanceof Published published) {
+            decided = decided.publishedAt(published.position());
+        }
+        return new SendResult(email, decided);
+    }
+
+    /** Returns the email to the outbox without an attempt. */
+    SendResult release(ClaimedEmail email, Duration delay) {
+        observe(new NotStarted());
+        return new SendResult(email, email.mail().with(email.mail().progress().waitingFor(delay)));
+    }
+
+    boolean mayStart(ClaimedEmail email) {
+        return stoppedAt.isEmpty() && !isPaused() && email.lease().lastsAnother(settings.deadlineWithMargin());
+    }
+
+    /** Whether the mail server failed so recently that nothing should be claimed or sent. */
+    boolean isPaused() {
+        return !rules.policy().countAllFailures() && health.isPaused();
+    }
+
+    /** Whether the last attempt failed, so that the next one should probe with a single email. */
+    boolean isProbing() {
+        return !rules.policy().countAllFailures() && health.isUnproved();
+    }
+
+    private SendOutcome attempt(ClaimedEmail email) {
+        Mail mail = email.mail();
+        pacer.onStart();
+        SendOutcome outcome;
+        try {
+            outcome = requireNonNull(gateway.send(mail, () -> mayKeepWaiting(email)), "The gateway returned null");
+        } catch (Throwable e) { // also an Error: without a result, the email would stay in flight
+            log.atError().addKeyValue("mail", mail.id()).setCause(e).log("The gateway failed on email {}", mail.id());
+            outcome = new Rejected(new Reply(0, "The sender failed. See the log for the cause."), null, false, true);
+        }
+        pacer.onFinish(outcome);
+        return outcome;
+    }
+
+    private void observe(SendOutcome outcome) {
+        try {
+            observer.attempted(outcome);
+        } catch (RuntimeException e) { // losing the result would send the email twice
+            log.warn("The dispatch observer failed", e);
+        }
+    }
+
+    private boolean mayKeepWaiting(ClaimedEmail email) {
+        OptionalLong stop = stoppedAt;
+        boolean shutdownIsOverdue = stop.isPresent()
+                && System.nanoTime() - stop.getAsLong()
+                        > settings.deadlineWithMargin().toNanos();
+        return !shutdownIsOverdue && email.lease().lastsAnother(settings.margin());
+    }
+
+    /** Starts no further sends, and limits how long those in flight may still wait. */
+    void stop() {
+        stoppedAt = OptionalLong.of(System.nanoTime());
+    }
+
+    RelayHealth health() {
+        return health;
+    }
+
+    Pacer pacer() {
+        return pacer;
+    }
+
+    DispatcherReport report(int slowSends) {
+        RelayState state = health.state();
+        String error = health.lastError();
+        Optional<Unreachable> problem = gateway.problem();
+        if (problem.isPresent() && problem.get().why().severity() >= state.severity()) {
+            state = problem.get().why();
+            error = problem.get().reply().text();
+        } else if (state == RelayState.REACHABLE && pacer.isThrottled()) {
+            state = RelayState.THROTTLED;
+        }
+        return new DispatcherReport(state, error, pacer.acceptedPerSecond(), slowSends);
+    }
+}

@@ -1,0 +1,205 @@
+package dev.bookpost.application.outbox;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides when each claimed email may start. It keeps to the pace and the connection limit, and stops slow recipients
+ * from blocking others: a slow send is replaced by an extra connection, which its own domain may not use.
+ */
+@NullMarked
+final class SendQueue {
+
+    private static final long SLOW_AFTER = TimeUnit.SECONDS.toNanos(2);
+
+    /** Longer than any gateway may wait for a reply. A gateway that hangs then loses its lease. */
+    private static final long MAX_SEND_TIME = TimeUnit.MINUTES.toNanos(11);
+
+    private static final int EXTRA_CONNECTIONS_PER_SENDER = 2;
+
+    private final DispatcherSettings settings;
+    private final Pacer pacer;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition changed = lock.newCondition();
+    private final Deque<ClaimedEmail> waiting = new ArrayDeque<>();
+    private final Map<ClaimedEmail, Long> startTimes = new HashMap<>();
+    private boolean closed;
+
+    SendQueue(DispatcherSettings settings, Pacer pacer) {
+        this.settings = settings;
+        this.pacer = pacer;
+    }
+
+    int maxConnections() {
+        return settings.senders() * (1 + EXTRA_CONNECTIONS_PER_SENDER);
+    }
+
+    void add(List<ClaimedEmail> emails) {
+        locked(() -> {
+            waiting.addAll(emails);
+            return wakeSender();
+        });
+    }
+
+    /**
+     * Blocks until an email may start, or returns null once the queue is closed.
+     *
+     * @param finished the email that the calling thread sent last, if any
+     */
+    @Nullable
+    ClaimedEmail take(@Nullable ClaimedEmail finished) throws InterruptedException {
+        lock.lock();
+        try {
+            startTimes.remove(finished);
+            while (!closed) {
+                ClaimedEmail next = nextToStart();
+                long wait = next == null ? Long.MAX_VALUE : pacer.tryAcquire();
+                if (next != null && wait == 0) {
+                    waiting.remove(next);
+                    startTimes.put(next, System.nanoTime());
+                    wakeSender();
+                    return next;
+                }
+                if (next != null && waiting.size() >= Math.min(settings.batch(), pacer.rate())) {
+                    pacer.onBacklog();
+                }
+                changed.awaitNanos(wait);
+            }
+            return null;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private boolean wakeSender() {
+        boolean hasWork = nextToStart() != null;
+        if (hasWork) {
+            changed.signal();
+        }
+        return hasWork;
+    }
+
+    private @Nullable ClaimedEmail nextToStart() {
+        int slow = countSlow();
+        if (startTimes.size() >= Math.min(settings.senders() + slow, pacer.connectionLimit())) {
+            return null;
+        }
+        if (slow == 0) {
+            return waiting.peekFirst();
+        }
+        Set<String> busy = busyDomains();
+        return waiting.stream()
+                .filter(email -> !busy.contains(email.mail().recipientDomain()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private int countSlow() {
+        long now = System.nanoTime();
+        int slow = 0;
+        for (long start : startTimes.values()) {
+            if (now - start > SLOW_AFTER) {
+                slow++;
+            }
+        }
+        return slow;
+    }
+
+    int slowSends() {
+        return locked(this::countSlow);
+    }
+
+    /** Returns the domains that have a slow send in flight and already use their share of the connections. */
+    Set<String> busyDomains() {
+        return locked(() -> {
+            int share = Math.clamp(pacer.connectionLimit() - 1L, 1, settings.senders());
+            Map<String, Integer> connections = new HashMap<>();
+            Set<String> slow = new HashSet<>();
+            startTimes.forEach((email, start) -> {
+                String domain = email.mail().recipientDomain();
+                connections.merge(domain, 1, Integer::sum);
+                if (System.nanoTime() - start > SLOW_AFTER) {
+                    slow.add(domain);
+                }
+            });
+            slow.removeIf(domain -> connections.getOrDefault(domain, 0) < share);
+            return slow;
+        });
+    }
+
+    /** Returns the emails in flight whose leases should be kept alive. */
+    List<ClaimedEmail> inFlight() {
+        return locked(() -> startTimes.entrySet().stream()
+                .filter(send -> System.nanoTime() - send.getValue() < MAX_SEND_TIME)
+                .map(Map.Entry::getKey)
+                .toList());
+    }
+
+    /** Returns how many emails to claim. A slow pace allows only a second's worth, so urgent emails can overtake. */
+    int room() {
+        return locked(() -> {
+            double perSecond = Math.ceil(pacer.rate());
+            if (perSecond >= 2 * settings.batch()) {
+                return waiting.size() <= settings.batch() ? settings.batch() : 0;
+            }
+            return Math.clamp((long) perSecond - waiting.size(), 0, settings.batch());
+        });
+    }
+
+    /** Removes the emails that would wait for more than two seconds because the pace has dropped. */
+    List<ClaimedEmail> removeExcess() {
+        return locked(() -> {
+            List<ClaimedEmail> excess = new ArrayList<>();
+            while (waiting.size() > Math.ceil(2 * pacer.rate()) + 1) {
+                excess.add(waiting.removeLast());
+            }
+            return excess;
+        });
+    }
+
+    /** Removes matching emails that have not started. */
+    List<ClaimedEmail> removeIf(Predicate<ClaimedEmail> condition) {
+        return locked(() -> {
+            List<ClaimedEmail> removed = waiting.stream().filter(condition).toList();
+            waiting.removeAll(removed);
+            return removed;
+        });
+    }
+
+    /** Looks again for an email to start. Call it regularly, because sends become slow by time alone. */
+    void recheck() {
+        locked(this::wakeSender);
+    }
+
+    void close() {
+        lock.lock();
+        try {
+            closed = true;
+            changed.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private <T> T locked(Supplier<T> work) {
+        lock.lock();
+        try {
+            return work.get();
+        } finally {
+            lock.unlock();
+        }
+    }
+}

@@ -1,0 +1,124 @@
+package dev.bookpost.bootstrap;
+
+import static java.util.Objects.requireNonNullElse;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.application.booking.Reminders;
+import dev.bookpost.application.member.Accounts;
+import dev.bookpost.application.outbox.RecordBounceUseCase;
+import dev.bookpost.domain.outbox.BounceReport;
+import dev.bookpost.persistence.Database;
+import dev.bookpost.smtp.outbox.BounceParser;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "bounces", description = "Process bounces and complaints.")
+@NullMarked
+final class BounceCommands {
+
+    /** EX_TEMPFAIL from sysexits.h, which makes a mail server deliver the message again later. */
+    private static final int TRY_AGAIN_LATER = 75;
+
+    private static final String STANDARD_INPUT = "-";
+
+    @Mixin
+    DatabaseSettings settings = new DatabaseSettings();
+
+    record Row(
+            String file,
+            @Nullable String recipient,
+            @Nullable String status,
+            String type,
+            boolean recorded) {}
+
+    /** Wires the use case so that a complaint turns off the member's reminders. */
+    static RecordBounceUseCase useCase(Database database, Clock clock) {
+        Accounts accounts =
+                new Accounts(database.transactions(() -> {}), new Reminders(clock), new Argon2Passwords(), clock);
+        return new RecordBounceUseCase(database.bounces(), accounts::stopReminders);
+    }
+
+    @Command(
+            description = "Read one message from each file, or from standard input, and record those about our emails.")
+    int read(
+            @Parameters(paramLabel = "FILE", arity = "0..*") @Nullable List<String> files,
+            @Option(names = "--dry-run", description = "Only parse. No database is needed.") boolean dryRun,
+            @Option(names = "--json", description = "Print JSON.") boolean json)
+            throws IOException {
+        List<String> inputs = requireNonNullElse(files, List.of(STANDARD_INPUT));
+        if (dryRun) {
+            return process(inputs, report -> false, json);
+        }
+        try (HikariDataSource pool = settings.open()) {
+            return process(inputs, useCase(new Database(pool), Clock.systemUTC())::record, json);
+        } catch (IOException | RuntimeException e) {
+            if (files != null) {
+                throw e;
+            }
+            System.err.println("bookpost: Could not record the bounce. Check that the database is available.");
+            return TRY_AGAIN_LATER;
+        }
+    }
+
+    private static int process(List<String> files, Predicate<BounceReport> recorder, boolean json) throws IOException {
+        int exitCode = ExitCode.OK;
+        List<Row> rows = new ArrayList<>();
+        for (String file : files) {
+            try {
+                for (BounceReport report : parse(file)) {
+                    rows.add(new Row(
+                            file,
+                            report.recipient(),
+                            report.status(),
+                            report.type().label(),
+                            recorder.test(report)));
+                }
+            } catch (IOException e) {
+                System.err.println("bookpost: " + file + ": " + e.getMessage());
+                exitCode = ExitCode.SOFTWARE;
+            }
+        }
+        if (json) {
+            System.out.println(new JsonMapper().writerWithDefaultPrettyPrinter().writeValueAsString(rows));
+        } else {
+            rows.forEach(BounceCommands::print);
+        }
+        return exitCode;
+    }
+
+    private static List<BounceReport> parse(String file) throws IOException {
+        if (file.equals(STANDARD_INPUT)) {
+            return BounceParser.parse(System.in);
+        }
+        if (!Files.isReadable(Path.of(file))) {
+            throw new IOException("The file does not exist or cannot be read.");
+        }
+        try (InputStream input = Files.newInputStream(Path.of(file))) {
+            return BounceParser.parse(input);
+        }
+    }
+
+    private static void print(Row row) {
+        System.out.printf(
+                "%-9s  %-7s  %-12s  %s  %s%n",
+                row.type(),
+                requireNonNullElse(row.status(), "-"),
+                row.recorded() ? "recorded" : "not recorded",
+                requireNonNullElse(row.recipient(), "-"),
+                row.file());
+    }
+}

@@ -1,0 +1,18 @@
+package dev.bookpost.domain.outbox;
+
+import org.jspecify.annotations.NullMarked;
+
+/** Remembers which alerts the operator has received, across processes. Each method is its own transaction. */
+@NullMarked
+public interface AlertRepository {
+
+    /**
+     * Reserves the right to announce that an alert is now active or over. The reservation expires after a short time.
+     *
+     * @return false if the operator already knows, or another process is telling them
+     */
+    boolean reserve(String kind, boolean active);
+
+    /** Records that the announcement was delivered. */
+    void confirm(String kind, boolean active);
+}

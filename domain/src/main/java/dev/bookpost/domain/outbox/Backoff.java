@@ -1,0 +1,25 @@
+package dev.bookpost.domain.outbox;
+
+import java.time.Duration;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.NullMarked;
+
+/** How the delay between counted attempts develops. */
+@NullMarked
+public enum Backoff {
+    /** Always the configured retry delay. */
+    FIXED,
+    /** A random delay below a limit that starts at the retry delay and doubles with each failure, up to an hour. */
+    EXPONENTIAL;
+
+    private static final Duration MAX_DELAY = Duration.ofHours(1);
+    private static final int MAX_DOUBLINGS = 20;
+
+    Duration delay(Duration retryDelay, int failures) {
+        if (this == FIXED) {
+            return retryDelay;
+        }
+        long doubled = retryDelay.toMillis() << Math.min(failures - 1, MAX_DOUBLINGS);
+        return Duration.ofMillis(ThreadLocalRandom.current().nextLong(Math.min(doubled, MAX_DELAY.toMillis()) + 1));
+    }
+}

@@ -1,0 +1,23 @@
+package dev.bookpost.domain.outbox;
+
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Stores bounces. Each method runs in a transaction of its own. */
+@NullMarked
+public interface BounceRepository {
+
+    /** Whether an email with this code went to this recipient and has no bounce of this type yet. */
+    boolean awaits(TrackingCode code, EmailAddress recipient, BounceType type);
+
+    /**
+     * Records a bounce. A hard one also suppresses the recipient.
+     *
+     * @return false if the email already has a bounce of this type
+     */
+    boolean add(UUID emailId, BounceType type, @Nullable String status);
+
+    /** Counts the reports that are still on record, whichever process recorded them. */
+    int count(BounceType type);
+}

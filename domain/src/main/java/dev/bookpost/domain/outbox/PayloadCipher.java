@@ -1,0 +1,15 @@
+package dev.bookpost.domain.outbox;
+
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/** Protects the secrets in a payload while it is stored. Secrets are JSON strings whose name ends in "token". */
+@NullMarked
+public interface PayloadCipher {
+
+    /** Returns the JSON with its secrets encrypted. */
+    String encrypt(String json);
+
+    /** Returns the JSON with its secrets readable, or nothing if they were encrypted with another key. */
+    Optional<String> decrypt(String json);
+}
