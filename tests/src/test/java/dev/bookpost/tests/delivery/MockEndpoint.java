@@ -1,0 +1,42 @@
+package dev.bookpost.tests.delivery;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.IntFunction;
+
+/** An HTTP server on loopback that records request bodies. */
+final class MockEndpoint implements AutoCloseable {
+
+    final List<String> requests = new CopyOnWriteArrayList<>();
+    volatile int status = 200;
+    private final HttpServer server;
+
+    /** Takes the response body for each request number, starting at 1. */
+    MockEndpoint(IntFunction<String> response) throws IOException {
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            try (exchange) {
+                requests.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+                exchange.sendResponseHeaders(status, 0);
+                exchange.getResponseBody().write(response.apply(requests.size()).getBytes(UTF_8));
+            }
+        });
+        server.start();
+    }
+
+    URI url() {
+        return URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/");
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+    }
+}

@@ -1,0 +1,153 @@
+package dev.bookpost.tests.delivery;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNullElse;
+
+import dev.bookpost.smtp.outbox.Relay;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/** An SMTP server on loopback whose replies a test decides. It keeps the messages that it accepts. */
+final class MockProvider implements AutoCloseable {
+
+    /** Returns a reply, or null for the usual one. The stage is a command, GREETING or DOT. */
+    interface Script {
+        String reply(String stage, String argument) throws InterruptedException;
+    }
+
+    record Accepted(String sender, String recipient, String source) {}
+
+    final List<Accepted> accepted = new CopyOnWriteArrayList<>();
+    final Set<Socket> open = ConcurrentHashMap.newKeySet();
+    volatile Script script = (stage, argument) -> null;
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final ServerSocket server;
+
+    MockProvider() {
+        try {
+            server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        threads.execute(this::accept);
+    }
+
+    /** Accepts this many emails in any one second, like Amazon SES. */
+    static Script rateLimit(int perSecond, String refusal) {
+        Deque<Long> recent = new ArrayDeque<>();
+        return (stage, argument) -> {
+            if (!stage.equals("DOT")) {
+                return null;
+            }
+            synchronized (recent) {
+                long now = System.nanoTime();
+                recent.removeIf(time -> now - time >= TimeUnit.SECONDS.toNanos(1));
+                if (recent.size() >= perSecond) {
+                    return refusal;
+                }
+                recent.add(now);
+                return null;
+            }
+        };
+    }
+
+    void answer(String stage, String reply) {
+        script = (asked, argument) -> asked.equals(stage) ? reply : null;
+    }
+
+    Relay relay() {
+        return new Relay("127.0.0.1", server.getLocalPort(), Relay.Security.NONE, null, null);
+    }
+
+    List<String> recipients() {
+        return accepted.stream().map(Accepted::recipient).toList();
+    }
+
+    private void accept() {
+        try {
+            while (true) {
+                Socket client = server.accept();
+                open.add(client);
+                threads.execute(() -> serve(client));
+            }
+        } catch (IOException closed) { // the test is over
+        }
+    }
+
+    private void serve(Socket client) {
+        try (client) {
+            BufferedReader in = new BufferedReader(new InputStreamReader(client.getInputStream(), UTF_8));
+            write(client, reply("GREETING", "", "220 ready"));
+            Map<String, String> arguments = new HashMap<>();
+            for (String line = in.readLine(); line != null; line = in.readLine()) {
+                String command = line.split(" ", 2)[0];
+                arguments.put(command, line.replaceAll(".*[< ]|>", ""));
+                String reply = reply(command, arguments.get(command), usualReply(command));
+                write(client, reply);
+                if (reply.startsWith("354")) {
+                    write(client, receive(in, arguments.get("MAIL"), arguments.get("RCPT")));
+                }
+            }
+        } catch (IOException | UncheckedIOException | InterruptedException closed) { // either side ended the connection
+        } finally {
+            open.remove(client);
+        }
+    }
+
+    private static String usualReply(String command) {
+        return switch (command) {
+            case "EHLO" -> "250-mock\r\n250 AUTH PLAIN XOAUTH2";
+            case "AUTH" -> "235 2.7.0 Accepted";
+            case "" -> "535 5.7.8 Credentials not accepted";
+            case "DATA" -> "354 Continue";
+            default -> "250 OK";
+        };
+    }
+
+    private String receive(BufferedReader in, String sender, String recipient) throws InterruptedException {
+        String source = in.lines().takeWhile(line -> !line.equals(".")).collect(Collectors.joining("\r\n", "", "\r\n"));
+        String reply = reply("DOT", recipient, "250 Queued");
+        if (reply.startsWith("250")) {
+            accepted.add(new Accepted(sender, recipient, source));
+        }
+        return reply;
+    }
+
+    private String reply(String stage, String argument, String usual) throws InterruptedException {
+        return requireNonNullElse(script.reply(stage, argument), usual);
+    }
+
+    private static void write(Socket client, String reply) throws IOException {
+        client.getOutputStream().write((reply + "\r\n").getBytes(UTF_8));
+    }
+
+    void dropConnections() throws IOException {
+        for (Socket client : open) {
+            client.close();
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        server.close();
+        dropConnections();
+        threads.shutdownNow();
+    }
+}

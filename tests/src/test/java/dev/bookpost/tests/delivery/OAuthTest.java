@@ -1,0 +1,84 @@
+package dev.bookpost.tests.delivery;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bookpost.domain.outbox.MailFlow;
+import dev.bookpost.smtp.outbox.OAuthTokens;
+import dev.bookpost.smtp.outbox.Relay;
+import dev.bookpost.smtp.outbox.SmtpOptions;
+import java.io.IOException;
+import java.util.Base64;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class OAuthTest extends OutboxFixture {
+
+    private static MockEndpoint endpoint(int lifetime) throws IOException {
+        return new MockEndpoint(
+                number -> "{\"access_token\": \"access-%d\", \"expires_in\": %d}".formatted(number, lifetime));
+    }
+
+    private void startWith(OAuthTokens tokens) {
+        Relay account = new Relay("127.0.0.1", provider.relay().port(), Relay.Security.NONE, SENDER.value(), null);
+        start(gateway(account, SmtpOptions.DEFAULT.withOAuth(tokens)));
+    }
+
+    private static String credentials(String token) {
+        return Base64.getEncoder()
+                .encodeToString(("user=studio@hangang.example\1auth=Bearer " + token + "\1\1").getBytes(UTF_8));
+    }
+
+    private void acceptOnly(String token, String refusal) {
+        provider.script =
+                (stage, argument) -> stage.equals("AUTH") && !argument.equals(credentials(token)) ? refusal : null;
+    }
+
+    @Test
+    void client_credentials_give_one_token_for_all_connections() throws IOException {
+        try (MockEndpoint endpoint = endpoint(3_600)) {
+            acceptOnly("access-1", "535 5.7.3 Authentication unsuccessful");
+            enqueue(20, "mail.example");
+            startWith(OAuthTokens.clientCredentials(endpoint.url(), "id", "a&b", OAuthTokens.MICROSOFT_SCOPE));
+            awaitSentOnce(20);
+            assertThat(endpoint.requests)
+                    .singleElement()
+                    .asString()
+                    .contains("grant_type=client_credentials", "client_secret=a%26b", "outlook.office365.com");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 454 Never asked", "3600, 334 eyJzdGF0dXMiOiI0MDEifQ==", "3600, 535 5.7.3 Revoked"})
+    void an_expired_or_revoked_token_is_renewed_within_the_attempt(int lifetime, String refusal) throws IOException {
+        try (MockEndpoint endpoint = endpoint(lifetime)) {
+            enqueue(1, "first.example");
+            startWith(OAuthTokens.refreshToken(endpoint.url(), "id", "secret", "refresh"));
+            awaitSentOnce(1);
+            acceptOnly("access-2", refusal);
+            provider.dropConnections();
+            enqueue(1, "second.example");
+            awaitSentOnce(2);
+            assertThat(count("jsonb_array_length(log) = 1")).isEqualTo(2);
+            assertThat(endpoint.requests).hasSize(2).allMatch(request -> request.contains("refresh_token=refresh"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {200, 401})
+    void failures_cost_no_attempt_and_reveal_no_token(int status) throws IOException {
+        try (MockEndpoint endpoint = new MockEndpoint(number -> "{\"access_token\": \"access-1\"}")) {
+            endpoint.status = status;
+            provider.answer("AUTH", "535 Invalid access-1 in " + credentials("access-1"));
+            enqueue(1, "mail.example");
+            startWith(OAuthTokens.refreshToken(endpoint.url(), "id", "secret", "refresh"));
+            awaitFlow(MailFlow.PASSWORD_REFUSED);
+            await(1, "log <> '[]' and attempt_count = 0");
+            assertThat(db.fetch("select log, last_error from email, outbox_dispatcher")
+                            .formatCSV())
+                    .doesNotContain("access-1", credentials("access-1"));
+        }
+    }
+}

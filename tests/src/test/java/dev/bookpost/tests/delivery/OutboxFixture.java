@@ -1,0 +1,147 @@
+package dev.bookpost.tests.delivery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.application.outbox.DispatchObserver;
+import dev.bookpost.application.outbox.Dispatcher;
+import dev.bookpost.application.outbox.DispatcherSettings;
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.MailFlow;
+import dev.bookpost.domain.outbox.MailGateway;
+import dev.bookpost.domain.outbox.MailRules;
+import dev.bookpost.domain.outbox.NewMail;
+import dev.bookpost.persistence.Database;
+import dev.bookpost.smtp.outbox.EmailComposer;
+import dev.bookpost.smtp.outbox.Relay;
+import dev.bookpost.smtp.outbox.SmtpMailGateway;
+import dev.bookpost.smtp.outbox.SmtpOptions;
+import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.TestDatabase;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jooq.DSLContext;
+import org.jooq.SQLDialect;
+import org.jooq.impl.DSL;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.TestInstance;
+import org.simplejavamail.email.EmailBuilder;
+
+/** A real dispatcher, database and SMTP adapter in front of a mock provider. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class OutboxFixture {
+
+    static final EmailAddress SENDER = new EmailAddress("studio@hangang.example");
+    static final Duration MINUTE = Duration.ofMinutes(1);
+    static final Duration MOMENT = Duration.ofMillis(30);
+    static final EmailComposer COMPOSER = mail -> EmailBuilder.startingBlank()
+            .from(SENDER.value())
+            .to(mail.recipient())
+            .withSubject("100%0A off")
+            .withPlainText(mail.contents())
+            .buildEmail();
+    private static final String DATABASE_URL = TestDatabase.create("delivery");
+
+    record Link(String token) {}
+
+    final HikariDataSource pool = TestDatabase.pool(DATABASE_URL);
+    final DSLContext db = DSL.using(pool, SQLDialect.POSTGRES);
+    final Database database = new Database(pool);
+    MockProvider provider;
+    MailRules rules;
+    DispatcherSettings settings;
+    private final Deque<AutoCloseable> running = new ArrayDeque<>();
+
+    @BeforeEach
+    void reset() {
+        Stream.of("email_outbox", "email_history", "email_suppression", "outbox_dispatcher", "outbox_alert")
+                .forEach(table -> db.execute("delete from " + table));
+        provider = new MockProvider();
+        rules = new MailRules(MINUTE, 3, MOMENT);
+        settings = new DispatcherSettings(4, 20, MOMENT, Duration.ofSeconds(20), Duration.ofSeconds(10));
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        provider.close();
+        while (!running.isEmpty()) {
+            running.pop().close();
+        }
+    }
+
+    @AfterAll
+    void closePool() {
+        pool.close();
+    }
+
+    SmtpMailGateway gateway(Relay relay, SmtpOptions options) {
+        SmtpMailGateway gateway = new SmtpMailGateway(relay, SENDER, COMPOSER, settings.sendDeadline(), options);
+        running.push(gateway);
+        return gateway;
+    }
+
+    Dispatcher start() {
+        return start(gateway(provider.relay(), SmtpOptions.DEFAULT));
+    }
+
+    Dispatcher start(MailGateway gateway) {
+        Dispatcher dispatcher =
+                new Dispatcher(database.outboxTransactions(), gateway, rules, settings, new DispatchObserver() {});
+        running.push(dispatcher);
+        dispatcher.start();
+        return dispatcher;
+    }
+
+    static NewMail email(String recipient, String group) {
+        return new NewMail(
+                "test",
+                UUID.randomUUID(),
+                group,
+                new EmailAddress(recipient),
+                Locale.ENGLISH,
+                new Link("s3cret"),
+                null,
+                null);
+    }
+
+    void enqueue(NewMail email) {
+        database.transactions(() -> {}).run(tx -> tx.outbox().add(email));
+    }
+
+    void enqueue(int emails, String domain) {
+        db.execute("""
+                insert into email_outbox (kind, version, reference, recipient, locale, payload)
+                select 'test', 1, gen_random_uuid(), i || '@' || ?, 'en', '{}' from generate_series(1, ?) i""", domain, emails);
+    }
+
+    int count(String condition) {
+        return db.fetchSingle("select count(*) from email where " + condition).get(0, int.class);
+    }
+
+    void await(int emails, String condition) {
+        Eventually.within(MINUTE, () -> count(condition) == emails);
+    }
+
+    void awaitSentOnce(int emails) {
+        await(emails, "state in ('SENT', 'DEAD')");
+        assertThat(count("state = 'SENT' and attempt_count = 0 and not uncertain"))
+                .isEqualTo(emails);
+        assertThat(provider.recipients()).hasSize(emails).doesNotHaveDuplicates();
+    }
+
+    MailDesk.Overview overview() {
+        return database.transactions(() -> {}).call(tx -> tx.mailDesk().overview(Instant.EPOCH));
+    }
+
+    void awaitFlow(MailFlow flow) {
+        Eventually.until(() -> MailFlow.of(overview()) == flow);
+    }
+}

@@ -1,0 +1,89 @@
+package dev.bookpost.tests.delivery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bookpost.application.outbox.DispatcherSettings;
+import dev.bookpost.domain.outbox.MailRules;
+import dev.bookpost.tests.Eventually;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Bursts with the default settings. The durations are printed, not asserted. */
+@Tag("full")
+class ProviderBurstTest extends OutboxFixture {
+
+    @BeforeEach
+    void useDefaults() {
+        settings = DispatcherSettings.DEFAULT;
+        rules = new MailRules(MINUTE, 3, MINUTE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"14, 200", "1, 20"})
+    void amazon_ses(int perSecond, int emails) {
+        provider.script = MockProvider.rateLimit(perSecond, ProviderLimitsTest.SES_RATE);
+        drain("SES, " + perSecond + " per second", emails, Math.floorDiv(emails - 1, perSecond));
+    }
+
+    @Test
+    void microsoft_365() {
+        provider.script = (stage, argument) -> {
+            if (!stage.equals("DOT")) {
+                return null;
+            }
+            if (provider.open.size() > 3) {
+                return "432 4.3.2 Concurrent connections limit exceeded";
+            }
+            TimeUnit.MILLISECONDS.sleep(200); // the provider's latency
+            return null;
+        };
+        drain("Microsoft 365, 3 connections", 200, 200 * 0.2 / 3);
+    }
+
+    @Test
+    void gmail() {
+        long resetAt = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
+        provider.script = (stage, argument) ->
+                stage.equals("DATA") && provider.accepted.size() >= 100 && System.nanoTime() < resetAt
+                        ? "550 5.4.5 Daily user sending limit exceeded"
+                        : null;
+        drain("Gmail, quota back after 20 s", 200, 20);
+    }
+
+    @Test
+    void a_final_reply_after_25_seconds() {
+        provider.script = (stage, argument) -> {
+            TimeUnit.SECONDS.sleep(stage.equals("DOT") ? 25 : 0); // the provider's latency
+            return null;
+        };
+        drain("Late final reply", 1, 25);
+    }
+
+    @Test
+    void a_password_reset_behind_2000_reminders() {
+        provider.script = MockProvider.rateLimit(14, ProviderLimitsTest.SES_RATE);
+        enqueue(2_000, "mail.example");
+        db.execute("update email_outbox set bulk = true");
+        start();
+        Eventually.until(() -> provider.accepted.size() > 40);
+        long begin = System.nanoTime();
+        enqueue(email("reset@mail.example", null));
+        Eventually.until(() -> provider.recipients().contains("reset@mail.example"));
+        System.out.printf("burst: reset sent after %.1f s%n", (System.nanoTime() - begin) / 1e9);
+        assertThat(provider.accepted).hasSizeLessThan(200);
+    }
+
+    private void drain(String name, int emails, double minimumSeconds) {
+        enqueue(emails, "mail.example");
+        start();
+        long begin = System.nanoTime();
+        Eventually.within(MINUTE, () -> provider.accepted.size() >= emails);
+        System.out.printf(
+                "burst: %s: %.2f times the minimum%n", name, (System.nanoTime() - begin) / 1e9 / minimumSeconds);
+        awaitSentOnce(emails);
+    }
+}

@@ -1,0 +1,137 @@
+package dev.bookpost.tests.delivery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bookpost.application.outbox.Dispatcher;
+import dev.bookpost.domain.outbox.Backoff;
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.MailFlow;
+import dev.bookpost.domain.outbox.MailRules;
+import dev.bookpost.domain.outbox.RelayCheck;
+import dev.bookpost.domain.outbox.RetryPolicy;
+import dev.bookpost.smtp.outbox.SmtpRelayCheck;
+import dev.bookpost.tests.Eventually;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Tag("slow")
+class ProviderLimitsTest extends OutboxFixture {
+
+    static final String SES_RATE = "454 Throttling failure: Maximum sending rate exceeded.";
+
+    @Test
+    void a_rate_limit_costs_no_attempt_and_shows_as_throttled() {
+        provider.script = MockProvider.rateLimit(5, SES_RATE);
+        enqueue(14, "mail.example");
+        start();
+        awaitSentOnce(14);
+        awaitFlow(MailFlow.THROTTLED);
+        assertThat(db.fetchValue("select relay_state from outbox_dispatcher"))
+                .as("what the previous release reads")
+                .isEqualTo("REACHABLE");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"GREETING", "MAIL", "DOT"})
+    void a_connection_limit_costs_no_attempt(String at) {
+        provider.script = (stage, argument) ->
+                stage.equals(at) && provider.open.size() > 3 ? "432 4.3.2 Concurrent connections limit exceeded" : null;
+        enqueue(60, "mail.example");
+        start();
+        awaitSentOnce(60);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            DATA | 550 5.4.5 Daily user sending limit exceeded                  | QUOTA_EXCEEDED
+            RCPT | 550 5.4.5 Daily user sending limit exceeded                  | QUOTA_EXCEEDED
+            RCPT | 550 5.1.0 <studio@hangang.example>: Sender address rejected  | SENDER_REFUSED
+            DOT  | 554 Message rejected: Email address is not verified.         | SENDER_REFUSED
+            """)
+    void a_problem_with_our_account_is_named_and_kills_nothing(String stage, String reply, MailFlow flow) {
+        provider.answer(stage, reply);
+        enqueue(30, "mail.example");
+        start();
+        awaitFlow(flow);
+        provider.answer(stage, null);
+        awaitSentOnce(30);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"450 4.2.0 Greylisted", "451 4.7.1 Try later", "451 4.3.0 Temporary lookup failure"})
+    void greylisting_counts_only_after_an_hour(String reply) {
+        provider.answer("RCPT", reply);
+        enqueue(3, "mail.example");
+        Dispatcher first = start();
+        await(3, "jsonb_array_length(log) > 3 and attempt_count = 0");
+        first.close();
+        db.execute("update email_outbox set failing_since = now() - interval '61 minutes'");
+        start();
+        await(3, "state = 'DEAD' and attempt_count = 3");
+    }
+
+    @Test
+    void a_deferred_email_dies_after_three_days() {
+        provider.answer("DOT", SES_RATE);
+        enqueue(1, "mail.example");
+        db.execute("update email_outbox set failing_since = now() - interval '73 hours'");
+        start();
+        await(1, "reason = 'GIVEN_UP'");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"450 4.2.0 later", "450 4.2.0 <greylisted@mail.example> later"})
+    void any_other_temporary_failure_dies_after_exactly_three_attempts(String reply) {
+        provider.answer("RCPT", reply);
+        enqueue(1, "mail.example");
+        start();
+        await(1, "state = 'DEAD' and attempt_count = 3 and jsonb_array_length(log) = 3");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"GREETING, 421 Closed", "RCPT, 451 4.7.1 Greylisted", "RCPT, 550 5.1.1 User unknown"})
+    void the_literal_rule_counts_every_failure(String stage, String reply) {
+        rules = new MailRules(MINUTE, 3, MOMENT, new RetryPolicy(true, Backoff.EXPONENTIAL, Set.of()), MINUTE);
+        provider.answer(stage, reply);
+        enqueue(6, "mail.example");
+        start();
+        await(6, "state = 'DEAD' and attempt_count = 3 and jsonb_array_length(log) = 3");
+    }
+
+    @Test
+    void an_urgent_email_overtakes_a_throttled_backlog_but_not_its_own_group() {
+        settings = settings.withMaxPerSecond(5);
+        enqueue(2_000, "mail.example");
+        db.execute("update email_outbox set bulk = true");
+        enqueue(email("first@mail.example", "group").asBulk());
+        enqueue(email("second@mail.example", "group"));
+        start();
+        Eventually.until(() -> !provider.accepted.isEmpty());
+        enqueue(email("reset@mail.example", null));
+        int before = provider.accepted.size();
+        Eventually.until(() -> provider.recipients().contains("reset@mail.example"));
+        assertThat(provider.recipients().indexOf("reset@mail.example")).isLessThan(before + 15);
+        assertThat(provider.recipients()).doesNotContain("second@mail.example");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            RCPT | 553 5.7.1 <studio@hangang.example>: Sender address rejected     | SENDER_REFUSED
+            DOT  | 554 Email address is not verified: studio@hangang.example       | SENDER_REFUSED
+            DOT  | 554 Email address is not verified: ann@mail.example             | OTHER
+            MAIL | 530 5.7.0 Authentication required                               | PASSWORD_REFUSED
+            MAIL | 530 5.7.0 Must issue a STARTTLS command first                   | PORT_WANTS_STARTTLS
+            MAIL | 550 5.7.30 Basic authentication is not supported                | OAUTH_REQUIRED
+            DOT  | 454 Throttling failure: Daily message quota exceeded            | LIMIT_REACHED
+            RCPT | 550 5.1.1 host mx.example said: 550 Sender address rejected     | RECIPIENT_REFUSED
+            """)
+    void the_test_email_names_the_right_setting(String stage, String reply, RelayCheck.Finding finding) {
+        provider.answer(stage, reply);
+        RelayCheck check = new SmtpRelayCheck(provider.relay(), SENDER, MINUTE);
+        assertThat(check.run(new EmailAddress("ann@mail.example")).finding()).isEqualTo(finding);
+    }
+}
