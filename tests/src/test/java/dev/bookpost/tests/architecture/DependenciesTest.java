@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 
 class DependenciesTest {
 
-    private static final Predicate<String> OUTBOX = name -> name.contains(".outbox.");
+    private static final Predicate<String> OUTBOX =
+            Pattern.compile("\\.outbox\\.").asPredicate();
     private static final Predicate<String> BOOKING = Pattern.compile(
                     "\\.(booking|member)\\.|\\.generated\\..*\\.(Booking|Member|Resource|Studio)")
             .asPredicate();
