@@ -85,7 +85,7 @@
             !{var look = Look.of(mail, page.now());}
             !{var when = mail.finishedAt() != null ? times.recent(mail.finishedAt(), page.now()) : look == Look.LATER ? times.moment(mail.nextAttemptAt(), page.now()) : "";}
             <li class="${look.tone}">@template.icon(name = look.icon)<strong>${page.name(mail, ".name")}</strong>
-              <p class="soft small">${page.text("look." + look, when)}@if(own && look == Look.REFUSED) <a id="correct-${mail.id().toString()}" href="${base}/account#part-email">${page.text("booking.correct")}</a>@endif</p></li>
+              <p class="soft small">@if(mail.bounce() != null)${page.text("bounce." + mail.bounce().type())}.@else${page.text("look." + look, when)}@endif@if(own && look == Look.REFUSED) <a id="correct-${mail.id().toString()}" href="${base}/account#part-email">${page.text("booking.correct")}</a>@endif</p></li>
           @endfor
         </ul>
       </section>

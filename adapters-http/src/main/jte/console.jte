@@ -22,7 +22,7 @@
             </form>
           @endif
         </div>
-        <div class="${flows ? "panel ok stack" : flow == MailFlow.PAUSED ? "panel wait stack" : "panel bad stack"}"><p class="state">@template.icon(name = flows ? "ok" : "alert")${page.text(flows ? "console.flows" : flow == MailFlow.PAUSED ? "console.paused" : "console.stands")}</p>
+        <div class="panel ${overview.tone()} stack"><p class="state">@template.icon(name = flows ? "ok" : "alert")${overview.summary()}</p>
           <h1>${page.text("flow." + flow, page.number(now.sent()), page.duration(now.slowestSeconds()), relaySince == null ? "" : times.recent(relaySince, page.now()))}</h1>
           @if(!flows)
             @if(stats.relay().lastError() != null && flow != MailFlow.PAUSED && flow != MailFlow.NO_DISPATCHER)
@@ -30,7 +30,10 @@
             @endif
             <p>${page.text("flow.waiting", page.number(now.waiting()), now.waiting())} ${page.text("flow." + flow + ".do")}</p>
           @endif
-          @if(page.isForOperator() && !flows && flow != MailFlow.NO_DISPATCHER)
+          @for(String note : overview.notes())
+            <p>${note}</p>
+          @endfor
+          @if(overview.offersRetry())
             <form method="post" action="${page.base()}/console"><button class="go" id="resume" name="do" value="resume">${page.text(stats.paused() ? "console.resume" : "console.retry")}</button></form>
           @endif
         </div>
@@ -41,6 +44,18 @@
         <svg viewBox="0 0 240 100" preserveAspectRatio="none" role="img" aria-label="${page.text("console.chart", overview.most())}"><path class="sent" d="${overview.bars(false)}"/><path class="failed" d="${overview.bars(true)}"/></svg>
         <p class="scale" aria-hidden="true">@for(int minutes : List.of(60, 40, 20, 0))<span>${times.clock(page.now().minusSeconds(60 * minutes))}</span>@endfor</p>
       </figure>
+      @if(!now.delivery().recentBounces().isEmpty())
+        <section class="stack"><h2>${page.text("console.bounces")}</h2>
+          <ul class="rows">
+            @for(var email : now.delivery().recentBounces())
+              <li>
+                <div><a href="${page.base()}/console/mails/${email.id().toString()}">${email.recipient()}</a>
+                  <p class="soft small">${page.text("bounce." + email.bounce().type())}</p></div>
+                <span class="soft small">${times.recent(email.bounce().at(), page.now())}</span>
+              </li>
+            @endfor
+          </ul></section>
+      @endif
       @if(!now.dead().isEmpty())
         <section class="stack"><div class="line"><h2>${page.text("console.reasons")}</h2><span class="soft small end">${page.text("console.stopped")}</span></div>
           <form method="post" action="${page.base()}/console/check"><input type="hidden" name="do" value="requeue-all"><table>

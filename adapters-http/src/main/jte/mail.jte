@@ -34,6 +34,11 @@
       <div class="stack airy">
         <section class="stack"><h2>${page.text("mail.story")}</h2>
           <ol class="steps">
+            @if(mail.bounce() != null)
+              <li class="bad">@template.icon(name = "alert")<strong>${page.text("bounce." + mail.bounce().type())}</strong>
+                <span class="soft small">${times.recent(mail.bounce().at(), page.now())}</span>
+                @if(mail.bounce().status() != null)<pre>${mail.bounce().status()}</pre>@endif</li>
+            @endif
             @if(act != null)
               <li class="off">@template.icon(name = "user")<strong>@template.act(page = page, act = act)</strong> <span class="soft small">${times.recent(act.at(), page.now())}</span></li>
             @endif

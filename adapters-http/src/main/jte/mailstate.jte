@@ -4,6 +4,6 @@
 @param Page page
 @param TrackedMail mail
 !{var state = mail.state();}
-!{var tone = state == MailState.DEAD ? "bad" : state == MailState.SENT ? "ok" : "off";}
-!{var icon = state == MailState.DEAD ? "alert" : state == MailState.SENT ? "ok" : mail.finishedAt() != null ? "x" : "clock";}
-<span class="state ${tone}">@template.icon(name = icon)${page.text("mail.state." + state)}</span>@if(mail.reason() != null)<small>${page.text("reason." + mail.reason())}</small>@elseif(mail.state() == MailState.PENDING && mail.nextAttemptAt().isAfter(page.now()))<small>${page.text("mail.state.later", page.times(page.studio().zone()).near(mail.nextAttemptAt(), page.now()))}</small>@endif
+!{var tone = state == MailState.DEAD || mail.bounced() ? "bad" : state == MailState.SENT ? "ok" : "off";}
+!{var icon = state == MailState.DEAD || mail.bounced() ? "alert" : state == MailState.SENT ? "ok" : mail.finishedAt() != null ? "x" : "clock";}
+<span class="state ${tone}">@template.icon(name = icon)${page.text("mail.state." + state)}</span>@if(mail.bounce() != null)<small>${page.text("bounce." + mail.bounce().type())}</small>@elseif(mail.reason() != null)<small>${page.text("reason." + mail.reason())}</small>@elseif(mail.state() == MailState.PENDING && mail.nextAttemptAt().isAfter(page.now()))<small>${page.text("mail.state.later", page.times(page.studio().zone()).near(mail.nextAttemptAt(), page.now()))}</small>@endif

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
@@ -16,6 +17,7 @@ import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
+import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.MailDesk.Relay;
 import java.io.IOException;
 import java.util.Map;
@@ -28,12 +30,19 @@ public final class Json {
 
     public static final JsonMapper MAPPER = JsonMapper.builder()
             .addModule(new JavaTimeModule())
+            .addMixIn(BounceType.class, Labelled.class)
             .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
             .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT) // 1.5 would become 1
             .defaultPropertyInclusion(JsonInclude.Value.construct(Include.NON_NULL, Include.ALWAYS))
             .withConfigOverride(Relay.class, of -> of.setInclude(JsonInclude.Value.construct(Include.ALWAYS, null)))
             .withConfigOverride(Page.class, of -> of.setInclude(JsonInclude.Value.construct(Include.ALWAYS, null)))
             .build();
+
+    private interface Labelled {
+
+        @JsonValue
+        String label();
+    }
 
     private Json() {}
 

@@ -669,6 +669,14 @@ components:
         enqueuedAt: { $ref: '#/components/schemas/Time' }
         nextAttemptAt: { $ref: '#/components/schemas/Time' }
         finishedAt: { $ref: '#/components/schemas/Time' }
+        bounce:
+          type: object
+          description: A report that came back after the mail server accepted the email. The state stays SENT.
+          required: [type, at]
+          properties:
+            type: { enum: [hard, soft, complaint] }
+            status: { type: string, examples: [5.1.1] }
+            at: { $ref: '#/components/schemas/Time' }
         recipient: { type: string, description: 'This and the following fields are visible to staff only' }
         locale: { $ref: '#/components/schemas/Locale' }
         group: { type: string, description: Emails in the same group are sent in order. }
@@ -710,7 +718,8 @@ components:
           properties:
             state:
               type: string
-              enum: [UNKNOWN, REACHABLE, REJECTING, SENDER_REFUSED, PASSWORD_REFUSED, NOT_ENCRYPTED, UNREACHABLE]
+              enum: [UNKNOWN, REACHABLE, REJECTING, SENDER_REFUSED, PASSWORD_REFUSED, NOT_ENCRYPTED, UNREACHABLE,
+                     THROTTLED, QUOTA_EXCEEDED, KAFKA_UNAVAILABLE, KEY_MISSING]
             since: { type: [string, 'null'], format: date-time }
             lastError: { type: [string, 'null'] }
     Suppression:

@@ -12,6 +12,7 @@ import dev.bookpost.domain.text.Texts;
 import dev.bookpost.domain.text.Times;
 import dev.bookpost.smtp.MailText.Look;
 import java.time.Instant;
+import java.time.ZonedDateTime;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -76,6 +77,10 @@ record MailTexts(String publicUrl) {
             boolean gone, String kind, BookingMails.Contents booking, Texts texts, Times times) {
         BookingState state = booking.state();
         Map<String, String> facts = new LinkedHashMap<>();
+        String zone = texts.get("zone", times.place());
+        String day = times.format("day.year", booking.slot().start().atZone(times.zone()));
+        facts.put(texts.get("mail.when"),
+                texts.get("mail.zoned", texts.get("day.time", day, times.span(booking.slot())), zone));
         if (!gone) {
             facts.put(texts.get("mail.where"), (booking.location() + "\n" + booking.studio().address()).strip());
             facts.values().removeIf(String::isEmpty);
@@ -85,13 +90,18 @@ record MailTexts(String publicUrl) {
             facts.put(texts.get("mail.elsewhere", atHome.place()), atHome.dayAndSpan(booking.slot()));
         }
         if (!gone && booking.freeCancelUntil().isAfter(state.fixedAt())) {
-            facts.put(texts.get("mail.cancel"), texts.get("mail.until", times.dayAndClock(booking.freeCancelUntil())));
+            String until = texts.get("mail.until", times.dayAndClock(booking.freeCancelUntil()));
+            facts.put(texts.get("mail.cancel"), texts.get("mail.zoned", until, zone));
         }
         if (calendarMethod(kind, booking) == CalendarMethod.REQUEST) {
             facts.put(texts.get("mail.calendar"), texts.get("mail.attached"));
         }
-        if (state.cancelledBy() != null) {
-            String when = times.dayAndClock(state.fixedAt());
+        // To the second, so that the reader can tell which of two emails is the later one.
+        ZonedDateTime setAt = state.fixedAt().atZone(times.zone());
+        String when = texts.get("day.time", times.format("day.year", setAt), times.format("clock.exact", setAt));
+        if (state.cancelledBy() == null) {
+            facts.put(texts.get("mail.status." + state.status()), when);
+        } else {
             facts.put(texts.get("mail.cancelled"), texts.get("mail.cancelled.by." + state.cancelledBy(), when));
         }
         if (state.reason() != null) {
@@ -106,7 +116,7 @@ record MailTexts(String publicUrl) {
             case BookingMails.CONFIRMED, BookingMails.CHANGED ->
                 booking.state().status() == Status.CONFIRMED ? CalendarMethod.REQUEST : null;
             case BookingMails.RECEIVED -> booking.before() == null ? null : CalendarMethod.CANCEL; // it is given up
-            case BookingMails.CANCELLED -> CalendarMethod.CANCEL;
+            case BookingMails.CANCELLED -> booking.neverInCalendar() ? null : CalendarMethod.CANCEL;
             default -> null;
         };
     }

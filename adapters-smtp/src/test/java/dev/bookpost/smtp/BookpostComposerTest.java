@@ -43,6 +43,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.simplejavamail.api.email.Email;
 import org.simplejavamail.converter.EmailConverter;
 
@@ -69,8 +70,8 @@ class BookpostComposerTest {
         "confirmed, ko, 12월 18일 (금) 19:00에 만나요, '민지 님, 예약이 확정됐어요.'",
         "changed, en, 'New time: Friday 18 December, 19:00', 'Before, it was on Thursday 17 December, 19:00 – 19:50.'",
         "changed, ko, 시간 변경: 12월 18일 (금) 19:00, 원래 시간은 12월 17일 (목) 19:00~19:50이었어요.",
-        "cancelled, en, 'Cancelled: Friday 18 December, 19:00', 'Tuesday 15 December, 09:12, by us'",
-        "cancelled, ko, 예약 취소: 12월 18일 (금) 19:00, '12월 15일 (화) 09:12, 스튜디오'",
+        "cancelled, en, 'Cancelled: Friday 18 December, 19:00', 'Tuesday 15 December 2026, 09:12:00 GMT+9, by us'",
+        "cancelled, ko, 예약 취소: 12월 18일 (금) 19:00, '2026년 12월 15일 화요일 09:12:00 GMT+9, 스튜디오'",
         "received, en, 'Your request: Friday 18 December, 19:00', 'You get an answer by Wednesday 16 December, 09:12.'",
         "received, ko, 예약 요청: 12월 18일 (금) 19:00, 12월 16일 (수) 09:12까지 알려 드려요.",
         "toConfirm, en, 'Confirm your booking: Friday 18 December, 19:00', https://hangang.example/confirm?token=secret",
@@ -134,6 +135,37 @@ class BookpostComposerTest {
             case "emailChange" -> MemberMails.emailChange(member, member.email(), STUDIO, TOKEN);
             default -> MemberMails.emailChanged(member, STUDIO);
         };
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "confirmed", "changed", "cancelled", "received", "toConfirm", "rejected", "expired", "reminder", "toApprove"
+    })
+    void every_booking_email_states_when_its_status_was_set(String name) throws Exception {
+        for (Locale locale : List.of(Locale.ENGLISH, Locale.KOREAN)) {
+            Email email = compose(mail(name, member(locale, "Min-ji")));
+            assertThat(List.of(email.getPlainText(), email.getHTMLText())).allSatisfy(text -> assertThat(text)
+                    .containsPattern("2026.*09:12:00 GMT\\+9")
+                    .containsPattern("2026.*19:50 \\((Seoul time|서울 시간)"));
+        }
+    }
+
+    @Test
+    void the_calendar_entry_is_a_named_attachment_with_the_address() throws Exception {
+        MimeMessage message = composer.compose(claimed(mail("confirmed", member(Locale.ENGLISH, "Min-ji"))));
+        assertThat(EmailConverter.mimeMessageToEML(message))
+                .contains("attachment; filename=booking.ics")
+                .containsPattern("multipart/related;[^:]*type=\"multipart/alternative\"");
+        assertThat(EmailConverter.mimeMessageToEmail(message).getCalendarText()).containsPattern("LOCATION:.*Yanghwa");
+        assertThat(System.getProperty("jakarta.mail.util.StreamProvider")).isNull();
+    }
+
+    @Test
+    void a_cancelled_request_removes_nothing_from_a_calendar() throws Exception {
+        Booking cancelled = booking(BookingState.cancelled(Actor.MEMBER, null, WRITTEN));
+        Email email = compose(BookingMails.requestCancelled(cancelled, resource("Room"), member(Locale.KOREAN, "민지")));
+        assertThat(email.getCalendarText()).isNull();
+        assertThat(email.getAttachments()).isEmpty();
     }
 
     @Test

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,7 +15,7 @@ import org.subethamail.smtp.server.SMTPServer;
 /** A relay of changing moods that counts what it has accepted. */
 final class ChaosRelay implements AutoCloseable {
 
-    enum Mood { ACCEPTS, REFUSES, IS_SLOW, ANSWERS_TOO_LATE }
+    enum Mood { ACCEPTS, REFUSES, IS_SLOW, ANSWERS_TOO_LATE, THROTTLES }
 
     private static final Pattern ID = Pattern.compile("(?mi)^Message-ID:\\s*<([0-9a-f-]{36})[.@]");
     private static final long SECOND = 1_000_000_000;
@@ -34,6 +35,9 @@ final class ChaosRelay implements AutoCloseable {
         Mood present = mood;
         if (present == Mood.REFUSES) {
             throw new RejectException(451, "4.3.0 Try again");
+        }
+        if (present == Mood.THROTTLES && ThreadLocalRandom.current().nextBoolean()) {
+            throw new RejectException(454, "Throttling failure: Maximum sending rate exceeded.");
         }
         if (present == Mood.IS_SLOW) {
             LockSupport.parkNanos(SECOND);

@@ -13,9 +13,11 @@ import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.OutboxTransactions;
+import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.kafka.outbox.KafkaMailConsumer;
 import dev.bookpost.kafka.outbox.KafkaMailPublisher;
 import dev.bookpost.kafka.outbox.Topic;
+import dev.bookpost.kafka.outbox.TopicLayout;
 import dev.bookpost.testkit.FakeGateway;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,10 +29,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -39,13 +45,16 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The way through Kafka, with a real broker. What tests leave in the topic matches no mail of the next. */
 @Tag("slow")
 class KafkaTest {
 
     private static final Duration MOMENT = Duration.ofMillis(20);
-    private static final Duration DEADLINE = Duration.ofSeconds(3);
+    private static final Duration DEADLINE = Duration.ofSeconds(6);
     private static final MailRules RULES = new MailRules(OutboxContract.MINUTE, 3, OutboxContract.MINUTE);
 
     private static KafkaServer broker;
@@ -65,10 +74,14 @@ class KafkaTest {
     }
 
     private static Topic topic(String name) {
+        return topic(name, broker.address(), "group", TopicLayout.DEFAULT);
+    }
+
+    private static Topic topic(String name, String address, String group, TopicLayout layout) {
         Properties clientConfig = new Properties();
-        clientConfig.put("bootstrap.servers", broker.address());
-        clientConfig.put("group.id", "group");
-        return new Topic(name, clientConfig, DEADLINE);
+        clientConfig.put("bootstrap.servers", address);
+        clientConfig.put("group.id", group);
+        return new Topic(name, clientConfig, DEADLINE, layout);
     }
 
     @AfterAll
@@ -108,10 +121,62 @@ class KafkaTest {
     @Test
     void a_mail_whose_record_is_lost_is_published_again() {
         add("greeting");
-        TestDatabase.run("update email_outbox set published_at = now() - interval '10 minutes'");
+        TestDatabase.run("update email_outbox set published_at = now() - interval '61 minutes'");
         startPublisher();
         startConsumer();
         untilStatesAre("SENT");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"passed", "removed", "recreated"})
+    void an_email_is_republished_only_when_its_record_can_no_longer_be_consumed(String fate) throws Exception {
+        Supplier<KafkaMailPublisher> restart = () -> keep(new KafkaMailPublisher(
+                keep(topic(fate, broker.address(), fate, new TopicLayout(1, null, null))), Duration.ofMillis(200)));
+        add("greeting");
+        start(restart.get());
+        untilStatesAre("PUBLISHED");
+        stop();
+        TestDatabase.run("""
+                update email_outbox set next_attempt_at = now(), published_at = now() - interval '33 minutes',
+                    due_at = now() - interval '33 minutes'""");
+        int oldestDue = TestDatabase.DATABASE.transactions(() -> {}).call(tx -> tx.mailDesk().stats()).oldestDueSeconds();
+        assertThat(oldestDue).isGreaterThanOrEqualTo(33 * 60);
+
+        TestDatabase.run("update email_outbox set published_at = now() - interval '1 day'");
+        KafkaMailPublisher lagging = restart.get();
+        Eventually.until(() -> outbox.call(tx -> lagging.lockDue(tx, 10)).isEmpty()); // once it has read the offsets
+        stop();
+
+        TestDatabase.run("update email_outbox set published_at = now() - interval '33 minutes'");
+        Admin admin = keep(Admin.create(Map.of("bootstrap.servers", broker.address())));
+        TopicPartition partition = new TopicPartition(fate, 0);
+        switch (fate) {
+            case "passed" -> admin.alterConsumerGroupOffsets(fate, Map.of(partition, new OffsetAndMetadata(1))).all().get();
+            case "removed" -> admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(1))).all().get();
+            default -> admin.deleteTopics(List.of(fate)).all().get();
+        }
+        start(restart.get());
+        Eventually.until(() -> TestDatabase.get("select republish_count from email_outbox").equals(List.of(1)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 59, 0", "0, 61, 1", "2, 239, 0", "2, 241, 1"})
+    void without_an_offset_the_interval_starts_at_an_hour_and_doubles(int republished, int minutes, int claimed) {
+        add("greeting");
+        TestDatabase.run("update email_outbox set republish_count = %d, published_at = now() - interval '%d minutes'"
+                .formatted(republished, minutes));
+        assertThat(claim(keep(new KafkaMailPublisher(topic)))).hasSize(claimed);
+    }
+
+    @Test
+    void a_broker_name_that_does_not_resolve_is_reported_and_stops_nothing() {
+        Topic nowhere = keep(topic("mails", "kafka.invalid:9092", "group", TopicLayout.DEFAULT));
+        for (MailGateway gateway :
+                List.of(keep(new KafkaMailPublisher(nowhere)), keep(new KafkaMailConsumer(nowhere, relay)))) {
+            assertThat(claim(gateway)).isEmpty();
+            Eventually.until(() -> gateway.problem().isPresent());
+            assertThat(gateway.problem().orElseThrow().why()).isEqualTo(RelayState.KAFKA_UNAVAILABLE);
+        }
     }
 
     @Test

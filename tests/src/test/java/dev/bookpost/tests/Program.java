@@ -64,6 +64,7 @@ public final class Program {
     public static Bookpost start(String databaseUrl, Inbox inbox, Consumer<Settings> change) {
         Settings settings = new Settings();
         settings.httpPort = 0;
+        settings.secretKey = "a key for tests, long enough to be accepted";
         settings.publicUrl = "https://hangang.example";
         settings.dbUrl = databaseUrl;
         settings.smtpHost = "localhost";

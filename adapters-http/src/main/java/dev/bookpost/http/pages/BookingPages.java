@@ -138,7 +138,9 @@ public record BookingPages(Pages pages) {
         ctx.header("Content-Disposition", "attachment; filename=\"booking.ics\"");
         ctx.result(new CalendarEntry(
                 booking.id(), booking.revision(), booking.state(), booking.slot(),
-                booked.page().text(booked.resource().name()), booked.page().text(booked.resource().location()),
+                booked.page().text(booked.resource().name()),
+                CalendarEntry.place(
+                        booked.page().text(booked.resource().location()), booked.page().letterhead().address()),
                 pages.settings().publicUrl() + "/bookings/" + booking.id()).text());
     }
 

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -66,6 +67,44 @@ public final class ConsolePages {
 
     /** @param acts none when the page only refreshes itself */
     record Overview(Page page, MailDesk.Overview now, MailFlow flow, List<Act> acts) {
+
+        String tone() {
+            return switch (flow) {
+                case FLOWING -> "ok";
+                case PAUSED, THROTTLED -> "wait";
+                default -> "bad";
+            };
+        }
+
+        String summary() {
+            return switch (flow) {
+                case FLOWING -> page.text("console.flows");
+                case PAUSED -> page.text("console.paused");
+                case THROTTLED -> page.text("console.throttled");
+                default -> page.text("console.stands");
+            };
+        }
+
+        boolean offersRetry() {
+            return switch (flow) {
+                case FLOWING, NO_DISPATCHER, THROTTLED, KEY_MISSING -> false;
+                default -> page.isForOperator();
+            };
+        }
+
+        /** When the queue will be empty, and whether sends are waiting for slow replies. */
+        List<String> notes() {
+            List<String> notes = new ArrayList<>();
+            if (flow == MailFlow.THROTTLED || flow == MailFlow.RELAY_SLOW) {
+                String key = now.waiting() < MailDesk.MOST_COUNTED ? "console.estimate" : "console.estimate.more";
+                now.delivery().timeToSend(now.waiting())
+                        .ifPresent(time -> notes.add(page.text(key, page.duration((int) time.toSeconds()))));
+            }
+            if (now.delivery().slowSends() > 0) {
+                notes.add(page.text("console.slow", now.delivery().slowSends()));
+            }
+            return notes;
+        }
 
         int most() {
             return now.lastHour().stream().mapToInt(minute -> minute.sent() + minute.waiting()).max().orElse(0);

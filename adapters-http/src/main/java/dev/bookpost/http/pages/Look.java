@@ -39,7 +39,7 @@ enum Look {
         return switch (mail.state()) {
             case PENDING -> mail.attempts() == 0 && mail.nextAttemptAt().isAfter(now) ? LATER : ON_ITS_WAY;
             case SENDING, PUBLISHED -> ON_ITS_WAY;
-            case SENT -> SENT;
+            case SENT -> mail.bounced() ? REFUSED : SENT;
             case DEAD, DISCARDED -> BY_MAILBOX.contains(mail.reason()) && !fellSilent(mail) ? REFUSED : NOT_SENT;
             case WITHDRAWN, EXPIRED -> NOT_SENT;
         };

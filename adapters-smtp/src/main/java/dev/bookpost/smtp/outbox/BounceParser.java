@@ -87,13 +87,18 @@ public final class BounceParser {
         List<TrackingCode> codes = message.trackingCodes();
         List<BounceReport> reports = new ArrayList<>();
         for (String block : report.split("\n\n+", MAX_RECIPIENTS + 1)) {
-            // After forwarding, only the original recipient is the address that we sent to.
-            String recipient = firstAddress(field(block, "Original-Recipient") + " " + field(block, "Final-Recipient"));
+            String original = firstAddress(field(block, "Original-Recipient"));
+            String recipient = firstAddress(field(block, "Final-Recipient") + " " + original);
             if (recipient != null) {
                 String cause = field(block, "Status") + " " + field(block, "Diagnostic-Code");
                 boolean failed = field(block, "Action").matches("(?i)(fail|expired).*");
-                BounceType type = failed ? BounceText.typeOfFailure(cause) : BounceType.NONE;
+                BounceType type =
+                        failed ? BounceText.typeOfFailure(recipient, cause, message.explanation()) : BounceType.NONE;
                 reports.add(new BounceReport(recipient, type, BounceText.status(cause), codes));
+                if (failed && original != null && !original.equals(recipient)) {
+                    // The address that we sent to exists. It forwards to the one that failed.
+                    reports.add(new BounceReport(original, BounceType.SOFT, BounceText.status(cause), codes));
+                }
             }
         }
         return reports;
@@ -122,7 +127,8 @@ public final class BounceParser {
         if (recipient.isEmpty() || !FAILURE.matcher(summary).find()) {
             return List.of();
         }
-        BounceType type = DELAY.matcher(summary).find() ? BounceType.NONE : BounceText.typeOfFailure(text);
+        BounceType type =
+                DELAY.matcher(summary).find() ? BounceType.NONE : BounceText.typeOfFailure(recipient.get(), text, text);
         return List.of(new BounceReport(recipient.get(), type, BounceText.status(text), message.trackingCodes()));
     }
 

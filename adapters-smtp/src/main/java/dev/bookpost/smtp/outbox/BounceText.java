@@ -26,9 +26,18 @@ final class BounceText {
             Pattern.compile("(?i)(unknown|invalid|no such) (local )?(user|recipient|mailbox|address|domain|host)"
                     + "|(user|recipient|mailbox|address|account|domain|host)( name)? (is |was )?"
                     + "(unknown|not found|does not exist|doesn't exist|could not be found|couldn't be found)"
-                    + "|no mailbox here");
+                    + "|no mailbox here|doesn't have an? \\S+ account");
+
+    /** Gateways that check recipients against a directory reject unknown ones without giving a reason. */
+    private static final Pattern NOT_IN_DIRECTORY =
+            Pattern.compile("(?i)5\\.1\\.0 address rejected|5\\.4\\.1[ :]*recipient address rejected: access denied");
+
+    /** The server had already accepted the recipient, so it rejected the message. */
+    private static final Pattern AFTER_DATA =
+            Pattern.compile("(?i)end\\s+of\\s+data|after\\s+I\\s+sent\\s+the\\s+message");
+
     private static final Pattern OTHER_WORDS =
-            Pattern.compile("(?i)mailbox (is )?full|over ?quota|quota exceeded|\\bspam\\b|blocked|blacklist"
+            Pattern.compile("(?i)mailbox (is )?full|over ?quota|quota exceeded|\\bspam\\b|blocked|blacklist|too many"
                     + "|sender (address|domain|verif)|domain of sender|after MAIL FROM");
 
     private BounceText() {}
@@ -53,14 +62,29 @@ final class BounceText {
     }
 
     /** A failure is hard only if it says that the address does not exist, and nothing that contradicts this. */
-    static BounceType typeOfFailure(String text) {
-        String words = ADDRESS.matcher(text).replaceAll("").replaceAll("[\\s<>]+", " ");
+    static BounceType typeOfFailure(String recipient, String text, String explanation) {
+        String words = withoutAddresses(text);
         String status = requireNonNullElse(status(words), "");
         if (OTHER_STATUS.matcher(status).matches() || OTHER_WORDS.matcher(words).find()) {
             return BounceType.SOFT;
         }
         boolean isMissing = MISSING_STATUS.matcher(status).matches()
-                || MISSING_WORDS.matcher(words).find();
+                || NOT_IN_DIRECTORY.matcher(words).find()
+                || (replyCallsUnknown(recipient, text)
+                        && !AFTER_DATA.matcher(explanation).find());
         return isMissing ? BounceType.HARD : BounceType.SOFT;
+    }
+
+    /** Spam filters also say "user unknown", so words count only in an SMTP reply that names the recipient. */
+    private static boolean replyCallsUnknown(String recipient, String text) {
+        Pattern reply = Pattern.compile("(?i)\\b5[0-5]\\d\\b[^@]{0,100}" + Pattern.quote(recipient) + "[^@]{0,120}");
+        return reply.matcher(text.replaceAll("\\s+", " "))
+                .results()
+                .anyMatch(match ->
+                        MISSING_WORDS.matcher(withoutAddresses(match.group())).find());
+    }
+
+    private static String withoutAddresses(String text) {
+        return ADDRESS.matcher(text).replaceAll("").replaceAll("[\\s<>]+", " ");
     }
 }

@@ -17,6 +17,7 @@ import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
@@ -169,7 +170,7 @@ final class SmtpConnectionPool implements AutoCloseable {
     }
 
     private void closeIdleConnections() {
-        for (SmtpConnection connection : idle) {
+        for (SmtpConnection connection : List.copyOf(idle)) {
             if ((closed || connection.isUnusedFor(timeout)) && idle.remove(connection)) {
                 connection.close();
             }

@@ -12,10 +12,12 @@ import dev.bookpost.domain.outbox.SendOutcome.Delivered;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
 import dev.bookpost.smtp.outbox.Relay.Security;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -39,6 +41,7 @@ class RelaySecurityTest {
     private static final String PASSWORD = "pässword 1+1%";
     private static final String LOGIN = "AUTH PLAIN " + base64("studio\0studio\0" + PASSWORD);
 
+    private static Path certificate;
     private static SSLContext javasOwn;
     private static SSLContext withRelay; // has the relay's key, and trusts it
 
@@ -53,6 +56,9 @@ class RelaySecurityTest {
                 .start()
                 .waitFor();
         KeyStore store = KeyStore.getInstance(file.toFile(), "secret".toCharArray());
+        certificate = Files.writeString(folder.resolve("ca.pem"), "-----BEGIN CERTIFICATE-----\n"
+                + Base64.getMimeEncoder().encodeToString(store.getCertificate("mykey").getEncoded())
+                + "\n-----END CERTIFICATE-----\n");
         KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(store, "secret".toCharArray());
         TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
@@ -80,6 +86,19 @@ class RelaySecurityTest {
             assertThat(relay.commands).contains("EHLO hangang.example", LOGIN);
             assertThat(relay.commands.contains("STARTTLS")).isEqualTo(security == Security.STARTTLS);
             relay.await("QUIT");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"STARTTLS, relay.example, true", "TLS, relay.example, true", "STARTTLS, localhost, false"})
+    void a_private_authority_is_trusted_and_the_name_is_still_checked(Security security, String host, boolean works)
+            throws IOException {
+        SSLContext.setDefault(javasOwn);
+        SmtpOptions options = new SmtpOptions(deadline, null, null, TrustedCertificates.read(certificate), null, List.of());
+        EmailAddress studio = new EmailAddress("studio@hangang.example");
+        try (ScriptedRelay relay = relay(security, null, null)) {
+            new SmtpRelayCheck(address(relay, security, host), studio, deadline, options).run(studio);
+            assertThat(relay.messages).hasValue(works ? 1 : 0);
         }
     }
 

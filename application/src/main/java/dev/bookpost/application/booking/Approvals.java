@@ -102,7 +102,8 @@ public record Approvals(
                 .filter(booking -> tx.outbox().about(List.of(booking.id())).stream()
                         .filter(mail -> mail.group() != null) // to the member, and no reminder
                         .reduce((earlier, later) -> later)
-                        .filter(last -> last.state() == MailState.DEAD || last.reason() == Reason.SUPPRESSED)
+                        .filter(last -> last.state() == MailState.DEAD || last.reason() == Reason.SUPPRESSED
+                                || last.bounced())
                         .isPresent())
                 .forEach(booking -> tx.outbox().add(
                         BookingMails.about(booking, null, tx.resources().get(booking.resourceId()), member, null)));

@@ -43,7 +43,14 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
             }
             case BookingEvent.StatusChanged changed -> {
                 withdrawApprovalRequest(locks.tx(), changed.before());
-                announce(locks, changed.booking(), null);
+                Booking booking = changed.booking();
+                if (isPending(changed.before()) && booking.state().status() == BookingState.Status.CANCELLED) {
+                    Resource resource = locks.resource(booking.resourceId());
+                    Member member = locks.member(booking.memberId());
+                    locks.tx().outbox().add(BookingMails.requestCancelled(booking, resource, member));
+                } else {
+                    announce(locks, booking, null);
+                }
             }
             case BookingEvent.Erased erased ->
                 locks.tx()

@@ -32,8 +32,9 @@ final class RelayReports {
     /** To be called at each poll; it has something to do on news, during a pause, and every ten seconds. */
     void exchange(DispatcherReport report) {
         RelayState state = report.state();
+        long interval = state == RelayState.THROTTLED ? EVERY / 5 : EVERY; // the console estimates from the rate
         boolean unchanged = state == told && report.slowSends() == toldSlowSends;
-        if (unchanged && !relay.isPaused() && System.nanoTime() - toldAt < EVERY) {
+        if (unchanged && !relay.isPaused() && System.nanoTime() - toldAt < interval) {
             return;
         }
         Instant asked = transactions.call(outbox -> outbox.report(dispatcher, report));

@@ -36,11 +36,27 @@ public final class BookingMails {
      * @param memberName null: the address is not confirmed, and a stranger may have typed the name
      * @param before the time from which the booking was moved; null: it was not
      * @param token that confirms the address, or ends reminders; null: the mail has no such link
+     * @param neverInCalendar only a request was withdrawn, so there is no calendar entry to remove
      */
     public record Contents(
             Letterhead studio, MailWords words, UUID bookingId, int revision, BookingState state, String memberName,
             String resource, String location, ZoneId zone, ZoneId memberZone, Slot slot, Slot before,
-            Instant freeCancelUntil, String token) {}
+            Instant freeCancelUntil, String token, boolean neverInCalendar) {
+
+        public Contents(
+                Letterhead studio, MailWords words, UUID bookingId, int revision, BookingState state,
+                String memberName, String resource, String location, ZoneId zone, ZoneId memberZone, Slot slot,
+                Slot before, Instant freeCancelUntil, String token) {
+            this(studio, words, bookingId, revision, state, memberName, resource, location, zone, memberZone, slot,
+                    before, freeCancelUntil, token, false);
+        }
+
+        private Contents withoutCalendarEntry() {
+            return new Contents(
+                    studio, words, bookingId, revision, state, memberName, resource, location, zone, memberZone, slot,
+                    before, freeCancelUntil, token, true);
+        }
+    }
 
     private BookingMails() {}
 
@@ -65,12 +81,20 @@ public final class BookingMails {
                 kind.equals(FAILED) && dayAfter.isAfter(end) ? dayAfter : end);
     }
 
+    /** About a booking that was cancelled while it was still a request. */
+    public static NewMail requestCancelled(Booking booking, Resource resource, Member member) {
+        return new NewMail(
+                CANCELLED, booking.id(), booking.id().toString(), member.email(), member.locale(),
+                contents(CANCELLED, booking, resource, member, null, null).withoutCalendarEntry(), null,
+                booking.slot().end());
+    }
+
     /** Waits for no other mail, so that it can be withdrawn. */
     public static NewMail reminder(Booking booking, Resource resource, Member member, Token unsubscribe) {
         return new NewMail(
                 REMINDER, booking.id(), null, member.email(), member.locale(),
                 contents(REMINDER, booking, resource, member, null, unsubscribe),
-                booking.slot().start().minus(resource.reminderLead()), booking.slot().start());
+                booking.slot().start().minus(resource.reminderLead()), booking.slot().start()).asBulk();
     }
 
     /** To the studio, which knows its members by name. */
@@ -97,7 +121,8 @@ public final class BookingMails {
         Instant start = LocalDateTime.parse("2027-12-17T19:00").atZone(studio.zone()).toInstant();
         Slot slot = Slot.of(start, Duration.ofMinutes(50));
         Slot before = Slot.of(start.minus(Duration.ofDays(1)), slot.length());
-        BookingState state = BookingState.pending(before.start(), Instant.EPOCH); // so it enters no calendar
+        Instant requestedAt = before.start().minus(A_DAY);
+        BookingState state = BookingState.pending(before.start(), requestedAt); // so it enters no calendar
         Contents contents = new Contents(
                 studio.letterhead(locale), studio.words(mail, locale), writer.id(), 0, state, writer.name(),
                 texts.get("sample.what"), texts.get("sample.where"), studio.zone(), writer.zone(), slot, before,

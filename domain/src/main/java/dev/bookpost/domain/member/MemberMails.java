@@ -33,7 +33,7 @@ public final class MemberMails {
 
     /** For somebody whom the studio has made a member. The page asks them for a password. */
     public static NewMail invitation(Member member, Studio studio, Token token) {
-        return mail(WELCOME, INVITATION, member.email(), member, studio, "/confirm", token);
+        return mail(WELCOME, INVITATION, member.email(), member, studio, "/confirm", token).asBulk();
     }
 
     public static NewMail passwordReset(Member member, Studio studio, Token token) {

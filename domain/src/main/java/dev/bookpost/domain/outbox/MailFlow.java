@@ -18,9 +18,10 @@ public enum MailFlow {
     public static MailFlow of(Overview now) {
         return now.stats().paused() ? PAUSED : switch (now.stats().relay().state()) {
             case UNKNOWN -> NO_DISPATCHER;
-            case UNREACHABLE, NOT_ENCRYPTED, PASSWORD_REFUSED, SENDER_REFUSED, REJECTING, THROTTLED, QUOTA_EXCEEDED,
+            case UNREACHABLE, NOT_ENCRYPTED, PASSWORD_REFUSED, SENDER_REFUSED, REJECTING, QUOTA_EXCEEDED,
                     KAFKA_UNAVAILABLE, KEY_MISSING ->
                 valueOf(now.stats().relay().state().name());
+            case THROTTLED -> now.waiting() > 0 ? THROTTLED : FLOWING;
             case REACHABLE -> now.publishedForSeconds() > LONG_SECONDS ? KAFKA_BEHIND
                     : now.lateSeconds() <= LONG_SECONDS ? FLOWING
                     : now.stats().sending() > 0 ? RELAY_SLOW : DATABASE_BEHIND;

@@ -8,6 +8,7 @@ import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.MailFlow;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.RelayCheck;
+import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.RetryPolicy;
 import dev.bookpost.smtp.outbox.SmtpRelayCheck;
 import dev.bookpost.tests.Eventually;
@@ -29,7 +30,7 @@ class ProviderLimitsTest extends OutboxFixture {
         enqueue(14, "mail.example");
         start();
         awaitSentOnce(14);
-        awaitFlow(MailFlow.THROTTLED);
+        Eventually.until(() -> overview().stats().relay().state() == RelayState.THROTTLED);
         assertThat(db.fetchValue("select relay_state from outbox_dispatcher"))
                 .as("what the previous release reads")
                 .isEqualTo("REACHABLE");

@@ -1,0 +1,144 @@
+package dev.bookpost.tests.delivery;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.icegreen.greenmail.user.GreenMailUser;
+import com.icegreen.greenmail.util.GreenMail;
+import com.icegreen.greenmail.util.GreenMailUtil;
+import com.icegreen.greenmail.util.ServerSetupTest;
+import dev.bookpost.bootstrap.Bookpost;
+import dev.bookpost.bootstrap.Cli;
+import dev.bookpost.bootstrap.Inbox;
+import dev.bookpost.bootstrap.Settings;
+import dev.bookpost.domain.outbox.TrackingCode;
+import dev.bookpost.smtp.outbox.Relay;
+import dev.bookpost.tests.Client;
+import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.Program;
+import jakarta.mail.Flags;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Set;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+class BouncesTest {
+
+    private static final Client OPERATOR = Program.staff(Program.newEmail(), "OPERATOR");
+
+    @TempDir
+    Path folder;
+
+    private final String address = Program.newEmail();
+    private final Client member = Program.signUp(address);
+    private String booking;
+    private String headers;
+
+    @BeforeEach
+    void book() {
+        String room = OPERATOR.post("/api/resources", "{'name': 'Room of " + address + "'}")
+                .text("id");
+        booking = member.post("/api/bookings", Program.booking(room, Program.slot(9)))
+                .expect(201)
+                .text("id");
+        OPERATOR.send("DELETE", "/api/resources/" + room, "").expect(204);
+        headers = new String(Program.mails(address, 2).getLast().source(), UTF_8).split("\r\n\r\n", 2)[0];
+        Eventually.until(() -> emails().at("/0/state").asText().equals("SENT"));
+    }
+
+    private JsonNode emails() {
+        return member.get("/api/bookings/" + booking + "/mails").json().path("items");
+    }
+
+    private boolean isSuppressed() {
+        return Program.DB
+                .fetch("select 1 from email_suppression where recipient = ?", address)
+                .isNotEmpty();
+    }
+
+    private boolean record(String report) throws IOException {
+        Path file = Files.writeString(folder.resolve("report.eml"), report);
+        return Cli.on(Program.DATABASE, "bounces", "read", "--json", file.toString())
+                .succeeded()
+                .contains("\"recorded\" : true");
+    }
+
+    @Test
+    void a_hard_bounce_suppresses_the_address_once_and_is_shown_everywhere() throws IOException {
+        String report = Reports.bounce(address, "failed", "5.1.1", headers);
+        assertThat(record(report)).isTrue();
+        assertThat(isSuppressed()).isTrue();
+        assertThat(emails().get(0).toString()).contains("\"SENT\"", "\"type\":\"hard\"", "5.1.1");
+        assertThat(member.get("/bookings/" + booking).response().body())
+                .contains("the address does not exist", "/account#part-email");
+        assertThat(OPERATOR.get("/console").response().body()).contains("Latest bounces", address);
+        assertThat(Program.MONITOR.get("/metrics").response().body())
+                .containsPattern("bookpost_bounces.type=\"hard\". [1-9]");
+
+        OPERATOR.send("DELETE", "/api/suppressions/" + address, "").expect(204);
+        assertThat(record(report)).isFalse();
+        assertThat(isSuppressed()).isFalse();
+    }
+
+    @Test
+    void forged_reports_and_delay_notices_change_nothing() throws IOException {
+        TrackingCode code = TrackingCode.findIn(headers).getFirst();
+        assertThat(headers).contains("X-Bookpost-Id: " + code.text(), "<" + code.text() + "@", "Reply-To: ");
+        assertThat(emails().toString()).doesNotContain(code.secret().toString());
+        String guessed =
+                headers.replace(code.secret().toString(), UUID.randomUUID().toString());
+        assertThat(record(Reports.bounce(address, "failed", "5.1.1", guessed))).isFalse();
+        assertThat(record(Reports.bounce("other@mail.example", "failed", "5.1.1", headers)))
+                .isFalse();
+        assertThat(record(Reports.bounce(address, "delayed", "4.4.1", headers))).isFalse();
+        assertThat(emails().get(0).has("bounce")).isFalse();
+    }
+
+    @Test
+    void a_complaint_stops_reminders_only() throws IOException {
+        assertThat(record(Reports.complaint("abuse", headers))).isTrue();
+        Eventually.until(() -> emails().at("/1/state").asText().equals("WITHDRAWN"));
+        assertThat(member.get("/api/members/me").text("reminders")).isEqualTo("false");
+        assertThat(isSuppressed()).isFalse();
+    }
+
+    @Test
+    void a_mailbox_is_read_without_changing_any_message() throws Exception {
+        GreenMail server = new GreenMail(ServerSetupTest.IMAP.dynamicPort());
+        server.start();
+        GreenMailUser mailbox = server.setUser("studio@hangang.example", "studio", "password");
+        mailbox.deliver(GreenMailUtil.newMimeMessage(Reports.text("bob@mail.example", "Hello", "A question")));
+        mailbox.deliver(GreenMailUtil.newMimeMessage(Reports.bounce(address, "failed", "5.2.2", headers)));
+        try (Inbox inbox = new Inbox()) {
+            Bookpost reader = Program.start(Program.DATABASE, inbox, settings -> {
+                settings.roles = Set.of(Settings.ProcessRole.HTTP);
+                settings.delivery.bounceImapHost = "127.0.0.1";
+                settings.delivery.bounceImapPort = server.getImap().getPort();
+                settings.delivery.bounceImapSecurity = Relay.Security.NONE;
+                settings.delivery.bounceImapUser = "studio";
+                settings.delivery.bounceImapPassword = "password";
+                settings.delivery.bouncePoll = Duration.ofMillis(100);
+            });
+            try (reader) {
+                Eventually.until(() -> emails().at("/0/bounce/type").asText().equals("soft"));
+                assertThat(isSuppressed()).isFalse();
+                mailbox.deliver(GreenMailUtil.newMimeMessage(Reports.bounce(address, "failed", "5.1.1", headers)));
+                Eventually.until(this::isSuppressed);
+            }
+            assertThat(server.getReceivedMessages())
+                    .hasSize(3)
+                    .allSatisfy(message ->
+                            assertThat(message.getFlags().getSystemFlags()).isSubsetOf(Flags.Flag.RECENT));
+        } finally {
+            server.stop();
+        }
+    }
+}
