@@ -55,9 +55,11 @@ final class CommandErrors {
     }
 
     private static String describe(ParameterException error) {
-        if (error instanceof UnmatchedArgumentException unmatched && unmatched.isUnknownOption()) {
+        if (error instanceof UnmatchedArgumentException unmatched
+                && !unmatched.getUnmatched().isEmpty()) {
             // What follows a misspelled option may be a password.
-            return "Unknown option: '" + unmatched.getUnmatched().getFirst().replaceFirst("(?s)=.*", "") + "'";
+            String first = Secrets.maskUrls(unmatched.getUnmatched().getFirst()).replaceFirst("(?s)=.*", "");
+            return (unmatched.isUnknownOption() ? "Unknown option: '" : "Unknown command or argument: '") + first + "'";
         }
         if (error.getArgSpec() instanceof OptionSpec option && Secrets.isSecret(SettingsSource.nameOf(option))) {
             return "The value of " + option.longestName() + " is missing or invalid.";

@@ -31,7 +31,6 @@ import picocli.CommandLine.TypeConversionException;
             OutboxCommands.class, RelayCommands.class, BounceCommands.class, OperatorCommands.class
         },
         scope = ScopeType.INHERIT, // what follows holds for every command
-        mixinStandardHelpOptions = true,
         versionProvider = Main.class,
         synopsisSubcommandLabel = "COMMAND",
         abbreviateSynopsis = true,
@@ -39,6 +38,12 @@ import picocli.CommandLine.TypeConversionException;
         usageHelpAutoWidth = true)
 public final class Main implements IVersionProvider {
 
+    // Declared here because the names of picocli's standard options need variable interpolation.
+    @Option(names = {"-h", "--help"}, usageHelp = true, scope = ScopeType.INHERIT, description = "Show this help.")
+    boolean helpRequested;
+    @Option(names = {"-V", "--version"}, versionHelp = true, scope = ScopeType.INHERIT,
+            description = "Print the version.")
+    boolean versionRequested;
     @Option(names = "--verbose", scope = ScopeType.INHERIT, description = "Print the stack trace of a failure.")
     boolean verbose;
 

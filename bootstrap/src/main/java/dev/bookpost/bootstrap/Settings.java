@@ -134,7 +134,6 @@ public final class Settings extends DatabaseSettings {
     List<String> inForce() {
         return command.options().stream()
                 .filter(option -> option.getValue() != null && !option.inherited())
-                .filter(option -> !option.usageHelp() && !option.versionHelp())
                 .map(option -> SettingsSource.nameOf(option) + "=" + display(option).replace("\\", "\\\\"))
                 .toList();
     }

@@ -1,0 +1,197 @@
+package dev.bookpost.tests.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.bootstrap.Cli;
+import dev.bookpost.bootstrap.Inbox;
+import dev.bookpost.db.Migrations;
+import dev.bookpost.db.schema.Scripts;
+import dev.bookpost.tests.Client;
+import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.database.Sql;
+import dev.bookpost.tests.database.TestService;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.flywaydb.core.Flyway;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+@Tag("slow")
+class UpgradeTest {
+
+    private static final String PASSWORD = "correct-horse-9!";
+
+    @ParameterizedTest
+    @EnumSource
+    void a_released_database_opens_with_everything_intact(ReleasedDatabase release) throws IOException {
+        Sql database = release.load();
+        int emails = database.count("email_outbox") + database.count("email_history");
+        JsonNode expected = release.expectations();
+        try (TestService service = new TestService(database.url(), 4)) {
+            Client operator = service.operator();
+            assertThat(operator.get("/api/outbox?limit=100").expect(200).json().path("items"))
+                    .hasSize(emails);
+            assertThat(operator.get("/api/outbox?state=DEAD")
+                            .json()
+                            .at("/items/0")
+                            .toString())
+                    .contains("gone@example.test", "550 5.1.1 no such user");
+            assertThat(operator.get("/api/suppressions").json().toString()).contains("gone@example.test");
+
+            expected.path("waiting")
+                    .forEach(id -> assertThat(await(service, id.asText())).containsAnyOf("Room 1", "Hall"));
+            assertThat(database.count("email_outbox where kind = 'booking-reminder'"))
+                    .isEqualTo(6);
+            database.execute("update email_outbox set next_attempt_at = now() where kind = 'booking-reminder'");
+            expected.path("reminders")
+                    .forEach(id -> assertThat(await(service, id.asText())).contains("/unsubscribe"));
+
+            assertLinksWork(service, database);
+            assertThat(service.signIn("minsu@example.test", PASSWORD)
+                            .get("/api/members/me")
+                            .text("name"))
+                    .isEqualTo("김민수");
+            assertThat(service.invite("new@example.test")).isEqualTo(201);
+            assertThat(database.column("select seq from email")).doesNotHaveDuplicates();
+            for (Map.Entry<String, JsonNode> answer : expected.path("answers").properties()) {
+                JsonNode actual = operator.get(answer.getKey()).expect(200).json();
+                answer.getValue()
+                        .properties()
+                        .forEach(field -> assertThat((Object) actual.get(field.getKey()))
+                                .as("%s of %s", field.getKey(), answer.getKey())
+                                .isEqualTo(field.getValue()));
+            }
+        }
+    }
+
+    private static void assertLinksWork(TestService service, Sql database) {
+        String ofAnn = "select id from email where recipient = 'ann@example.test' and state <> 'WITHDRAWN' and kind = ";
+        String unsubscribe = token(await(service, database.value(ofAnn + "'booking-reminder'")));
+        service.anonymous().sendForm("/unsubscribe?token=" + unsubscribe, "List-Unsubscribe=One-Click");
+        Client ann = service.signIn("ann@example.test", PASSWORD);
+        String confirm = token(await(service, database.value(ofAnn + "'member-welcome'")));
+        ann.post("/api/members/confirm", "{'token': '" + confirm + "'}").expect(204);
+        assertThat(database.count("member where email = 'ann@example.test' and email_confirmed and not reminders"))
+                .isOne();
+    }
+
+    @Test
+    void emails_in_every_state_of_version_0_1_are_converted() {
+        Sql database = ReleasedDatabase.FORMAT_1.load();
+        database.execute(Scripts.read("formats/format-1-states.sql"));
+        try (TestService service = new TestService(database.url(), 4)) {
+            assertThat(
+                            database.column(
+                                    "select concat_ws(' ', seq, state, uncertain, reason) from email where seq in (18, 19, 20, 24, 25) order by seq"))
+                    .containsExactly("18 PENDING t", "19 WITHDRAWN t", "20 PENDING f", "24 DEAD t LOST", "25 SENT t");
+            assertThat(service.operator().get("/api/outbox/stats").text("paused"))
+                    .isEqualTo("true");
+            Client oldSession = new Client(service.anonymous().url(), "s".repeat(43));
+            assertThat(oldSession.get("/api/members/me").text("email")).isEqualTo("ann@example.test");
+            service.signIn("gone@example.test", PASSWORD);
+
+            service.operator().post("/api/outbox/resume", "").expect(200);
+            String idOf = "select id from email where seq = ";
+            assertThat(await(service, database.value(idOf + 27))).contains("received your request");
+            String unsubscribe = token(await(service, database.value(idOf + 3)));
+            assertThat(database.count("member_token where digest = sha256('" + unsubscribe + "')"))
+                    .isOne();
+            String reset = token(await(service, database.value(idOf + 17)));
+            service.anonymous()
+                    .post("/api/members/reset", "{'token': '" + reset + "', 'password': 'a new password'}")
+                    .expect(204);
+            service.signIn("ann@example.test", "a new password");
+            Eventually.until(() -> database.count("email where seq = 30 and reason = 'UNSENDABLE'") == 1);
+        }
+    }
+
+    @Test
+    void processes_convert_a_database_together_after_an_earlier_release_failed_on_it() throws InterruptedException {
+        Sql database = ReleasedDatabase.FORMAT_1.load();
+        try (HikariDataSource pool = Cli.pool(database.url(), 3)) {
+            Flyway earlierRelease = Flyway.configure()
+                    .dataSource(pool)
+                    .locations("classpath:db/outbox")
+                    .table("flyway_outbox")
+                    .baselineOnMigrate(true)
+                    .baselineVersion("0")
+                    .load();
+            assertThatThrownBy(earlierRelease::migrate).hasMessageContaining("already exists");
+            Eventually.atOnce(3, process -> {
+                Migrations.migrate(pool);
+                Migrations.addSample(pool);
+                return process;
+            });
+        }
+        assertThat(database.count("booking")).isEqualTo(10);
+        assertThat(database.column("select names ->> 'en' from resource order by position"))
+                .containsExactly("Room 1", "Hall");
+    }
+
+    @Test
+    void a_failed_conversion_changes_nothing() {
+        Sql database = ReleasedDatabase.FORMAT_1.load();
+        database.execute("update email_history set reference = 'damaged' where seq = 1");
+        List<List<String>> before =
+                database.tables().stream().map(database::rows).toList();
+        assertThat(Cli.on(database.url(), "migrate").failed(1)).contains("Could not migrate", "damaged");
+        assertThat(database.tables().stream().map(database::rows).toList()).isEqualTo(before);
+    }
+
+    @Test
+    void the_commands_of_version_0_1_work() {
+        Sql database = ReleasedDatabase.FORMAT_1.load();
+        String url = database.url();
+        Cli.on(url, "migrate", "--verbose").succeeded();
+        assertThat(Cli.on(url, "outbox", "suppressions", "--limit", "5").succeeded())
+                .contains("gone@example.test", "550");
+        Cli.on(url, "outbox", "lift", "Gone@example.test").succeeded();
+        assertThat(database.count("email_suppression")).isZero();
+        Cli.on(url, "outbox", "lift", "gone@example.test").failed(1);
+        String booking = database.value("select reference from email where seq = 18");
+        assertThat(Cli.on(url, "outbox", "list", "--reference", "booking:" + booking)
+                        .succeeded())
+                .hasLineCount(2);
+
+        Cli.on(url, "outbox", "discard", "--reason", "uncertain", "--limit", "2", "--yes")
+                .succeeded();
+        database.execute("update email_outbox set dead = true, reason = 'LOST' where kind = 'booking-reminder'");
+        Cli.run(Map.of("BOOKPOST_DB_URL", url, "BOOKPOST_YES", "true"), "outbox", "discard", "--all")
+                .succeeded();
+        assertThat(database.count("email_outbox where dead")).isEqualTo(7);
+        Cli.on(url, "outbox", "discard", "--reason", "uncertain", "--limit", "2", "--yes")
+                .succeeded();
+        assertThat(database.count("email_outbox where dead")).isEqualTo(5);
+        assertThat(Cli.run("templates", "export", "folder").failed(2)).contains("docs/upgrading.md");
+    }
+
+    /** Waits for an email and returns its text. */
+    private static String await(TestService service, String id) {
+        Supplier<Optional<String>> text = () -> service.emails().stream()
+                .map(Inbox.CaughtMail::mail)
+                .filter(email -> email.getId().contains(id))
+                .map(email -> email.getPlainText())
+                .findFirst();
+        Eventually.until(() -> text.get().isPresent());
+        assertThat(text.get().orElseThrow()).doesNotContain("{", "null");
+        return text.get().orElseThrow();
+    }
+
+    private static String token(String text) {
+        return Pattern.compile("token=([\\w-]{43})")
+                .matcher(text)
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+    }
+}
