@@ -8,6 +8,9 @@ set uncertain = true,
     published_at = null
 where not dead and (state <> 'PENDING' or least(due_at, next_attempt_at) <= now());
 
+update email_outbox set published_position = null, republish_count = 0
+where published_position is not null or republish_count > 0;
+
 update outbox_control set paused_since = coalesce(paused_since, now());
 
 delete from outbox_dispatcher;

@@ -70,11 +70,14 @@ public final class Main implements IVersionProvider {
                 .setExecutionExceptionHandler((e, command, parsed) -> CommandErrors.failure(e, command))
                 .setExecutionStrategy(parsed -> {
                     CommandLine command = parsed.asCommandLineList().getLast();
+                    // Help texts use variables. By now the values have been parsed without them.
+                    boolean help = parsed.asCommandLineList().stream().anyMatch(CommandLine::isUsageHelpRequested);
+                    parsed.commandSpec().commandLine().setInterpolateVariables(help);
                     if (command.isVersionHelpRequested()) {
                         TimeZoneData.installed().printWarning();
                     }
                     List<String> errors = source.errors(command.getCommandSpec());
-                    if (errors.isEmpty() || command.isUsageHelpRequested()) {
+                    if (errors.isEmpty() || help) {
                         return new CommandLine.RunLast().execute(parsed);
                     }
                     CommandErrors.print(errors);

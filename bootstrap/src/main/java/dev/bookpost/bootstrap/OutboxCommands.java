@@ -14,6 +14,7 @@ import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
 import dev.bookpost.domain.outbox.MailDesk.Filter;
 import dev.bookpost.domain.outbox.MailDesk.Stats;
 import dev.bookpost.domain.outbox.MailDesk.Suppression;
+import dev.bookpost.domain.outbox.MailPreview;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.http.Json;
@@ -29,8 +30,11 @@ import java.util.UUID;
 import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 @Command(name = "outbox", description = "Inspect emails, and requeue or discard those that failed.")
 final class OutboxCommands {
@@ -41,6 +45,8 @@ final class OutboxCommands {
 
     @Mixin
     private DatabaseSettings settings;
+    @Spec
+    private CommandSpec command;
 
     @Command(description = "Show the queue size and the state of the mail server.")
     void stats(@Option(names = "--json", description = "Print JSON.") boolean json) throws IOException {
@@ -88,7 +94,16 @@ final class OutboxCommands {
     @Command(description = "Show one email and its latest attempts.")
     void show(
             @Parameters(paramLabel = "ID") UUID id,
+            @Option(names = "--preview", paramLabel = "PART",
+                    description = "Print a part of an unsent email, with tokens masked: ${COMPLETION-CANDIDATES}.")
+                    MailPreview.Part part,
             @Option(names = "--json", description = "Print JSON.") boolean json) throws IOException {
+        if (part != null) {
+            MailPreview preview = preview();
+            String text = call(mails -> new Mails(mails.transactions(), preview, null).preview(SHELL, id, part));
+            System.out.print(text);
+            return;
+        }
         TrackedMail mail = call(mails -> mails.story(SHELL, id).mail());
         if (json) {
             printJson(StaffMailJson.of(mail));
@@ -165,6 +180,20 @@ final class OutboxCommands {
             return null;
         });
         System.out.println(address.value() + " is no longer suppressed.");
+    }
+
+    /** Composing needs the service's settings, which come from the environment or the settings file. */
+    private MailPreview preview() {
+        Settings service = new Settings();
+        Main.parser(service, command.defaultValueProvider()).parseArgs();
+        if (settings.embedded || settings.dbUrl == null) {
+            service.applyEmbeddedDefaults();
+        }
+        if (service.mailFrom == null || service.publicUrl == null) {
+            throw new ParameterException(
+                    command.commandLine(), "--preview needs BOOKPOST_MAIL_FROM and BOOKPOST_PUBLIC_URL.");
+        }
+        return Bookpost.preview(service);
     }
 
     /** @return null if a single email was selected by its ID */

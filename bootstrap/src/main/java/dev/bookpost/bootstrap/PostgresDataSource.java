@@ -48,8 +48,9 @@ final class PostgresDataSource extends PGSimpleDataSource {
     public Connection getConnection() throws SQLException {
         Connection connection = connect();
         try {
-            if (!jdbcUrl.contains("prepareThreshold=") && isBehindPooler(connection)) {
-                // The next transaction may run on a server connection that lacks our prepared statements.
+            if (isBehindPooler(connection)) {
+                // The next transaction may run on a server connection where the name of our prepared statement
+                // belongs to a different one. That loses data silently, so the URL cannot override this.
                 connection.unwrap(PGConnection.class).setPrepareThreshold(0);
             }
             return connection;

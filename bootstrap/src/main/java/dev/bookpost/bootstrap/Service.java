@@ -89,12 +89,7 @@ final class Service {
     }
 
     private void embedInbox() {
-        if (settings.publicUrl == null) {
-            settings.publicUrl = "http://localhost:" + settings.httpPort;
-        }
-        if (settings.mailFrom == null) {
-            settings.mailFrom = new EmailAddress("studio@hangang.example");
-        }
+        settings.applyEmbeddedDefaults();
         if (settings.smtpHost == null) {
             Inbox server = running.add(new Inbox());
             settings.smtpHost = "localhost";

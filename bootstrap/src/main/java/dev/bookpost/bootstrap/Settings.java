@@ -1,5 +1,7 @@
 package dev.bookpost.bootstrap;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.bookpost.application.outbox.DispatcherSettings;
 import dev.bookpost.bootstrap.legacy.LegacySettings;
 import dev.bookpost.bootstrap.settings.DatabaseUrl;
@@ -160,6 +162,11 @@ public final class Settings extends DatabaseSettings {
         List<String> faults = faults();
         CommandErrors.print(faults);
         return faults.isEmpty();
+    }
+
+    void applyEmbeddedDefaults() {
+        publicUrl = requireNonNullElse(publicUrl, "http://localhost:" + httpPort);
+        mailFrom = requireNonNullElse(mailFrom, new EmailAddress("studio@hangang.example"));
     }
 
     Relay relay() {

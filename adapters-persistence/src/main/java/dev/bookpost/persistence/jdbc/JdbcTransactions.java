@@ -88,6 +88,7 @@ public final class JdbcTransactions {
         private final Connection connection;
         private final boolean autoCommit;
         private final int networkTimeout;
+        private boolean committed;
 
         OpenTransaction(Connection connection) throws SQLException {
             this.connection = connection;
@@ -100,16 +101,21 @@ public final class JdbcTransactions {
         }
 
         /**
-         * PostgreSQL answers COMMIT in an aborted transaction with a rollback and no error, and the driver reports
-         * success. The driver can even cause this: if its prepared COMMIT is missing on the server, as it is behind a
-         * pooler, the first try aborts the transaction and the automatic retry "succeeds". The SELECT fails in an
-         * aborted transaction, and shares the round trip of the COMMIT.
+         * The driver's own commit can report success without committing, in two ways. It runs a prepared statement by
+         * name, and behind a pooler that name may be another client's ROLLBACK. And PostgreSQL answers COMMIT in an
+         * aborted transaction with a rollback and no error. So COMMIT is sent as text, in one round trip with a SELECT
+         * that fails if the transaction is aborted.
          */
         void commit() throws SQLException {
-            try (Statement statement = connection.createStatement()) {
-                statement.execute("select 1; commit");
-            }
+            execute("select 1; commit");
+            committed = true;
             connection.commit(); // Sends nothing, but pools and tracing wrappers expect the call.
+        }
+
+        private void execute(String sql) throws SQLException {
+            try (Statement statement = connection.createStatement()) {
+                statement.execute(sql);
+            }
         }
 
         @Override
@@ -117,7 +123,10 @@ public final class JdbcTransactions {
             if (connection.isClosed()) {
                 return;
             }
-            connection.rollback(); // Sends nothing after a commit.
+            if (!committed) {
+                execute("rollback");
+                connection.rollback();
+            }
             connection.setAutoCommit(autoCommit);
             if (networkTimeout == 0) {
                 connection.setNetworkTimeout(Runnable::run, 0);

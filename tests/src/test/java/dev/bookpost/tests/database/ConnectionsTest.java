@@ -78,7 +78,10 @@ class ConnectionsTest {
             for (int i = 0; i < 10; i++) { // The driver prepares a statement on its fifth use.
                 int before = new JdbcTransactions(pool).call(db -> {
                     int requests = proxy.requests();
-                    db.fetch("select * from resource where capacity > ?", 0);
+                    db.select(DSL.field("time_zone", String.class))
+                            .from("resource")
+                            .where("capacity > ?", 0)
+                            .fetch();
                     return requests;
                 });
                 assertThat(proxy.requests() - before).as("transaction %d", i).isEqualTo(2);

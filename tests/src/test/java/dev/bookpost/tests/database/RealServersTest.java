@@ -7,6 +7,7 @@ import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.persistence.Database;
 import dev.bookpost.persistence.jdbc.JdbcTransactions;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.TestDatabase;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -49,13 +50,12 @@ class RealServersTest {
     }
 
     @Test
-    void with_prepared_statements_forced_on_every_acknowledged_write_is_still_stored() throws Exception {
+    void on_a_pool_with_the_driver_defaults_every_acknowledged_write_is_still_stored() throws Exception {
         try (SystemServers servers = new SystemServers(directory)) {
             int postgres = servers.startPrimary();
             Sql direct = new Sql(SystemServers.url(postgres));
             direct.execute("create table note (id text)");
-            try (HikariDataSource pool =
-                    Cli.pool(SystemServers.url(servers.startPgBouncer(postgres)) + "&prepareThreshold=5", 4)) {
+            try (HikariDataSource pool = TestDatabase.pool(SystemServers.url(servers.startPgBouncer(postgres)))) {
                 List<List<String>> acknowledged = Eventually.atOnce(
                         4,
                         client -> IntStream.range(0, 100)

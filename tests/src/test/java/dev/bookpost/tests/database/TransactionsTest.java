@@ -24,7 +24,15 @@ import org.junit.jupiter.api.Test;
 class TransactionsTest {
 
     private static final Sql DATABASE = Sql.emptyDatabase();
-    private static final String FORGET_STATEMENTS = "do $$ begin execute 'deallocate all'; end $$";
+    private static final String REPLACE_PREPARED_COMMIT = """
+            do $$
+            declare
+                taken text := (select name from pg_prepared_statements where statement = 'COMMIT');
+            begin
+                execute format('deallocate %I', taken);
+                execute format('prepare %I as delete from note where false', taken);
+            end $$
+            """;
 
     private final HikariDataSource pool = Cli.pool(DATABASE.url(), 1);
     private final JdbcTransactions transactions = new JdbcTransactions(pool);
@@ -40,14 +48,14 @@ class TransactionsTest {
     }
 
     @Test
-    void work_is_stored_when_the_server_has_lost_the_prepared_commit() throws SQLException {
+    void work_is_stored_when_the_name_of_the_prepared_commit_belongs_to_another_statement() throws SQLException {
         try (Connection connection = pool.getConnection();
                 Statement statement = connection.createStatement()) {
             connection.setAutoCommit(false);
             statement.execute("insert into note values (1)");
             connection.commit(); // The driver prepares its COMMIT here.
         }
-        transactions.call(db -> db.execute("insert into note values (2)") + db.execute(FORGET_STATEMENTS));
+        transactions.call(db -> db.execute("insert into note values (2)") + db.execute(REPLACE_PREPARED_COMMIT));
         assertThat(DATABASE.column("select id from note")).containsExactlyInAnyOrder("1", "2");
     }
 

@@ -157,6 +157,11 @@ class UpgradeTest {
         Cli.on(url, "outbox", "lift", "Gone@example.test").succeeded();
         assertThat(database.count("email_suppression")).isZero();
         Cli.on(url, "outbox", "lift", "gone@example.test").failed(1);
+        String welcome = database.value("select id from email where seq = 17");
+        assertThat(Cli.on(url, "outbox", "show", welcome, "--embedded", "--preview", "text")
+                        .succeeded())
+                .contains("/confirm?token=")
+                .doesNotContain("Ghk-JnsD");
         String booking = database.value("select reference from email where seq = 18");
         assertThat(Cli.on(url, "outbox", "list", "--reference", "booking:" + booking)
                         .succeeded())
