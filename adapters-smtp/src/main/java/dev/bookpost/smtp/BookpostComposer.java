@@ -65,7 +65,7 @@ public record BookpostComposer(
                 aboutBooking(mail, texts, JSON.readValue(mail.contents(), BookingMails.Contents.class));
             default -> throw new IOException("There is no text for mails of kind " + mail.kind());
         };
-        return new Email(message); // buildEmail would search the HTML for images, which the Mailer does anyway
+        return message.buildEmail();
     }
 
     private EmailPopulatingBuilder aboutBooking(Mail mail, MailTexts texts, BookingMails.Contents booking) {
