@@ -17,6 +17,9 @@
       @endif
     </div>
     <div class="stack airy">
+      @if(home.needsSetup())
+        <p class="panel wait">${page.text("setup.link")}</p>
+      @endif
       @for(var section : home.sections().entrySet())
         <section class="stack">
           <div class="line"><h2>${section.getKey()}</h2><span class="soft small end">${page.text("home.next.free")}</span></div>

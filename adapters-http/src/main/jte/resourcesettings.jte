@@ -1,5 +1,4 @@
 @import dev.bookpost.application.booking.ResourceForm
-@import dev.bookpost.domain.booking.OpeningHours
 @import dev.bookpost.domain.text.Texts
 @import dev.bookpost.http.pages.SettingsPages.Settings
 @import java.util.List
@@ -31,12 +30,8 @@
       @template.translated(form = form, id = "descriptions", large = true)
     </div></section>
   <section class="split"><div class="stack tight"><h2>${page.text("settings.hours")}</h2><p class="soft small">${page.text("settings.hours.text", page.times(resource.rules().zone()).place())}</p></div>
-    <div class="stack mid"><p class="hint" id="hours-hint">${page.text("settings.hours.hint")}</p>
-      @for(var day : OpeningHours.DAYS)
-        !{var id = "hours." + day;}
-        !{var fault = form.fault(id);}
-        <div class="hour"><label for="${id}">${page.text("setting." + id)}</label><div class="stack tight"><input id="${id}" name="${id}" value="${form.typed(id)}" placeholder="${page.text("resource.closed")}" aria-invalid="${fault == null ? null : "true"}" aria-describedby="${fault == null ? "hours-hint" : id + "-hint"}">@if(fault != null)<p class="err" id="${id}-hint">${fault}</p>@endif</div></div>
-      @endfor
+    <div class="stack mid">
+      @template.hours(form = form)
       @template.zone(page = page, value = form.typed("timeZone"), hint = page.text("settings.zone"), fault = form.fault("timeZone"))
     </div></section>
 `, below = @`

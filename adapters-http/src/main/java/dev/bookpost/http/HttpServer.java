@@ -20,6 +20,7 @@ import dev.bookpost.http.pages.MailListPages;
 import dev.bookpost.http.pages.Pages;
 import dev.bookpost.http.pages.ResourcePages;
 import dev.bookpost.http.pages.SettingsPages;
+import dev.bookpost.http.pages.SetupPages;
 import dev.bookpost.http.pages.SignInPages;
 import io.javalin.Javalin;
 import io.javalin.config.JavalinConfig;
@@ -29,6 +30,7 @@ import io.javalin.http.staticfiles.Location;
 import io.javalin.json.JavalinJackson;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
@@ -41,6 +43,13 @@ public final class HttpServer implements AutoCloseable {
 
     /** @param inbox null: mails leave the service */
     public HttpServer(HttpSettings settings, UseCases useCases, Monitoring monitoring, Inbox inbox) {
+        this(settings, useCases, monitoring, inbox, List.of());
+    }
+
+    /** Starts a server with additional routes or settings. */
+    public HttpServer(
+            HttpSettings settings, UseCases useCases, Monitoring monitoring, Inbox inbox,
+            List<HttpExtension> extensions) {
         Limits limits = new Limits(new Sources(settings.trustedProxies()), settings.throttleFactor());
         LimitedMembers members = new LimitedMembers(useCases.members(), useCases.accounts(), limits);
         Pages pages = new Pages(useCases, settings, members);
@@ -49,8 +58,8 @@ public final class HttpServer implements AutoCloseable {
             Jetty.configure(config);
             configure(config);
             config.requestLogger.http(monitoring::time);
-            if (settings.managementPort() == null) {
-                monitoring.addTo(config, settings.isLocal());
+            if (settings.managementPort() == null || settings.publicMetrics()) {
+                monitoring.addTo(config, settings.isLocal() || settings.publicMetrics());
             }
             new Refusals(pages).addTo(config.routes);
             config.routes.before(ctx -> setSecurityHeaders(ctx, settings.https()));
@@ -60,6 +69,8 @@ public final class HttpServer implements AutoCloseable {
             new MemberApi(useCases.members(), useCases.accounts(), members).addTo(config.routes);
             new ResourceApi(useCases.resources(), useCases.members()).addTo(config.routes);
             new BookingApi(useCases, limits).addTo(config.routes);
+            // The first matching route wins, so these go after /api/members/me and before /api/outbox/{id}.
+            extensions.forEach(extension -> extension.addTo(config, limits));
             new OutboxApi(useCases).addTo(config.routes);
             new Docs(settings, useCases.clock()).addTo(config.routes);
             new ResourcePages(pages).addTo(config.routes);
@@ -70,6 +81,7 @@ public final class HttpServer implements AutoCloseable {
             signIn.addTo(config.routes);
             new AccountPages(pages, members).addTo(config.routes);
             new MailLinkPages(pages).addTo(config.routes);
+            new SetupPages(pages).addTo(config.routes);
             new SettingsPages(pages).addTo(config.routes);
             new ConsolePages(pages).addTo(config.routes);
             new MailListPages(pages, useCases.mails()).addTo(config.routes);

@@ -7,7 +7,19 @@ package dev.bookpost.http;
  * @param publicUrl where people find the service; its path stands before every link
  */
 public record HttpSettings(
-        String host, int port, Integer managementPort, String trustedProxies, int throttleFactor, String publicUrl) {
+        String host, int port, Integer managementPort, String trustedProxies, int throttleFactor, String publicUrl,
+        boolean publicMetrics) {
+
+    public HttpSettings(
+            String host, int port, Integer managementPort, String trustedProxies, int throttleFactor,
+            String publicUrl) {
+        this(host, port, managementPort, trustedProxies, throttleFactor, publicUrl, false);
+    }
+
+    /** Also serves health and metrics on the public port. */
+    public HttpSettings withPublicMetrics() {
+        return new HttpSettings(host, port, managementPort, trustedProxies, throttleFactor, publicUrl, true);
+    }
 
     /** A proxy speaks it, not this process. */
     public boolean https() {

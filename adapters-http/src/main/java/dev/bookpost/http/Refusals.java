@@ -8,6 +8,7 @@ import dev.bookpost.http.pages.Pages;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HttpResponseException;
+import io.javalin.http.MethodNotAllowedResponse;
 import io.javalin.validation.ValidationException;
 import jakarta.servlet.ServletException;
 import java.io.IOException;
@@ -34,8 +35,11 @@ record Refusals(Pages pages) {
         routes.exception(Refusal.class, (refusal, ctx) -> answer(ctx, refusal));
         routes.exception(ValidationException.class, (invalid, ctx) -> answer(ctx, refusalOf(invalid, ctx)));
         routes.exception(UnsupportedCharsetException.class, (e, ctx) -> answer(ctx, new Refusal(Code.INVALID_REQUEST)));
-        routes.exception(ServletException.class, (invalid, ctx) -> answer(ctx, new Refusal(Code.INVALID_REQUEST)));
+        routes.exception(ServletException.class, (invalid, ctx) -> // the rest of the upload is never read
+                answer(ctx.header("Connection", "close"), new Refusal(Code.INVALID_REQUEST)));
         routes.exception(IOException.class, (e, ctx) -> ctx.status(408)); // nobody waits for this answer
+        routes.exception(MethodNotAllowedResponse.class, (e, ctx) -> answer(
+                ctx.header("Allow", String.join(", ", e.getDetails().values())), new Refusal(Code.METHOD_NOT_ALLOWED)));
         routes.exception(HttpResponseException.class, (e, ctx) -> answer(ctx, new Refusal(codeOf(e.getStatus()))));
         routes.exception(Exception.class, (e, ctx) -> {
             log.error("{} {} failed", ctx.method().name(), ctx.path(), e);
@@ -56,6 +60,12 @@ record Refusals(Pages pages) {
         ctx.status(problem.status());
         if (refusal.code() == Code.UNAVAILABLE) {
             ctx.header("Retry-After", "60");
+        }
+        if (refusal.code() == Code.PAYLOAD_TOO_LARGE || refusal.code() == Code.UNSUPPORTED_MEDIA_TYPE) {
+            ctx.header("Connection", "close"); // the body was not read, so the connection cannot be reused
+        }
+        if (refusal.code() == Code.UNAUTHENTICATED && !Pages.isFor(ctx)) {
+            ctx.header("WWW-Authenticate", "Bearer realm=\"bookpost\"");
         }
         if (Pages.isFor(ctx)) {
             pages.refuse(ctx, refusal);

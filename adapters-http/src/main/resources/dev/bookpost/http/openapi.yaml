@@ -41,12 +41,20 @@ paths:
         '200': { $ref: '#/components/responses/Members' }
         default: { $ref: '#/components/responses/Refused' }
   /api/members/{id}:
+    get:
+      tags: [Compatibility]
+      summary: Get a member (staff, or that member)
+      parameters: [{ $ref: '#/components/parameters/Id' }]
+      responses:
+        '200': { $ref: '#/components/responses/Member' }
+        default: { $ref: '#/components/responses/Refused' }
     delete:
       tags: [Members]
       summary: Erase a member (operators)
       parameters: [{ $ref: '#/components/parameters/Id' }]
       responses:
         '204': { description: Erased }
+        '409': { $ref: '#/components/responses/Conflict' }
         default: { $ref: '#/components/responses/Refused' }
   /api/members/confirm:
     post:
@@ -125,6 +133,7 @@ paths:
       requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/Password' } } } }
       responses:
         '204': { description: Erased }
+        '409': { $ref: '#/components/responses/Conflict' }
         default: { $ref: '#/components/responses/Refused' }
   /api/members/me/email:
     put:
@@ -183,6 +192,8 @@ paths:
     post:
       tags: [Studio]
       summary: Add a resource (operators)
+      parameters:
+        - { name: Idempotency-Key, in: header, description: Makes the request safe to repeat, schema: { type: string } }
       requestBody:
         content:
           application/json:
@@ -190,6 +201,7 @@ paths:
             example: { names: { en: Small room, ko: 작은 방 }, hours: { mon: '07:00-13:00, 14:00-22:00' }, lengths: [50] }
       responses:
         '201': { $ref: '#/components/responses/Resource' }
+        '409': { $ref: '#/components/responses/Conflict' }
         default: { $ref: '#/components/responses/Refused' }
   /api/resources/{id}:
     parameters: [{ $ref: '#/components/parameters/ResourceId' }]
@@ -263,16 +275,17 @@ paths:
     get:
       tags: [Bookings]
       summary: Get a booking
-      parameters: [{ $ref: '#/components/parameters/Id' }]
+      parameters: [{ $ref: '#/components/parameters/Id' }, { $ref: '#/components/parameters/IfMatch' }]
       responses:
         '200': { $ref: '#/components/responses/Booking' }
+        '304': { description: The booking still has the `ETag` given in `If-None-Match`. }
         default: { $ref: '#/components/responses/Refused' }
   /api/bookings/{id}/reschedule:
     post:
       tags: [Bookings]
       summary: Reschedule a booking
       description: Operators can change the end of a running booking by keeping its start.
-      parameters: [{ $ref: '#/components/parameters/Id' }]
+      parameters: [{ $ref: '#/components/parameters/Id' }, { $ref: '#/components/parameters/IfMatch' }]
       requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/Slot' } } } }
       responses:
         '200': { $ref: '#/components/responses/Booking' }
@@ -282,7 +295,7 @@ paths:
     post:
       tags: [Bookings]
       summary: Cancel a booking
-      parameters: [{ $ref: '#/components/parameters/Id' }]
+      parameters: [{ $ref: '#/components/parameters/Id' }, { $ref: '#/components/parameters/IfMatch' }]
       requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/Reason' } } } }
       responses:
         '200': { $ref: '#/components/responses/Booking' }
@@ -292,7 +305,7 @@ paths:
     post:
       tags: [Bookings]
       summary: Approve a booking (operators)
-      parameters: [{ $ref: '#/components/parameters/Id' }]
+      parameters: [{ $ref: '#/components/parameters/Id' }, { $ref: '#/components/parameters/IfMatch' }]
       responses:
         '200': { $ref: '#/components/responses/Booking' }
         '409': { $ref: '#/components/responses/Conflict' }
@@ -301,7 +314,7 @@ paths:
     post:
       tags: [Bookings]
       summary: Reject a booking (operators)
-      parameters: [{ $ref: '#/components/parameters/Id' }]
+      parameters: [{ $ref: '#/components/parameters/Id' }, { $ref: '#/components/parameters/IfMatch' }]
       requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/Reason' } } } }
       responses:
         '200': { $ref: '#/components/responses/Booking' }
@@ -417,6 +430,50 @@ paths:
         '204': { description: Removed }
         default: { $ref: '#/components/responses/Refused' }
 
+  /api/members/me/confirmation:
+    post:
+      tags: [Compatibility]
+      summary: Resend my confirmation email
+      responses:
+        '202': { description: The email is sent unless the address is already confirmed. }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/resources/{id}/availability:
+    get:
+      tags: [Compatibility]
+      summary: List the booked times of a resource
+      security: []
+      parameters:
+        - { $ref: '#/components/parameters/ResourceId' }
+        - { name: from, in: query, required: true, schema: { $ref: '#/components/schemas/Time' } }
+        - { name: to, in: query, required: true, description: At most 31 days later, schema: { $ref: '#/components/schemas/Time' } }
+      responses:
+        '200': { description: OK, content: { application/json: { schema: { $ref: '#/components/schemas/Availability' } } } }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/outbox/discard:
+    post:
+      tags: [Compatibility]
+      summary: Discard dead emails (operators)
+      requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/DeadMails' } } } }
+      responses:
+        '200': { description: OK, content: { application/json: { schema: { $ref: '#/components/schemas/Discarded' } } } }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/outbox/suppressions:
+    get:
+      tags: [Compatibility]
+      summary: Alias of `GET /api/suppressions`
+      parameters: [{ $ref: '#/components/parameters/Cursor' }, { $ref: '#/components/parameters/Limit' }]
+      responses:
+        '200': { $ref: '#/components/responses/Suppressions' }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/outbox/suppressions/{address}:
+    delete:
+      tags: [Compatibility]
+      summary: Alias of `DELETE /api/suppressions/{address}`
+      parameters: [{ name: address, in: path, required: true, schema: { type: string } }]
+      responses:
+        '204': { description: Removed }
+        default: { $ref: '#/components/responses/Refused' }
+
 components:
   securitySchemes:
     bearer: { type: http, scheme: bearer, description: The `token` of a session }
@@ -425,6 +482,7 @@ components:
     Id: { name: id, in: path, required: true, schema: { type: string, format: uuid } }
     ResourceId:
       { name: id, in: path, required: true, schema: { type: string }, example: 00000000-0000-4000-8000-000000000001 }
+    IfMatch: { name: If-Match, in: header, description: The `ETag` that the booking must still have, schema: { type: string } }
     Cursor: { name: cursor, in: query, description: The `next` value from the previous page, schema: { type: string } }
     Limit: { name: limit, in: query, schema: { type: integer, minimum: 1, maximum: 200, default: 50 } }
 
@@ -641,7 +699,8 @@ components:
         memberId: { $ref: '#/components/schemas/Id', description: Operators can book for others. }
         override: { $ref: '#/components/schemas/Override' }
         note: { type: string, maxLength: 2000 }
-        title: { type: string, writeOnly: true, deprecated: true, description: The same as `note` }
+        title: { type: string, deprecated: true, description: Alias of `note` }
+        unit: { type: integer, readOnly: true, deprecated: true, description: Internal seat number; can change at any time }
         start: { $ref: '#/components/schemas/Time' }
         end: { $ref: '#/components/schemas/Time' }
         status: { $ref: '#/components/schemas/BookingStatus', readOnly: true }
@@ -667,6 +726,7 @@ components:
         state: { $ref: '#/components/schemas/MailState' }
         attempts: { type: integer }
         enqueuedAt: { $ref: '#/components/schemas/Time' }
+        dueAt: { $ref: '#/components/schemas/Time' }
         nextAttemptAt: { $ref: '#/components/schemas/Time' }
         finishedAt: { $ref: '#/components/schemas/Time' }
         bounce:
@@ -683,6 +743,8 @@ components:
         uncertain: { type: boolean, description: The email may have been delivered more than once. }
         reasonCode: { $ref: '#/components/schemas/MailReason' }
         lastError: { type: string }
+        attemptCount: { type: integer, deprecated: true, description: Alias of `attempts`; not included in lists }
+        payload: { description: Template data of an unfinished email with tokens masked; not included in lists }
         lastReplyCode: { type: integer }
         reply: { type: string }
         log:
@@ -697,9 +759,24 @@ components:
       properties:
         all: { type: boolean }
         kind: { type: string }
-        reasonCode: { $ref: '#/components/schemas/MailReason' }
+        reasonCode: { anyOf: [{ $ref: '#/components/schemas/MailReason' }, { enum: [refused, attempts, lost, unsendable] }] }
         deadBefore: { $ref: '#/components/schemas/Time' }
         dryRun: { type: boolean, description: Count matches without changing anything }
+        limit: { type: integer, minimum: 1, description: Act on at most this many; oldest first }
+    Discarded: { type: object, properties: { matched: { type: integer }, discarded: { type: integer } } }
+    Availability:
+      type: object
+      properties:
+        capacity: { type: integer }
+        taken:
+          type: array
+          description: Each period includes the break after the booking.
+          items:
+            type: object
+            properties:
+              unit: { type: integer }
+              start: { $ref: '#/components/schemas/Time' }
+              end: { $ref: '#/components/schemas/Time' }
     Requeued:
       type: object
       properties: { matched: { type: integer }, requeued: { type: integer }, skipped: { type: integer } }
@@ -713,6 +790,7 @@ components:
         dead: { type: integer }
         oldestDueSeconds: { type: integer }
         paused: { type: boolean }
+        pausedSince: { $ref: '#/components/schemas/Time' }
         relay:
           type: object
           properties:
@@ -727,4 +805,6 @@ components:
       properties:
         address: { type: string }
         reply: { type: string, description: The reply from the mail server }
+        mailId: { $ref: '#/components/schemas/Id' }
         suppressedAt: { $ref: '#/components/schemas/Time' }
+        since: { $ref: '#/components/schemas/Time', deprecated: true, description: Alias of `suppressedAt` }

@@ -16,9 +16,13 @@ import dev.bookpost.application.member.Staff;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.member.Passwords;
 import dev.bookpost.domain.outbox.MailPreview;
+import dev.bookpost.http.HttpExtension;
 import dev.bookpost.http.HttpServer;
+import dev.bookpost.http.HttpSettings;
 import dev.bookpost.http.Monitoring;
 import dev.bookpost.http.UseCases;
+import dev.bookpost.http.legacy.LegacyRoutes;
+import dev.bookpost.http.legacy.LegacyServerSettings;
 import dev.bookpost.http.pages.InboxPages;
 import java.time.Clock;
 import java.time.Duration;
@@ -74,12 +78,24 @@ final class BookingService {
 
     /** Starts answering requests. Call it last, when everything else is ready. */
     HttpServer serve(Monitoring monitoring, InboxPages.@Nullable Inbox inbox) {
-        return running.add(new HttpServer(settings.http(), useCases, monitoring, inbox));
+        var legacy = settings.legacy;
+        HttpSettings http = legacy.metrics ? settings.http().withPublicMetrics() : settings.http();
+        List<HttpExtension> extensions = List.of(
+                new LegacyRoutes(useCases),
+                new LegacyServerSettings(legacy.corsOrigins, legacy.httpMaxRequests, legacy.httpMaxConnections));
+        HttpServer server = running.add(new HttpServer(http, useCases, monitoring, inbox, extensions));
+        useCases.firstRun().issueToken().ifPresent(this::printSetupLink);
+        return server;
+    }
+
+    private void printSetupLink(String token) {
+        System.out.printf("%nThere is no operator yet. Open this one-time link to set up your studio:%n");
+        System.out.printf("Setup      at %s/setup?token=%s%n", settings.publicUrl, token);
     }
 
     private static void addFirstOperator(Settings settings, Staff staff) {
         if (settings.adminEmail != null && !staff.addFirst(settings.adminEmail, settings.adminPassword)) {
-            log.warn("BOOKPOST_ADMIN_EMAIL has another password than BOOKPOST_ADMIN_PASSWORD.");
+            log.warn("BOOKPOST_ADMIN_PASSWORD is ignored because this operator already has a different password.");
             log.warn("Change it with: bookpost operator password ADDRESS");
         }
     }

@@ -25,6 +25,9 @@ import java.util.UUID;
 
 public record BookingApi(UseCases useCases, Limits limits) {
 
+    /** The request attribute that makes a change conditional on the booking's revision. */
+    public static final String EXPECTED_REVISION = "expectedRevision";
+
     /** @param memberId null: the caller */
     record NewBooking(
             UUID resourceId, UUID memberId, Instant start, Instant end, @JsonAlias("title") String note,
@@ -35,12 +38,13 @@ public record BookingApi(UseCases useCases, Limits limits) {
     record NewTime(Instant start, Instant end, boolean override) {}
 
     record BookingJson(
-            @JsonUnwrapped @JsonIgnoreProperties({"unit", "slot", "state", "request"}) Booking booking,
+            @JsonUnwrapped @JsonIgnoreProperties({"slot", "state", "request"}) Booking booking,
             @JsonUnwrapped Slot slot, @JsonUnwrapped @JsonIgnoreProperties({"fixedAt", "live"}) BookingState state,
-            Instant statusFixedAt) {
+            Instant statusFixedAt,
+            String title) {
 
         static BookingJson of(Booking booking) {
-            return new BookingJson(booking, booking.slot(), booking.state(), booking.state().fixedAt());
+            return new BookingJson(booking, booking.slot(), booking.state(), booking.state().fixedAt(), booking.note());
         }
     }
 
@@ -50,11 +54,11 @@ public record BookingApi(UseCases useCases, Limits limits) {
         routes.get("/api/bookings/{id}", ctx ->
                 ctx.json(BookingJson.of(useCases.bookings().visit(member(ctx), Request.id(ctx)).booking())));
         routes.post("/api/bookings/{id}/approve", ctx ->
-                ctx.json(BookingJson.of(useCases.approvals().approve(member(ctx), Request.id(ctx), null))));
-        routes.post("/api/bookings/{id}/reject", ctx ->
-                ctx.json(BookingJson.of(useCases.approvals().reject(member(ctx), Request.id(ctx), null, reason(ctx)))));
-        routes.post("/api/bookings/{id}/cancel", ctx ->
-                ctx.json(BookingJson.of(useCases.bookings().cancel(member(ctx), Request.id(ctx), reason(ctx)))));
+                ctx.json(BookingJson.of(useCases.approvals().approve(member(ctx), Request.id(ctx), seen(ctx)))));
+        routes.post("/api/bookings/{id}/reject", ctx -> ctx.json(BookingJson.of(
+                useCases.approvals().reject(member(ctx), Request.id(ctx), seen(ctx), reason(ctx)))));
+        routes.post("/api/bookings/{id}/cancel", ctx -> ctx.json(BookingJson.of(
+                useCases.bookings().cancel(member(ctx), Request.id(ctx), reason(ctx), seen(ctx)))));
         routes.post("/api/bookings/{id}/reschedule", this::reschedule);
         routes.get("/api/bookings/{id}/mails", ctx -> {
             Member reader = member(ctx);
@@ -84,6 +88,10 @@ public record BookingApi(UseCases useCases, Limits limits) {
         ctx.json(useCases.bookings().list(member(ctx), filter, request.page()).map(BookingJson::of));
     }
 
+    private static Integer seen(Context ctx) {
+        return ctx.attribute(EXPECTED_REVISION);
+    }
+
     private static String reason(Context ctx) {
         return ctx.bodyAsBytes().length == 0 ? null : new Request(ctx).body(Explanation.class).reason();
     }
@@ -94,7 +102,7 @@ public record BookingApi(UseCases useCases, Limits limits) {
         faultsOf(body.start(), body.end()).refuse();
         Slot slot = new Slot(body.start(), body.end());
         ctx.json(BookingJson.of(
-                useCases.bookings().reschedule(member, Request.id(ctx), slot, window(body.override()), null)));
+                useCases.bookings().reschedule(member, Request.id(ctx), slot, window(body.override()), seen(ctx))));
     }
 
     private static BookingWindow window(boolean override) {

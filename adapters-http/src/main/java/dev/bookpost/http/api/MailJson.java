@@ -12,7 +12,8 @@ import java.util.function.Function;
 /** A mail as its owner sees it. */
 record MailJson(
         @JsonUnwrapped @JsonIncludeProperties({
-            "id", "kind", "reference", "state", "attempts", "enqueuedAt", "nextAttemptAt", "finishedAt", "bounce"
+            "id", "kind", "reference", "state", "attempts", "enqueuedAt", "dueAt", "nextAttemptAt", "finishedAt",
+            "bounce"
         }) TrackedMail mail) {
 
     /** Staff see more. */

@@ -31,11 +31,11 @@ public record MemberApi(Members members, Accounts accounts, LimitedMembers limit
     record NewPassword(String password, String newPassword) {}
 
     /** @param phone null: the reader may not see it */
-    record MemberJson(
+    public record MemberJson(
             UUID id, String email, String name, String phone, String locale, String timeZone, String role,
             boolean emailConfirmed, boolean reminders) {
 
-        static MemberJson of(Member member, String phone) {
+        public static MemberJson of(Member member, String phone) {
             return new MemberJson(
                     member.id(), member.email().value(), member.name(), phone, member.locale().toLanguageTag(),
                     member.zone().getId(), member.role().name().toLowerCase(Locale.ROOT),

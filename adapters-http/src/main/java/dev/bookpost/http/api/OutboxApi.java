@@ -2,6 +2,7 @@ package dev.bookpost.http.api;
 
 import static java.util.Objects.requireNonNullElse;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.EmailAddress;
@@ -21,7 +22,29 @@ import java.util.UUID;
 
 public record OutboxApi(UseCases useCases) {
 
-    record Requeue(boolean all, String kind, Reason reasonCode, Instant deadBefore, boolean dryRun) {}
+    /** Selects dead emails for a bulk action. */
+    public record DeadSelection(
+            boolean all, String kind,
+            @JsonFormat(with = JsonFormat.Feature.ACCEPT_CASE_INSENSITIVE_PROPERTIES) Reason reasonCode,
+            Instant deadBefore, boolean dryRun, Integer limit) {
+
+        public DeadSelection {
+            limit = requireNonNullElse(limit, Integer.MAX_VALUE);
+        }
+
+        public static DeadSelection read(Context ctx) {
+            DeadSelection body = new Request(ctx).body(DeadSelection.class);
+            boolean filtered = body.kind() != null || body.reasonCode() != null || body.deadBefore() != null;
+            new Faults().unless(body.all() || filtered, "all", "fault.missing")
+                    .unless(body.limit() > 0, "limit", "fault.positive")
+                    .refuse();
+            return body;
+        }
+
+        public MailDesk.DeadFilter filter() {
+            return new MailDesk.DeadFilter(new MailDesk.Filter(kind, null, null, null), null, reasonCode, deadBefore);
+        }
+    }
 
     public void addTo(RoutesConfig routes) {
         routes.get("/api/outbox", this::list);
@@ -50,7 +73,7 @@ public record OutboxApi(UseCases useCases) {
         MailDesk.Filter filter = new MailDesk.Filter(
                 ctx.queryParam("kind"),
                 request.query("recipient", typed -> List.of(EmailAddress.parse(typed).orElseThrow().value())),
-                request.query("reference", UUID::fromString), request.query("since", Typed::instant));
+                request.query("reference", typed -> UUID.fromString(typed.replaceFirst("^(booking|member):", ""))), request.query("since", Typed::instant));
         ctx.json(useCases.mails().list(member(ctx), states, filter, request.page()).map(StaffMailJson::of));
     }
 
@@ -66,12 +89,8 @@ public record OutboxApi(UseCases useCases) {
     }
 
     private void requeueAll(Context ctx) {
-        Requeue body = new Request(ctx).body(Requeue.class);
-        boolean filtered = body.kind() != null || body.reasonCode() != null || body.deadBefore() != null;
-        new Faults().unless(body.all() || filtered, "all", "fault.missing").refuse();
-        MailDesk.DeadFilter filter = new MailDesk.DeadFilter(
-                new MailDesk.Filter(body.kind(), null, null, null), null, body.reasonCode(), body.deadBefore());
-        ctx.json(useCases.mails().requeue(member(ctx), filter, body.dryRun()));
+        DeadSelection body = DeadSelection.read(ctx);
+        ctx.json(useCases.mails().requeue(member(ctx), body.filter(), body.dryRun(), body.limit()));
     }
 
     private Member member(Context ctx) {

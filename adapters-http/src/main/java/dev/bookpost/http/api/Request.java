@@ -16,7 +16,7 @@ import java.util.UUID;
 import java.util.function.Function;
 
 /** What many requests have in common. */
-record Request(Context ctx) {
+public record Request(Context ctx) {
 
     private static final String BEARER = "Bearer ";
     private static final int USUAL_LIMIT = 50;
@@ -30,12 +30,12 @@ record Request(Context ctx) {
     }
 
     /** @throws Refusal if nobody is signed in */
-    Member member(Members members) {
+    public Member member(Members members) {
         return members.findBySession(token()).orElseThrow(() -> new Refusal(Code.UNAUTHENTICATED));
     }
 
     /** What of a list is asked for, by {@code cursor} and {@code limit}. */
-    Page.Request page() {
+    public Page.Request page() {
         int limit = requireNonNullElse(query("limit", Integer::valueOf), USUAL_LIMIT);
         new Faults().unless(limit >= 1 && limit <= MAX_LIMIT, "limit", "fault.limit").refuse();
         return new Page.Request(ctx.queryParam("cursor"), limit);
@@ -51,7 +51,7 @@ record Request(Context ctx) {
         return Texts.bestOf(requireNonNullElse(ctx.header("Accept-Language"), "en"));
     }
 
-    static UUID id(Context ctx) {
+    public static UUID id(Context ctx) {
         return ctx.pathParamAsClass("id", UUID.class).get();
     }
 

@@ -18,6 +18,7 @@ import dev.bookpost.http.Json;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 
 /** The studio, and what can be booked there. */
@@ -40,7 +41,10 @@ public record ResourceApi(Resources resources, Members members) {
         routes.post("/api/resources", ctx -> {
             Member operator = new Request(ctx).member(members);
             ResourceForm form = merge(ctx, Map.of(), new Request(ctx).body(ObjectNode.class), ResourceForm.class);
-            ctx.status(201).json(json(ctx, resources.add(operator, UUID.randomUUID().toString(), form)));
+            String key = Optional.ofNullable(ctx.header("Idempotency-Key"))
+                    .filter(given -> !given.isEmpty())
+                    .orElseGet(() -> UUID.randomUUID().toString());
+            ctx.status(201).json(json(ctx, resources.addOnce(operator, key, form)));
         });
         routes.get("/api/resources/{id}", ctx -> ctx.json(json(ctx, resources.get(Request.id(ctx)))));
         routes.patch("/api/resources/{id}", ctx ->

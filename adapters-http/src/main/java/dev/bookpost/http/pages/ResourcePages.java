@@ -28,7 +28,7 @@ public record ResourcePages(Pages pages) {
     }
 
     /** @param ahead the next booking of the member who looks at it */
-    record Home(Page page, Optional<Booked> ahead, Map<String, List<Offer>> sections) {}
+    record Home(Page page, Optional<Booked> ahead, Map<String, List<Offer>> sections, boolean needsSetup) {}
 
     private void home(Context ctx) {
         Page page = pages.page(ctx);
@@ -39,7 +39,8 @@ public record ResourcePages(Pages pages) {
                 .filter(visit -> visit.booking().isAhead(page.now()))
                 .findFirst()
                 .map(visit -> Booked.of(pages, Form.of(page, ctx), visit, List.of()));
-        pages.render(ctx, "home.jte", new Home(page, ahead, sections));
+        boolean needsSetup = sections.isEmpty() && pages.useCases().firstRun().isNeeded();
+        pages.render(ctx, "home.jte", new Home(page, ahead, sections, needsSetup));
     }
 
     enum PartOfDay {

@@ -145,7 +145,7 @@ public record SettingsPages(Pages pages) {
     }
 
     /** What a new one starts with. */
-    private static Resource example(Studio studio) {
+    static Resource example(Studio studio) {
         Map<String, String> hours =
                 OpeningHours.DAYS.stream().limit(5).collect(toMap(day -> day, day -> "09:00-18:00"));
         return new Resource(
@@ -153,7 +153,7 @@ public record SettingsPages(Pages pages) {
                 false, 0, new TimeRules(studio.zone(), new OpeningHours(hours), List.of(), List.of(60), 60, 0, 1, 30));
     }
 
-    private static Form showing(Page page, Resource resource) {
+    static Form showing(Page page, Resource resource) {
         ResourceForm present = ResourceForm.of(resource);
         Form form = Form.showing(page, present);
         form.fields().put("holdTime", List.of(hours(resource.holdTime())));
@@ -165,7 +165,7 @@ public record SettingsPages(Pages pages) {
     }
 
     /** What is left empty has its default. */
-    private static ResourceForm read(Form form, List<ClosureForm> closures) {
+    static ResourceForm read(Form form, List<ClosureForm> closures) {
         return new ResourceForm(
                 parts(form, "names", LANGUAGES), parts(form, "section", LANGUAGES),
                 parts(form, "descriptions", LANGUAGES), parts(form, "locations", LANGUAGES), given(form, "timeZone"),

@@ -6,12 +6,15 @@ import dev.bookpost.application.booking.StudioForm.ClosureForm;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Page;
+import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Closure;
+import dev.bookpost.domain.booking.Occupancy;
 import dev.bookpost.domain.booking.Occupancy.FreeSlot;
 import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.member.Member;
@@ -128,6 +131,22 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
         });
     }
 
+    /** Like {@link #add}, but a repeated key never changes the resource: different values are a conflict. */
+    public Resource addOnce(Member operator, String requestKey, ResourceForm form) {
+        Access.toChange(operator);
+        UUID id = UUID.nameUUIDFromBytes((operator.id() + " " + requestKey).getBytes(StandardCharsets.UTF_8));
+        return transactions.call(tx -> {
+            Resource resource = form.toResource(id, tx.resources().lockStudio(), clock.instant());
+            Optional<Resource> earlier = tx.resources().find(id);
+            if (earlier.isEmpty()) {
+                tx.resources().save(resource);
+            } else if (!ResourceForm.of(earlier.get()).equals(ResourceForm.of(resource))) {
+                throw new Refusal(Refusal.Code.IDEMPOTENCY_CONFLICT);
+            }
+            return resource;
+        });
+    }
+
     /** @param change is given the present state, which nobody else changes meanwhile */
     public Resource change(Member operator, UUID id, UnaryOperator<ResourceForm> change) {
         Access.toChange(operator);
@@ -186,6 +205,11 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
         return transactions.call(tx -> tx.bookings().occupancy(resource, resource.rules().days(from, to)))
                 .without(moving)
                 .freeOn(from, to, minutes, clock.instant());
+    }
+
+    /** Returns the booked times of a resource that overlap a period. */
+    public Occupancy occupancy(UUID id, Slot period) {
+        return transactions.call(tx -> tx.bookings().occupancy(tx.resources().get(id), period));
     }
 
     private static Instant moment(String typed, int daysLater, ZoneId zone) {

@@ -164,6 +164,12 @@ public record Mails(Transactions transactions, MailPreview preview, RelayCheck r
         return tx.mailDesk().find(id).orElseThrow(Refusal::notFound);
     }
 
+    /** Returns the JSON template data of an unfinished email, with its tokens masked. */
+    public Optional<String> payload(Member reader, UUID id) {
+        Access.toRead(reader);
+        return transactions.call(tx -> tx.mailDesk().findUnfinished(id)).map(mail -> mail.masked().contents());
+    }
+
     public String preview(Member reader, UUID id, MailPreview.Part part) {
         Access.toRead(reader);
         return transactions.call(tx -> tx.mailDesk().findUnfinished(id))
@@ -211,12 +217,26 @@ public record Mails(Transactions transactions, MailPreview preview, RelayCheck r
     public record Requeued(int matched, int requeued, int skipped) {}
 
     public Requeued requeue(Member actor, DeadFilter filter, boolean dryRun) {
-        return all(actor, filter, dryRun ? null : Act.Kind.REQUEUED);
+        return requeue(actor, filter, dryRun, Integer.MAX_VALUE);
+    }
+
+    /** Considers at most {@code limit} emails, oldest first. */
+    public Requeued requeue(Member actor, DeadFilter filter, boolean dryRun, int limit) {
+        return all(actor, filter, dryRun ? null : Act.Kind.REQUEUED, limit);
     }
 
     /** @return how many mails are gone */
     public int discard(Member actor, DeadFilter filter) {
-        return all(actor, filter, Act.Kind.DISCARDED).requeued();
+        return discard(actor, filter, false, Integer.MAX_VALUE).discarded();
+    }
+
+    /** The result of a bulk discard, or what it would be in a dry run. */
+    public record Discarded(int matched, int discarded) {}
+
+    /** Discards at most {@code limit} emails, oldest first. */
+    public Discarded discard(Member actor, DeadFilter filter, boolean dryRun, int limit) {
+        Requeued result = all(actor, filter, dryRun ? null : Act.Kind.DISCARDED, limit);
+        return new Discarded(result.matched(), dryRun ? result.matched() : result.requeued());
     }
 
     /**
@@ -224,7 +244,7 @@ public record Mails(Transactions transactions, MailPreview preview, RelayCheck r
      *
      * @param kind null: only count
      */
-    private Requeued all(Member actor, DeadFilter filter, Act.Kind kind) {
+    private Requeued all(Member actor, DeadFilter filter, Act.Kind kind, int limit) {
         Access.toChange(actor);
         UUID act = UUID.randomUUID();
         int matched = 0;
@@ -232,7 +252,8 @@ public record Mails(Transactions transactions, MailPreview preview, RelayCheck r
         List<DeadMail> batch = List.of();
         do {
             long after = batch.isEmpty() ? 0 : batch.getLast().seq();
-            batch = transactions.call(tx -> tx.mailDesk().findDead(filter, after, BATCH));
+            int size = Math.min(BATCH, limit - matched);
+            batch = transactions.call(tx -> tx.mailDesk().findDead(filter, after, size));
             List<UUID> ids = batch.stream()
                     .filter(mail -> kind == Act.Kind.DISCARDED || mail.objection().isEmpty())
                     .map(DeadMail::id)

@@ -16,6 +16,7 @@ import dev.bookpost.domain.member.MemberRepository.Account;
 import dev.bookpost.domain.member.MemberRepository.Login;
 import dev.bookpost.domain.member.MemberRepository.Proof;
 import dev.bookpost.domain.member.Passwords;
+import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.member.Token.Purpose;
 import dev.bookpost.domain.outbox.EmailAddress;
@@ -123,6 +124,14 @@ public record Accounts(
         Account account = transactions.call(tx -> tx.members().find(member.email())).orElseThrow(Refusal::notFound);
         boolean right = account.passwordHash() != null && passwords.match(password, account.passwordHash());
         new Faults().unless(right, "password", "fault.password.wrong").refuse();
+    }
+
+    /** Staff can read any member. A member gets "not found" for anyone else. */
+    public Member get(Member reader, UUID id) {
+        if (reader.role() == Role.MEMBER && !reader.id().equals(id)) {
+            throw Refusal.notFound();
+        }
+        return transactions.call(tx -> tx.members().lock(id)).orElseThrow(Refusal::notFound);
     }
 
     /** @param query a whole address finds its owner only; null: all members */

@@ -61,6 +61,17 @@ public record Members(Transactions transactions, Approvals approvals, Passwords 
         });
     }
 
+    /** Sends a new confirmation link, unless the address is already confirmed. */
+    public void resendConfirmation(Member caller) {
+        transactions.run(tx -> {
+            Member member = tx.members().lock(caller.id()).orElseThrow(Refusal::notFound);
+            if (!member.emailConfirmed()) {
+                Token token = tx.members().issue(member, Purpose.CONFIRM, member.email().value(), clock.instant());
+                tx.outbox().add(MemberMails.welcome(member, tx.resources().studio(), token));
+            }
+        });
+    }
+
     public record Session(Member member, Token token) {}
 
     public Session signIn(String email, String password, String program) {

@@ -2,6 +2,7 @@ package dev.bookpost.application.member;
 
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.MemberRepository.Account;
@@ -19,13 +20,16 @@ public record Staff(Transactions transactions, Passwords passwords) {
                 .unless(Member.parseAddress(email.value()).isPresent(), "email", "fault.email")
                 .refuse();
         String hash = passwords.hash(password);
-        transactions.run(tx -> {
-            tx.members().add(Member.of(email, tx.resources().studio().zone()), hash); // or there is one already
-            Member member = tx.members().find(email).orElseThrow().member();
-            tx.members().save(member.withConfirmed(email).withRole(role));
-            tx.members().setPassword(member, hash);
-            tx.members().removeTokensExcept(member);
-        });
+        transactions.run(tx -> grant(tx, email, role, hash));
+    }
+
+    static Member grant(Transaction tx, EmailAddress email, Role role, String hash) {
+        tx.members().add(Member.of(email, tx.resources().studio().zone()), hash); // or there is one already
+        Member member = tx.members().find(email).orElseThrow().member().withConfirmed(email).withRole(role);
+        tx.members().save(member);
+        tx.members().setPassword(member, hash);
+        tx.members().removeTokensExcept(member);
+        return member;
     }
 
     /** Makes somebody a plain member. Their bookings stay. */

@@ -26,6 +26,15 @@ public interface ResourceRepository {
     /** @throws Refusal if there is none */
     Resource get(UUID id);
 
+    /** Like {@link #get}, but empty if there is none. */
+    default Optional<Resource> find(UUID id) {
+        try {
+            return Optional.of(get(id));
+        } catch (Refusal notFound) {
+            return Optional.empty();
+        }
+    }
+
     /** Until the transaction ends nobody else books this resource, so what is free now stays free. */
     Resource lock(UUID id);
 

@@ -1,0 +1,142 @@
+package dev.bookpost.http.pages;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.bookpost.application.booking.StudioForm;
+import dev.bookpost.application.member.Access;
+import dev.bookpost.application.member.Profile;
+import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.outbox.RelayCheck;
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Leads through the first run: operator, studio, first resource and a test email. */
+@NullMarked
+public record SetupPages(Pages pages) {
+    enum Step {
+        OPERATOR(1, "/setup"),
+        STUDIO(2, "/setup/studio"),
+        RESOURCE(3, "/setup/resource"),
+        EMAIL(4, "/setup/email");
+
+        final int number;
+        final String path;
+
+        Step(int number, String path) {
+            this.number = number;
+            this.path = path;
+        }
+    }
+
+    record View(Step step, Form form, RelayCheck.@Nullable Result test) {
+        String text(String suffix) {
+            return form.page().text("setup." + step + suffix);
+        }
+
+        boolean testPassed() {
+            return test != null && test.finding() == RelayCheck.Finding.WORKS;
+        }
+    }
+
+    public void addTo(RoutesConfig routes) {
+        for (Step step : Step.values()) {
+            routes.get(step.path, ctx -> show(ctx, step));
+            routes.post(step.path, ctx -> submit(ctx, step));
+        }
+    }
+
+    private Page authorize(Context ctx, Step step) {
+        Page page = pages.page(ctx);
+        if (step == Step.OPERATOR) {
+            pages.useCases().firstRun().check(token(ctx));
+        } else {
+            Access.toChange(pages.member(page));
+        }
+        return page;
+    }
+
+    private void show(Context ctx, Step step) {
+        Page page = authorize(ctx, step);
+        Form form = step == Step.RESOURCE ? resourceDefaults(page) : Form.of(page, ctx);
+        pages.render(ctx, "setup.jte", new View(step, form, null));
+    }
+
+    private void submit(Context ctx, Step step) {
+        Form form = Form.of(authorize(ctx, step), ctx);
+        try {
+            switch (step) {
+                case OPERATOR -> createOperator(ctx, form);
+                case STUDIO -> saveStudio(ctx, form);
+                case RESOURCE -> addResource(ctx, form);
+                case EMAIL -> sendTest(ctx, form);
+            }
+        } catch (Refusal refusal) {
+            if (refusal.code() != Refusal.Code.INVALID_REQUEST) {
+                throw refusal;
+            }
+            pages.render(ctx, "setup.jte", new View(step, form.refused(ctx, refusal), null));
+        }
+    }
+
+    private void createOperator(Context ctx, Form form) {
+        Profile profile = new Profile(form.typed("name"), null, language(form), null, null);
+        pages.useCases().firstRun().createOperator(token(ctx), form.typed("email"), form.typed("password"), profile);
+        pages.signIn(ctx, pages.limited().signIn(ctx, form.typed("email"), form.typed("password")));
+        pages.go(ctx, Step.STUDIO.path);
+    }
+
+    private void saveStudio(Context ctx, Form form) {
+        Member operator = pages.member(form.page());
+        String zone = form.typed("timeZone");
+        Map<String, String> names = Map.of(language(form), form.typed("name"));
+        pages.useCases()
+                .resources()
+                .changeStudio(
+                        operator,
+                        old -> new StudioForm(
+                                names,
+                                old.intro(),
+                                old.address(),
+                                old.phone(),
+                                old.privacyUrl(),
+                                zone,
+                                old.closures()));
+        // The operator's account was created before the time zone was known.
+        pages.useCases().accounts().change(operator, new Profile(null, null, null, zone, null));
+        pages.go(ctx, Step.RESOURCE.path);
+    }
+
+    private void addResource(Context ctx, Form form) {
+        Form complete = resourceDefaults(form.page());
+        complete.fields().putAll(form.fields());
+        complete.fields().put("names." + language(form), List.of(form.typed("name")));
+        pages.useCases()
+                .resources()
+                .add(pages.member(form.page()), form.key(), SettingsPages.read(complete, List.of()));
+        pages.go(ctx, Step.EMAIL.path);
+    }
+
+    private void sendTest(Context ctx, Form form) {
+        RelayCheck.Result result = pages.useCases().mails().checkRelay(pages.member(form.page()));
+        pages.render(ctx, "setup.jte", new View(Step.EMAIL, form, result));
+    }
+
+    private static Form resourceDefaults(Page page) {
+        Form form = SettingsPages.showing(page, SettingsPages.example(page.studio()));
+        form.fields().remove("archived"); // a checkbox, so any value would turn it on
+        return form;
+    }
+
+    private static String language(Form form) {
+        return form.page().texts().locale().getLanguage();
+    }
+
+    private static String token(Context ctx) {
+        return requireNonNullElse(ctx.queryParam("token"), "");
+    }
+}

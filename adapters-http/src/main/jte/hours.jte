@@ -1,0 +1,16 @@
+@import dev.bookpost.domain.booking.OpeningHours
+@param Form form
+!{var page = form.page();}
+<p class="hint" id="hours-hint">${page.text("settings.hours.hint")}</p>
+@for(var day : OpeningHours.DAYS)
+  !{var id = "hours." + day;}
+  !{var fault = form.fault(id);}
+  <div class="hour">
+    <label for="${id}">${page.text("setting." + id)}</label>
+    <div class="stack tight">
+      <input id="${id}" name="${id}" value="${form.typed(id)}" placeholder="${page.text("resource.closed")}"
+          aria-invalid="${fault == null ? null : "true"}" aria-describedby="${fault == null ? "hours-hint" : id + "-hint"}">
+      @if(fault != null)<p class="err" id="${id}-hint">${fault}</p>@endif
+    </div>
+  </div>
+@endfor

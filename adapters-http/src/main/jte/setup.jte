@@ -1,0 +1,48 @@
+@import dev.bookpost.http.pages.SetupPages.Step
+@param SetupPages.View view
+!{var form = view.form();}
+!{var page = form.page();}
+@template.layout(page = page, title = view.text(""), script = "setup.js", content = @`
+  <div class="stack loose narrow">
+    <div class="stack tight">
+      <p class="soft small">${page.text("setup.step", view.step().number, Step.values().length)}</p>
+      <h1>${view.text("")}</h1>
+      <p>${view.text(".text")}</p>
+    </div>
+    @template.problem(form = form)
+    <form class="stack" method="post">
+      @if(view.step() == Step.EMAIL)
+        <p><strong>${page.member().get().email().value()}</strong></p>
+        @if(view.test() != null)
+          <div class="panel stack ${view.testPassed() ? "ok" : "bad"}" role="status">
+            <p>${page.text("relay." + view.test().finding(), page.text("relay"))}</p>
+            <pre>${view.test().reply().text()}</pre>
+          </div>
+        @endif
+        <button class="${view.testPassed() ? "full" : "go full"}">${page.text("relay.test")}</button>
+        <a class="${view.testPassed() ? "btn go full" : "btn full"}" href="${page.base()}/studio/day">${page.text("setup.finish")}</a>
+      @else
+        @template.field(id = "name", label = view.text(".name"), value = form.typed("name"), autocomplete = "off",
+            fault = form.fault("name"))
+        @if(view.step() == Step.OPERATOR)
+          @template.field(id = "email", label = page.text("email"), type = "email", value = form.typed("email"),
+              autocomplete = "username", fault = form.fault("email"))
+          @template.field(id = "password", label = page.text("password.new"), type = "password",
+              autocomplete = "new-password", hint = page.text("password.hint"), fault = form.fault("password"))
+        @elseif(view.step() == Step.STUDIO)
+          @template.zone(page = page, value = form.typed("timeZone"), hint = page.text("settings.zone"),
+              fault = form.fault("timeZone"))
+        @else
+          <input type="hidden" name="key" value="${form.key()}">
+          @template.setting(form = form, id = "capacity")
+          @template.field(id = "lengths", label = page.text("setup.length"), type = "number", css = "short-in",
+              value = form.typed("lengths"), autocomplete = "off", fault = form.fault("lengths"))
+          @template.setting(form = form, id = "everyMinutes")
+          <h2>${page.text("settings.hours")}</h2>
+          @template.hours(form = form)
+        @endif
+        <button class="go full">${page.text("setup.next")}</button>
+      @endif
+    </form>
+  </div>
+`)
