@@ -103,7 +103,11 @@ final class Chromium {
     }
 
     Chromium open(String path) {
-        DRIVER.get(Program.NOBODY.url() + path);
+        return open(Program.NOBODY, path);
+    }
+
+    Chromium open(Client service, String path) {
+        DRIVER.get(service.url() + path);
         return check();
     }
 

@@ -59,7 +59,7 @@ final class OpenApi {
         assertThat(answer.body().isEmpty() ? content.isMissingNode() : content.has(mediaType))
                 .as("%s is described with %s", answer, mediaType)
                 .isTrue();
-        if (mediaType.endsWith("json")) {
+        if (mediaType.endsWith("json") && answer.statusCode() != 304) {
             assertThat(faults(content.path(mediaType), answer.body())).as("%s %s", answer, answer.body()).isEmpty();
         }
     }

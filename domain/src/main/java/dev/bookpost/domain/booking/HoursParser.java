@@ -14,7 +14,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
@@ -75,7 +74,7 @@ final class HoursParser {
                     .filter(DAWN::isBefore)
                     .max(Comparator.naturalOrder())
                     .orElse(DAWN);
-            spans.addAll(parseSpan(part, span -> uses24Hours && !span.from().isBefore(earliest)));
+            spans.addAll(parseSpan(part, uses24Hours, earliest));
         }
         if (spans.size() > MAX_SPANS) {
             throw new IllegalArgumentException("Too many openings in one day");
@@ -83,7 +82,7 @@ final class HoursParser {
         return spans;
     }
 
-    private static List<Span> parseSpan(String typed, Predicate<Span> fitsContext) {
+    private static List<Span> parseSpan(String typed, boolean uses24Hours, LocalTime earliest) {
         String[] ends = typed.split("[\\p{Pd}~∼−]|부터|to", 2);
         TypedTime from = parseTime(ends[0]);
         if (ends.length == 1) {
@@ -95,13 +94,24 @@ final class HoursParser {
         if (likely.isEmpty()) {
             return longOvernight(literal, from.notation() == Notation.AM_PM && to.notation() == Notation.AM_PM);
         }
+        boolean early = literal.from().isBefore(earliest);
+        if (early && likely.equals(List.of(literal)) && couldBeEvening(from, to)) {
+            likely = List.of(
+                    literal, new Span(literal.from().plusHours(12), literal.to().plusHours(12)));
+        }
         if (likely.size() == 1) {
             return likely;
         }
-        if (literal.isShort() && fitsContext.test(literal)) {
+        if (literal.isShort() && uses24Hours && !early) {
             return List.of(literal);
         }
         throw ask("fault.hours.unclear|" + Span.write(likely));
+    }
+
+    /** Such as {@code 6:00-10:00}, which is read as morning only where it stands in order. */
+    private static boolean couldBeEvening(TypedTime from, TypedTime to) {
+        return from.notation() == Notation.BARE
+                && (to.notation() == Notation.BARE || to.notation() == Notation.FOUR_DIGITS);
     }
 
     private static List<Span> likelyMeanings(TypedTime from, TypedTime to) {

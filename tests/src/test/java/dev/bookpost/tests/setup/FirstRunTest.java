@@ -1,0 +1,46 @@
+package dev.bookpost.tests.setup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bookpost.tests.Browser;
+import org.junit.jupiter.api.Test;
+
+class FirstRunTest {
+    @Test
+    void the_printed_link_leads_once_from_an_empty_database_to_a_bookable_studio() {
+        try (EmptyInstallation empty = new EmptyInstallation("first_run")) {
+            Browser owner = new Browser(empty.visitor);
+            assertThat(owner.open("/"))
+                    .contains("setup link printed at startup")
+                    .doesNotContain(empty.setupLink);
+            String stranger = "name=Other&email=other@mail.example&password=long+enough";
+            empty.visitor.sendForm("/setup?token=wrong", stranger).expect(403);
+            empty.visitor.sendForm("/setup", stranger).expect(403);
+            assertThat(owner.send("/setup/studio", "name=Mine", "timeZone=UTC")).contains("<h1>Welcome");
+
+            assertThat(owner.send(empty.setupLink, "name=Ann", "email=ann@mail.example", "password=short"))
+                    .contains("10 to 128 characters", "ann@mail.example");
+            assertThat(owner.send(empty.setupLink, "name=Ann", "email=ann@mail.example", "password=long enough"))
+                    .contains("Step 2 of 4");
+            empty.visitor.sendForm(empty.setupLink, stranger).expect(403);
+            assertThat(owner.send("/setup/studio", "name=River Yoga", "timeZone="))
+                    .contains("Enter a time zone", "River Yoga");
+            assertThat(owner.send("/setup/studio", "name=River Yoga", "timeZone=Europe/Berlin"))
+                    .contains("Step 3 of 4");
+            assertThat(owner.send("/setup/resource", "name=Hatha", "hours.mon=1-5"))
+                    .contains("ambiguous", "Hatha");
+            assertThat(owner.send("/setup/resource", "name=Hatha", "capacity=8"))
+                    .contains("Step 4 of 4");
+            assertThat(owner.send("/setup/email")).contains("It works");
+
+            assertThat(empty.inbox.mails()).map(mail -> mail.recipient()).containsExactly("ann@mail.example");
+            assertThat(owner.open("/")).contains("River Yoga", "Hatha", "8 of 8 spots left");
+            assertThat(empty.visitor
+                            .post("/api/sessions", "{'email': 'ann@mail.example', 'password': 'long enough'}")
+                            .json()
+                            .path("member")
+                            .toString())
+                    .contains("operator", "Europe/Berlin");
+        }
+    }
+}
