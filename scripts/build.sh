@@ -71,7 +71,7 @@ build() {
   compile "$run/build" -pl bootstrap
   mv "$run"/build/bootstrap/target/{lib,lib-kafka,bootstrap-*.jar} "$run"
   rm -rf "$run/build"
-  say '  Preparing for faster startup'
+  say '  Preparing for faster startup (about a minute)'
   train "$run"
   for old in "$runs"/*/; do
     if [ "$old" != "$run/" ] && [ "$old/built" -ot "$runs/built" ] && has pgrep &&

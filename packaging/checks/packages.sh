@@ -65,6 +65,7 @@ check_deb() {
   main_job
   inside bookpost outbox stats >/dev/null
   inside bookpost backup /var/backups/bookpost/check.backup >/dev/null
+  ! inside sh -c 'cd /root && bookpost backup check.backup' 2>/dev/null || fail 'a backup went to the wrong directory'
 
   docker restart -t 0 "$container" >/dev/null # The data must also survive a crash.
   stop
