@@ -71,8 +71,10 @@ build() {
   compile "$run/build" -pl bootstrap
   mv "$run"/build/bootstrap/target/{lib,lib-kafka,bootstrap-*.jar} "$run"
   rm -rf "$run/build"
-  say '  Preparing for faster startup (about a minute)'
-  train "$run"
+  if [ "${CI:-}" != true ]; then
+    say '  Preparing for faster startup (about a minute)'
+    train "$run"
+  fi
   for old in "$runs"/*/; do
     if [ "$old" != "$run/" ] && [ "$old/built" -ot "$runs/built" ] && has pgrep &&
       ! pgrep -f "/runs/$(basename "$old")/" >/dev/null; then

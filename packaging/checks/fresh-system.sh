@@ -31,7 +31,7 @@ chroot "$system" chown -R "$user" "$home"
 # shellcheck disable=SC2016
 enter=(unshare --mount --mount-proc="$system/proc" sh -c 'mount -t tmpfs shm "$1/dev/shm" && exec chroot "$@"' sh "$system"
   setpriv --reuid "$user" --regid "$user" --init-groups env -i --chdir "$home/bookpost"
-  "HOME=$home" PATH=/usr/sbin:/usr/bin BOOKPOST_YES=true "BOOKPOST_JDK_URL=$jdk_url")
+  "HOME=$home" PATH=/usr/sbin:/usr/bin BOOKPOST_YES=true "BOOKPOST_JDK_URL=$jdk_url" "CI=${CI:-}")
 
 start "${enter[@]}" "${settings[@]}" ./bookpost demo --http-port "$port"
 main_job
