@@ -7,38 +7,38 @@ groups:
         for: 5m
         labels: { severity: page }
         annotations:
-          summary: A mail has been due for {{ $value | humanizeDuration }}
-          runbook: docs/operations.md#mails-wait-for-long
+          summary: An email has been waiting, in the outbox or in Kafka, for {{ $value | humanizeDuration }}
+          runbook: docs/operations.md#emails-are-delayed
       - alert: RelayFails
         expr: min(bookpost_relay_up) == 0
         for: 10m
         labels: { severity: page }
         annotations:
-          summary: The relay takes no mail, or no dispatcher runs
-          runbook: docs/operations.md#no-mail-leaves
+          summary: Emails cannot be sent, or no dispatcher is running
+          runbook: docs/operations.md#sending-has-stopped
       - alert: DispatcherStands
         expr: time() - max(bookpost_last_poll_timestamp_seconds) > 120 or absent(bookpost_last_poll_timestamp_seconds)
         for: 2m
         labels: { severity: page }
         annotations:
-          summary: No process has looked for due mails for two minutes
-          runbook: docs/operations.md#no-mail-leaves
+          summary: No process has polled the outbox for two minutes
+          runbook: docs/operations.md#sending-has-stopped
       - alert: MailsDie
         expr: delta(bookpost_outbox_mails{state="dead"}[1h]) > 10
         labels: { severity: ticket }
         annotations:
-          summary: More than ten mails have died within an hour
-          runbook: docs/operations.md#mails-are-dead
+          summary: More than ten emails have died within an hour
+          runbook: docs/operations.md#dead-emails
       - alert: MailsUncertain
         expr: increase(bookpost_mails_uncertain_total[1h]) > 5
         labels: { severity: ticket }
         annotations:
-          summary: Processes crash or freeze while they send; some mails may arrive twice
-          runbook: docs/operations.md#a-mail-came-twice
+          summary: Sends are being interrupted, so some emails may arrive twice
+          runbook: docs/operations.md#an-email-arrived-twice
       - alert: OutboxPaused
         expr: max(bookpost_outbox_paused) == 1
         for: 1h
         labels: { severity: ticket }
         annotations:
-          summary: Somebody has paused the mails an hour ago
-          runbook: docs/operations.md#no-mail-leaves
+          summary: The outbox has been paused for an hour
+          runbook: docs/operations.md#sending-has-stopped
