@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.bootstrap.KafkaServer;
 import dev.bookpost.tests.ChaosRelay.Mood;
+import dev.bookpost.tests.database.SilentProxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -32,11 +33,13 @@ class ChaosTest {
         try (ChaosDatabase database = ChaosDatabase.start();
                 ChaosRelay relay = new ChaosRelay();
                 KafkaServer kafka = KafkaServer.start(folder);
-                ChaosServices services = new ChaosServices(roles, database.url(), relay.port(), kafka.address())) {
+                SilentProxy network = new SilentProxy(database.url());
+                ChaosServices services =
+                        new ChaosServices(roles, network.url() + "&socketTimeout=5", relay.port(), kafka.address())) {
             DSLContext db = database.db();
             Visitors visitors = new Visitors(services, db);
             Eventually.within(Duration.ofMinutes(1), () -> !visitors.booked().isEmpty());
-            disturb(new Random(seed), services, database, relay);
+            disturb(new Random(seed), services, database, relay, network);
             services.resume();
             visitors.leave();
             Eventually.within(Duration.ofMinutes(2), () -> {
@@ -48,16 +51,19 @@ class ChaosTest {
         }
     }
 
-    private static void disturb(Random random, ChaosServices services, ChaosDatabase database, ChaosRelay relay)
+    private static void disturb(
+            Random random, ChaosServices services, ChaosDatabase database, ChaosRelay relay, SilentProxy network)
             throws Exception {
         long end = System.nanoTime() + LENGTH.toNanos();
         while (System.nanoTime() < end) {
-            switch (random.nextInt(6)) {
+            switch (random.nextInt(8)) {
                 case 0 -> services.kill(random.nextInt(2));
                 case 1 -> services.freeze(random.nextInt(2));
                 case 2 -> database.crash();
                 case 3 -> relay.behave(Mood.REFUSES);
                 case 4 -> relay.behave(Mood.ANSWERS_TOO_LATE);
+                case 5 -> relay.behave(Mood.THROTTLES);
+                case 6 -> network.silence();
                 default -> relay.behave(Mood.IS_SLOW);
             }
             Thread.sleep(random.nextInt(1_000, 3_000));
