@@ -10,5 +10,7 @@
   <!-- it warns of each request that is too large -->
   <logger name="io.javalin" level="ERROR"/>
   <logger name="io.zonky.test" level="ERROR"/>
+  <!-- It warns about every PostgreSQL version before the latest, including those that Bookpost supports. -->
+  <logger name="org.jooq.impl.DefaultExecuteContext.logVersionSupport" level="ERROR"/>
   <root level="WARN"><appender-ref ref="console"/></root>
 </configuration>
