@@ -77,7 +77,7 @@ class MemberPagesTest {
         assertThat(browser.open(time)).contains("18:00 – 18:50", "18:00 – 19:20").doesNotContain("has to approve");
         assertThat(browser.send(time)).contains("18:00 – 19:20");
 
-        assertThat(browser.open(path + "/cancel")).contains("Cancel this booking?", "free of charge until");
+        assertThat(browser.open(path + "/cancel")).contains("Cancel this booking?", "Cancellation is free until");
         assertThat(browser.open(path)).contains("Confirmed");
         assertThat(browser.send(path + "/cancel")).contains("Cancelled").doesNotContain("Reschedule");
         assertThat(browser.open("/bookings")).contains("Book again").doesNotContain("Upcoming");

@@ -25,7 +25,7 @@ class PagesTest {
     void says_why_nothing_is_free_on_a_day() {
         String week = "/resources/" + Program.resource("김서연 강사 개인 레슨") + "?week=";
         LocalDate today = LocalDate.ofInstant(Program.at(0), ZoneOffset.UTC);
-        assertThat(page(week + today.minusWeeks(3))).contains("Over", "Closed").doesNotContain("Full", "Not open yet");
+        assertThat(page(week + today.minusWeeks(3))).contains("Booking ended", "Closed").doesNotContain("Full", "Not open yet");
         assertThat(page(week + today.plusWeeks(8))).contains("Not open yet", "Closed").doesNotContain("Full", "Over");
     }
 

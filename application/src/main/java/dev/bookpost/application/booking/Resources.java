@@ -32,10 +32,13 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The studio, what can be booked there, and when it is free. No change touches what is booked. */
 public record Resources(Transactions transactions, Reminders reminders, Clock clock) {
 
+    private static final Logger log = LoggerFactory.getLogger(Resources.class);
     private static final Duration A_WEEK = Duration.ofDays(7);
     private static final Page.Request EVERYTHING = new Page.Request(null, 500);
     private static final int MOST_DAYS = 62;
@@ -62,7 +65,11 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
     /** Commits an edit and rewrites the first reminders that it affects. A scheduled job rewrites the rest. */
     private <T> T edit(Function<Transaction, T> work) {
         T result = transactions.call(work);
-        reminders.refreshQueued(transactions, REMINDERS_REFRESHED_AT_ONCE);
+        try {
+            reminders.refreshQueued(transactions, REMINDERS_REFRESHED_AT_ONCE);
+        } catch (RuntimeException e) { // the edit is saved and must not be reported as failed
+            log.warn("Could not update reminders. They will be retried in the background.", e);
+        }
         return result;
     }
 
