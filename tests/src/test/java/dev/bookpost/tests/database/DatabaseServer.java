@@ -1,5 +1,7 @@
 package dev.bookpost.tests.database;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
 import dev.bookpost.db.LocalPostgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,6 +11,7 @@ import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.jooq.impl.DSL;
+import org.slf4j.LoggerFactory;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.postgresql.PostgreSQLContainer;
 
@@ -32,7 +35,7 @@ public record DatabaseServer(Kind kind, String url) {
     /** Starts the server that the property {@code test.database} selects, and prints which one it is. */
     public static DatabaseServer start() {
         String choice = System.getProperty("test.database", "auto");
-        Kind kind = choose(choice, () -> DockerClientFactory.instance().isDockerAvailable());
+        Kind kind = choose(choice, DatabaseServer::isDockerAvailable);
         String url = switch (kind) {
             case TESTCONTAINERS -> startContainer();
             case EMBEDDED -> startEmbedded();
@@ -78,6 +81,12 @@ public record DatabaseServer(Kind kind, String url) {
         try (var sql = DSL.using(url)) {
             sql.execute(statement, DSL.name(database));
         }
+    }
+
+    private static boolean isDockerAvailable() {
+        // Testcontainers logs the absence of Docker as an error.
+        ((Logger) LoggerFactory.getLogger("org.testcontainers.dockerclient")).setLevel(Level.OFF);
+        return DockerClientFactory.instance().isDockerAvailable();
     }
 
     private static String startContainer() {
