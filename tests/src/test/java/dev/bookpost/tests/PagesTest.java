@@ -69,9 +69,10 @@ class PagesTest {
         Client member = Program.signUp(email);
         Program.mails(email, 1);
         member.post("/api/bookings", Program.booking(Program.resource("연습실"), Program.slot(34, 60))).expect(201);
-        String token = Program.DB.fetchValue(
-                "select payload->>'token' from email_outbox where recipient = ? and kind = 'booking-reminder'",
-                email).toString();
+        Program.DB.execute(
+                "update email_outbox set next_attempt_at = now() where recipient = ? and kind = 'booking-reminder'",
+                email);
+        String token = Program.token(email, "unsubscribe");
 
         NOBODY.sendForm("/unsubscribe?token=" + token, "List-Unsubscribe=One-Click").expect(200);
         assertThat(member.get("/api/members/me").json().path("reminders").asBoolean()).isFalse();

@@ -17,6 +17,7 @@ import dev.bookpost.application.booking.Bookings.Wish;
 import dev.bookpost.application.booking.Reminders;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.member.Member;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.Program;
@@ -31,6 +32,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -180,6 +182,32 @@ class BookingLifecycleTest {
         assertThat(reminders(member.email())).isEmpty();
         assertThat(reminders(optingOut.email())).isEmpty();
         assertThat(STUDIO.column("select booking_id from reminder_refresh")).isEmpty();
+    }
+
+    @Test
+    @Tag("full")
+    void bookings_continue_while_two_processes_rewrite_500_reminders() throws InterruptedException {
+        UUID hall = STUDIO.resource("'capacity': 1000");
+        Member operator = STUDIO.operator.member();
+        Wish seat = wish(hall, new Slot(at(58), at(59)));
+        List<Booking> existing =
+                Stream.generate(() -> bookings.book(operator, seat)).limit(500).toList();
+        STUDIO.operator
+                .client()
+                .send("PATCH", "/api/studio", "{'address': {'en': 'Busy Street 2'}}")
+                .expect(200);
+        Eventually.atOnce(4, thread -> {
+            if (thread < 2) {
+                bookings.reminders().refreshQueued(STUDIO.transactions, 1_000);
+            } else {
+                for (Booking booking : existing.subList(thread * 50, thread * 50 + 50)) {
+                    bookings.cancel(operator, booking.id(), null);
+                    bookings.book(operator, seat);
+                }
+            }
+            return thread;
+        });
+        assertThat(reminders(member.email())).hasSize(500).allMatch(payload -> payload.contains("Busy Street 2"));
     }
 
     @Test
