@@ -50,7 +50,7 @@ show_progress() {
 compile() {
   say 'Building. The first build downloads libraries and takes a few minutes.'
   copy_sources "$1"
-  if ! maven "$1" package --also-make -Dmaven.test.skip=true -DskipLint "${@:2}" 2>&1 | tee "$1.log" | show_progress; then
+  if ! maven "$1" package --also-make -Dmaven.test.skip=true -DskipLint -DskipExamples -Dmaven.javadoc.skip "${@:2}" 2>&1 | tee "$1.log" | show_progress; then
     grep -m 10 '^\[ERROR\]' "$1.log" >&2 || tail -n 10 "$1.log" >&2
     fail "The build failed. The full log is in $1.log"
   fi

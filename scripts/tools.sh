@@ -82,6 +82,8 @@ packages_for() {
     *:chromedriver) echo chromium chromedriver ;;
     apt-get:curl) echo curl ca-certificates ;;
     *:ps) echo procps ;;
+    apt-get:psql) echo postgresql-client ;;
+    *:psql) echo postgresql ;;
     dnf:pg_basebackup) echo postgresql-server ;;
     *:pg_basebackup) echo postgresql ;;
     *) echo "$1" ;;

@@ -44,7 +44,9 @@
     <header class="${page.isOfStudio() ? "top staff" : "top"}"><div class="${width}">
         <a class="brand" href="${base}${page.isOfStudio() ? "/studio/day" : "/"}"><img src="${page.logo()}" alt="${studio.name().isEmpty() ? page.text("back.home") : ""}" width="32" height="32">${studio.name()}</a>
         <nav aria-label="${page.text("nav")}">
-          @if(page.isOfStudio())
+          @if(page.consoleOnly())
+            <a href="${base}/console" aria-current="${page.current("/console")}">${page.text("nav.console")}</a>
+          @elseif(page.isOfStudio())
             <a href="${base}/studio/day" aria-current="${page.current("/studio/day")}">${page.text("nav.day")}</a>
             <a href="${base}/studio/resources" aria-current="${page.current("/studio/resources")}">${page.text("nav.resources")}</a>
             <a href="${base}/studio/mails" aria-current="${page.current("/studio/mails")}">${page.text("nav.texts")}</a>
@@ -68,7 +70,7 @@
       ${content}
     </main>
     <footer class="foot"><div class="${width} line"><span>${studio.address()}</span><span>${studio.phone()}</span>
-      @if(page.isOfStudio())
+      @if(page.isOfStudio() && !page.consoleOnly())
         <a href="${base}/account">${page.member().get().name()}</a>
       @endif
       @if(page.studio().privacyUrl() != null)

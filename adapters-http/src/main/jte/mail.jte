@@ -49,7 +49,9 @@
             <li class="off">@template.icon(name = "mail")<strong>${page.text("attempt.written")}</strong> <span class="soft small">${times.recent(mail.enqueuedAt(), page.now())}</span></li>
         </ol></section>
         <section class="stack"><h2>${page.text("mail.facts")}</h2><dl class="facts">
-          @if(mail.kind().startsWith("booking-"))
+          @if(mail.referenceText() != null)
+            <div><dt>${page.text("mail.reference")}</dt><dd>${mail.referenceText()}</dd></div>
+          @elseif(mail.kind().startsWith("booking-"))
             <div><dt>${page.text("mail.booking")}</dt><dd><a href="${base}/bookings/${mail.reference().toString()}">${page.text("mail.booking.open")}</a></dd></div>
           @endif
           @if(mail.nextAttemptAt() != null)

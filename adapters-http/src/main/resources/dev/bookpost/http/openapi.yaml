@@ -337,7 +337,7 @@ paths:
         - { name: state, in: query, schema: { $ref: '#/components/schemas/MailState' } }
         - { name: kind, in: query, schema: { type: string } }
         - { name: recipient, in: query, schema: { type: string } }
-        - { name: reference, in: query, schema: { type: string, format: uuid } }
+        - { name: reference, in: query, schema: { type: string } }
         - { name: since, in: query, schema: { type: string, format: date-time } }
         - { $ref: '#/components/parameters/Cursor' }
         - { $ref: '#/components/parameters/Limit' }
@@ -739,6 +739,7 @@ components:
             at: { $ref: '#/components/schemas/Time' }
         recipient: { type: string, description: 'This and the following fields are visible to staff only' }
         locale: { $ref: '#/components/schemas/Locale' }
+        referenceText: { type: string, description: The reference that an application gave when it enqueued the email }
         group: { type: string, description: Emails in the same group are sent in order. }
         uncertain: { type: boolean, description: The email may have been delivered more than once. }
         reasonCode: { $ref: '#/components/schemas/MailReason' }

@@ -34,8 +34,13 @@ import org.jooq.impl.DSL;
  * The entrance to this adapter.
  *
  * @param dataSource usually a connection pool
+ * @param schema where the tables are; null to use the search path
  */
-public record Database(DataSource dataSource) {
+public record Database(DataSource dataSource, String schema) {
+
+    public Database(DataSource dataSource) {
+        this(dataSource, null);
+    }
 
     /** @param afterNewMail is run after each commit that enqueued a mail */
     public Transactions transactions(Runnable afterNewMail) {
@@ -76,11 +81,11 @@ public record Database(DataSource dataSource) {
     }
 
     public BounceRepository bounces() {
-        return new JooqBounceRepository(new JdbcTransactions(dataSource));
+        return new JooqBounceRepository(new JdbcTransactions(dataSource, schema));
     }
 
     public AlertRepository alerts() {
-        return new JooqAlertRepository(new JdbcTransactions(dataSource));
+        return new JooqAlertRepository(new JdbcTransactions(dataSource, schema));
     }
 
     /** Returns whether the database accepts writes. A standby does not, even though it answers queries. */
@@ -95,6 +100,6 @@ public record Database(DataSource dataSource) {
     }
 
     private <R> R inTransaction(Function<DSLContext, R> work) {
-        return new JdbcTransactions(dataSource).call(work);
+        return new JdbcTransactions(dataSource, schema).call(work);
     }
 }

@@ -10,17 +10,22 @@ import dev.bookpost.domain.booking.CalendarEntry;
 import dev.bookpost.domain.member.MemberMails;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.smtp.outbox.EmailComposer;
+import dev.bookpost.smtp.outbox.MessageComposer;
 import dev.bookpost.smtp.outbox.MessageHeaders;
 import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
 import gg.jte.output.StringOutput;
 import jakarta.mail.Message.RecipientType;
+import jakarta.mail.MessagingException;
+import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Date;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.simplejavamail.api.email.CalendarMethod;
 import org.simplejavamail.api.email.ContentTransferEncoding;
@@ -55,7 +60,15 @@ public record BookpostComposer(
     }
 
     @Override
+    public Optional<MimeMessage> prebuilt(Mail mail) throws IOException, MessagingException {
+        return MessageContent.isPayloadOf(mail) ? new MessageComposer(sender, senderName).prebuilt(mail) : Optional.empty();
+    }
+
+    @Override
     public Email describe(Mail mail) throws IOException {
+        if (MessageContent.isPayloadOf(mail)) {
+            return new MessageComposer(sender, senderName).describe(mail);
+        }
         MailTexts texts = new MailTexts(publicUrl);
         EmailPopulatingBuilder message = switch (mail.kind()) {
             case MemberMails.WELCOME, MemberMails.PASSWORD_RESET, MemberMails.EMAIL_CHANGE -> message(

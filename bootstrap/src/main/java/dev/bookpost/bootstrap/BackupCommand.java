@@ -28,6 +28,7 @@ final class BackupCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, SQLException {
+        settings.refuseEmbeddedOutbox();
         try (HikariDataSource pool = settings.open()) {
             System.out.printf("Backed up %,d rows to %s.%n", Backup.write(pool, file), file);
         }

@@ -16,6 +16,7 @@ import dev.bookpost.application.member.Staff;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.member.Passwords;
 import dev.bookpost.domain.outbox.MailPreview;
+import dev.bookpost.http.ConsoleOnly;
 import dev.bookpost.http.HttpExtension;
 import dev.bookpost.http.HttpServer;
 import dev.bookpost.http.HttpSettings;
@@ -26,6 +27,7 @@ import dev.bookpost.http.legacy.LegacyServerSettings;
 import dev.bookpost.http.pages.InboxPages;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -67,9 +69,6 @@ final class BookingService {
         running.every(Duration.ofSeconds(5), () -> transactions.run(approvals::expireHolds));
         running.every(Duration.ofSeconds(1), () -> reminders.refreshQueued(transactions, REMINDER_BATCH));
         running.every(Duration.ofHours(1), useCases.accounts()::forget);
-        running.every(
-                Duration.ofHours(1),
-                () -> useCases.mails().forget(clock.instant().minus(settings.historyRetention)));
     }
 
     UseCases useCases() {
@@ -83,6 +82,11 @@ final class BookingService {
         List<HttpExtension> extensions = List.of(
                 new LegacyRoutes(useCases),
                 new LegacyServerSettings(legacy.corsOrigins, legacy.httpMaxRequests, legacy.httpMaxConnections));
+        if (settings.outboxSchema != null) {
+            List<HttpExtension> consoleOnly = new ArrayList<>(extensions);
+            consoleOnly.add(new ConsoleOnly(settings.publicUrl));
+            return running.add(new HttpServer(http, useCases, monitoring, inbox, consoleOnly));
+        }
         HttpServer server = running.add(new HttpServer(http, useCases, monitoring, inbox, extensions));
         useCases.firstRun().issueToken().ifPresent(this::printSetupLink);
         return server;

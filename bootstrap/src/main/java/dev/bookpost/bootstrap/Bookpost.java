@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.application.desk.Mails;
 import dev.bookpost.bootstrap.Settings.ProcessRole;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.outbox.MailGateway;
@@ -17,6 +18,7 @@ import dev.bookpost.persistence.outbox.AesPayloadCipher;
 import dev.bookpost.smtp.BookpostComposer;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
@@ -38,9 +40,14 @@ public final class Bookpost implements AutoCloseable {
     public Bookpost(Settings settings, Inbox inbox, MailGateway gateway) {
         // PostgreSQL keeps microseconds; more would make an answer differ from what is read later.
         Clock clock = Clock.tick(Clock.systemUTC(), Duration.ofNanos(1_000));
-        settings.migrate();
+        boolean sendsOnly = settings.outboxSchema != null && !settings.roles.contains(ProcessRole.HTTP);
+        if (sendsOnly) {
+            settings.migrate();
+        } else {
+            settings.migrateWithAccounts();
+        }
         HikariDataSource pool = running.add(settings.pool());
-        Database database = new Database(pool);
+        Database database = settings.database(pool);
         Metrics metrics = new Metrics(clock, database.transactions(() -> {}));
         metrics.addBounceGauges(database.bounces());
         pool.setMetricRegistry(metrics.registry);
@@ -50,10 +57,18 @@ public final class Bookpost implements AutoCloseable {
         delivery.addDispatchers(gateway == null ? delivery.smtpGateway(composer) : gateway, metrics);
 
         Transactions transactions = database.transactions(delivery::wakeUp, new AesPayloadCipher(settings.secretKey));
-        BookingService bookings = new BookingService(settings, transactions, composer, clock, running);
-        Runnable readLogo = () -> logo.set(bookings.useCases().branding().logo().orElse(null));
-        readLogo.run(); // before the first mail leaves
-        running.every(Duration.ofSeconds(5), readLogo);
+        BookingService bookings =
+                sendsOnly ? null : new BookingService(settings, transactions, composer, clock, running);
+        if (bookings != null) {
+            Runnable readLogo = () -> logo.set(bookings.useCases().branding().logo().orElse(null));
+            readLogo.run(); // before the first mail leaves
+            running.every(Duration.ofSeconds(5), readLogo);
+        }
+        // A console alone leaves retention to the application, whose period may be longer than ours.
+        if (settings.outboxSchema == null || !settings.roles.equals(Set.of(ProcessRole.HTTP))) {
+            Mails mails = new Mails(transactions, composer, null);
+            running.every(Duration.ofHours(1), () -> mails.forget(clock.instant().minus(settings.historyRetention)));
+        }
         // Cached, because anybody can call the health check.
         LoadingCache<Database, Boolean> writable =
                 Caffeine.newBuilder().expireAfterWrite(Duration.ofSeconds(2)).build(Database::isWritable);

@@ -47,6 +47,9 @@ final class BounceCommands {
 
     /** Wires the use case so that a complaint turns off the member's reminders. */
     static RecordBounceUseCase useCase(Database database, Clock clock) {
+        if (database.schema() != null) { // an embedded outbox has no members
+            return new RecordBounceUseCase(database.bounces(), address -> {});
+        }
         Accounts accounts =
                 new Accounts(database.transactions(() -> {}), new Reminders(clock), new Argon2Passwords(), clock);
         return new RecordBounceUseCase(database.bounces(), accounts::stopReminders);
@@ -64,7 +67,7 @@ final class BounceCommands {
             return process(inputs, report -> false, json);
         }
         try (HikariDataSource pool = settings.open()) {
-            return process(inputs, useCase(new Database(pool), Clock.systemUTC())::record, json);
+            return process(inputs, useCase(settings.database(pool), Clock.systemUTC())::record, json);
         } catch (IOException | RuntimeException e) {
             if (files != null) {
                 throw e;

@@ -5,6 +5,9 @@ import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.SQLExceptionOverride;
 import dev.bookpost.bootstrap.settings.DatabaseUrl;
 import dev.bookpost.db.Migrations;
+import dev.bookpost.db.schema.Migrator;
+import dev.bookpost.db.schema.SchemaPart;
+import dev.bookpost.persistence.Database;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +34,9 @@ public class DatabaseSettings {
     @Option(names = "--db-migrate-url", scope = ScopeType.INHERIT,
             description = "Separate URL for migrations, for example with a user who owns the schema.")
     public String dbMigrateUrl;
+    @Option(names = "--outbox-schema", scope = ScopeType.INHERIT,
+            description = "Schema of an outbox in another application's database. Turns off the booking pages.")
+    public String outboxSchema;
     @Option(names = "--db-pool-size", scope = ScopeType.INHERIT,
             description = "Maximum number of database connections.")
     public int dbPoolSize = 10;
@@ -108,9 +114,36 @@ public class DatabaseSettings {
 
     /** Brings the schema up to date, on a connection outside the pool. */
     void migrate() {
-        Migrations.migrate(dbMigrateUrl == null
+        if (outboxSchema == null) {
+            Migrations.migrate(migrationSource());
+        } else {
+            Migrator.migrateOutbox(migrationSource(), outboxSchema);
+        }
+    }
+
+    /** An embedded outbox gets the tables for the console's accounts only when somebody needs them. */
+    void migrateWithAccounts() {
+        migrate();
+        if (outboxSchema != null) {
+            Migrator.migrateInSchema(migrationSource(), outboxSchema, SchemaPart.BOOKPOST);
+        }
+    }
+
+    private DataSource migrationSource() {
+        return dbMigrateUrl == null
                 ? dataSource("BOOKPOST_DB_URL", dbUrl)
-                : dataSource("BOOKPOST_DB_MIGRATE_URL", dbMigrateUrl));
+                : dataSource("BOOKPOST_DB_MIGRATE_URL", dbMigrateUrl);
+    }
+
+    Database database(DataSource pool) {
+        return new Database(pool, outboxSchema);
+    }
+
+    void refuseEmbeddedOutbox() throws IOException {
+        if (outboxSchema != null) {
+            throw new IOException("This command does not support BOOKPOST_OUTBOX_SCHEMA. Back up and restore that"
+                    + " outbox together with its application's database, for example with pg_dump.");
+        }
     }
 
     /** Connections that survive restarts of PostgreSQL. */

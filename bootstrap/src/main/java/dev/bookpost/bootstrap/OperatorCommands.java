@@ -4,7 +4,6 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.application.member.Staff;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.persistence.Database;
 import java.io.BufferedReader;
 import java.io.Console;
 import java.io.IOException;
@@ -53,8 +52,9 @@ final class OperatorCommands {
     }
 
     private void change(Consumer<Staff> work, String done) throws IOException {
-        try (HikariDataSource pool = settings.openMigrated()) { // the first operator comes before the first start
-            work.accept(new Staff(new Database(pool).transactions(() -> {}), new Argon2Passwords()));
+        try (HikariDataSource pool = settings.openAsOwner()) {
+            settings.migrateWithAccounts(); // the first operator comes before the first start
+            work.accept(new Staff(settings.database(pool).transactions(() -> {}), new Argon2Passwords()));
             System.out.println(done + ".");
         }
     }

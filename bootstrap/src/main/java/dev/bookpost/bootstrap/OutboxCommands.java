@@ -19,7 +19,6 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.http.Json;
 import dev.bookpost.http.api.StaffMailJson;
-import dev.bookpost.persistence.Database;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -71,7 +70,7 @@ final class OutboxCommands {
             @Option(names = "--kind", description = "Kind of email, such as booking-confirmed.") String kind,
             @Option(names = "--recipient", description = "Address of the recipient.") EmailAddress recipient,
             @Option(names = "--reference", converter = LegacyValues.Reference.class,
-                    description = "ID of a booking or member.") UUID reference,
+                    description = "ID of a booking or member, or your own reference.") UUID reference,
             @Option(names = "--since", description = "Earliest enqueue time, such as 2027-03-14T02:30:00Z.") Instant since,
             @Option(names = "--limit", defaultValue = "50", description = "Maximum rows. Defaults to 50.") int limit,
             @Option(names = "--json", description = "Print JSON.") boolean json) throws IOException {
@@ -204,7 +203,7 @@ final class OutboxCommands {
 
     private <T> T call(Function<Mails, T> work) throws IOException {
         try (HikariDataSource pool = settings.open()) {
-            return work.apply(new Mails(new Database(pool).transactions(() -> {}), null, null));
+            return work.apply(new Mails(settings.database(pool).transactions(() -> {}), null, null));
         }
     }
 
@@ -214,7 +213,7 @@ final class OutboxCommands {
 
     private static void print(TrackedMail mail) {
         System.out.printf("id         %s%n", mail.id());
-        System.out.printf("kind       %s, about %s%n", mail.kind(), requireNonNullElse(mail.reference(), "nothing"));
+        System.out.printf("kind       %s, about %s%n", mail.kind(), requireNonNullElse(mail.referenceText(), mail.reference()));
         System.out.printf("recipient  %s%n", mail.recipient());
         System.out.printf("state      %s%s%n", mail.state(), mail.reason() == null ? "" : ", " + mail.reason());
         System.out.printf("enqueued   %s%n", seconds(mail.enqueuedAt()));

@@ -26,6 +26,7 @@ final class RestoreCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, SQLException {
+        settings.refuseEmbeddedOutbox();
         if (Files.isRegularFile(file) || !Files.exists(file)) { // A pipe can be read only once.
             Restore.verify(file); // Fail before an embedded database is created.
         }

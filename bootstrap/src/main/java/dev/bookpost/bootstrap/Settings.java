@@ -169,6 +169,18 @@ public final class Settings extends DatabaseSettings {
         mailFrom = requireNonNullElse(mailFrom, new EmailAddress("studio@hangang.example"));
     }
 
+    /** An embedded outbox has no links in its emails, and a console alone sends nothing, so fewer settings are needed. */
+    void applyConsoleDefaults() {
+        if (outboxSchema == null) {
+            return;
+        }
+        publicUrl = requireNonNullElse(publicUrl, "http://localhost:" + httpPort);
+        if (roles.equals(Set.of(ProcessRole.HTTP))) {
+            smtpHost = requireNonNullElse(smtpHost, "localhost");
+            mailFrom = requireNonNullElse(mailFrom, new EmailAddress("preview@localhost.localdomain"));
+        }
+    }
+
     Relay relay() {
         int usualPort = switch (smtpSecurity) {
             case NONE -> 25;

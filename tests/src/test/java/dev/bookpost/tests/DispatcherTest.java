@@ -1,10 +1,15 @@
 package dev.bookpost.tests;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.bookpost.application.outbox.ClaimEmailsUseCase;
+import dev.bookpost.application.outbox.ClaimedEmail;
 import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.application.outbox.Dispatcher;
 import dev.bookpost.application.outbox.DispatcherSettings;
+import dev.bookpost.application.outbox.SendEmailUseCase;
+import dev.bookpost.application.outbox.SendResult;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailRules;
@@ -17,6 +22,7 @@ import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
 import dev.bookpost.testkit.FakeGateway;
 import dev.bookpost.testkit.InMemoryOutbox;
+import dev.bookpost.testkit.OutboxContract;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -164,11 +170,14 @@ class DispatcherTest {
 
     @Test
     void no_send_begins_that_could_outlast_its_lease() {
-        dispatcher = dispatcher(new MailRules(Duration.ofSeconds(1), 3, MINUTE), MOMENT); // as long as a send may take
-        List<UUID> mails = add(1, null);
-        dispatcher.start();
-        Eventually.until(() -> progress(mails).getFirst().state() == MailState.SENDING);
-        Eventually.until(() -> progress(mails).getFirst().state() == MailState.PENDING);
+        MailRules tooShort = new MailRules(Duration.ofSeconds(1), 3, MINUTE);
+        assertThatThrownBy(() -> dispatcher(tooShort, MOMENT)).hasMessageContaining("no send could start");
+
+        add(1, null);
+        DispatchObserver observer = new DispatchObserver() {};
+        ClaimedEmail email = new ClaimEmailsUseCase(outbox, gateway, tooShort, observer).claimDue(1).leased().getFirst();
+        SendResult result = new SendEmailUseCase(gateway, tooShort, DispatcherSettings.DEFAULT, observer).send(email);
+        assertThat(result.mail().progress().state()).isEqualTo(MailState.PENDING);
         assertThat(gateway.given()).isEmpty();
     }
 

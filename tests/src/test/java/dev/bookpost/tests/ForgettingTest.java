@@ -9,6 +9,7 @@ import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Token.Purpose;
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.testkit.OutboxContract;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -3,6 +3,7 @@ package dev.bookpost.tests;
 import dev.bookpost.domain.outbox.NewMail;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.testkit.InMemoryOutbox;
+import dev.bookpost.testkit.OutboxContract;
 import java.time.Duration;
 
 class InMemoryOutboxTest extends OutboxContract {
@@ -10,17 +11,17 @@ class InMemoryOutboxTest extends OutboxContract {
     private final InMemoryOutbox outbox = new InMemoryOutbox();
 
     @Override
-    OutboxTransactions outbox() {
+    protected OutboxTransactions outbox() {
         return outbox;
     }
 
     @Override
-    void add(NewMail mail) {
+    protected void add(NewMail mail) {
         outbox.add(mail);
     }
 
     @Override
-    void passTime(Duration time) {
+    protected void passTime(Duration time) {
         outbox.advance(time);
     }
 }

@@ -20,6 +20,7 @@ import dev.bookpost.domain.outbox.MailDesk.Relay;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.testkit.OutboxContract;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;

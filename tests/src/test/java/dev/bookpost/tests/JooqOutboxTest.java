@@ -12,6 +12,7 @@ import dev.bookpost.domain.outbox.NewMail;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.persistence.Database;
+import dev.bookpost.testkit.OutboxContract;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -36,12 +37,12 @@ class JooqOutboxTest extends OutboxContract {
     }
 
     @Override
-    OutboxTransactions outbox() {
+    protected OutboxTransactions outbox() {
         return TestDatabase.DATABASE.outboxTransactions();
     }
 
     @Override
-    void add(NewMail mail) {
+    protected void add(NewMail mail) {
         business.call(tx -> {
             tx.outbox().add(mail);
             return null;
@@ -49,7 +50,7 @@ class JooqOutboxTest extends OutboxContract {
     }
 
     @Override
-    void passTime(Duration time) {
+    protected void passTime(Duration time) {
         TestDatabase.run("update email_outbox set next_attempt_at = next_attempt_at - interval '" + time + "'");
     }
 

@@ -19,6 +19,7 @@ import dev.bookpost.kafka.outbox.KafkaMailPublisher;
 import dev.bookpost.kafka.outbox.Topic;
 import dev.bookpost.kafka.outbox.TopicLayout;
 import dev.bookpost.testkit.FakeGateway;
+import dev.bookpost.testkit.OutboxContract;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -20,10 +20,11 @@ import java.util.Optional;
  *
  * @param base what stands before every path of ours; may be empty
  * @param path of this page
+ * @param consoleOnly there are no booking or account pages to link to
  */
 record Page(
         Studio studio, Optional<Member> member, Texts texts, Instant now, String base, String path,
-        String inOtherLanguage) {
+        String inOtherLanguage, boolean consoleOnly) {
 
     String text(String key, Object... arguments) {
         return texts.get(key, arguments);
@@ -44,7 +45,7 @@ record Page(
     }
 
     Page with(Member signedIn) {
-        return new Page(studio, Optional.of(signedIn), texts, now, base, path, inOtherLanguage);
+        return new Page(studio, Optional.of(signedIn), texts, now, base, path, inOtherLanguage, consoleOnly);
     }
 
     /** @param form of its name: a newer program beside this one may send kinds that have none here */
@@ -60,7 +61,7 @@ record Page(
 
     /** For what staff see in place of a member. */
     Page ofStudio() {
-        return new Page(studio, member, texts, now, base, "/studio" + path, inOtherLanguage);
+        return new Page(studio, member, texts, now, base, "/studio" + path, inOtherLanguage, consoleOnly);
     }
 
     /** On these pages staff see a menu of their own. */

@@ -12,6 +12,7 @@ import dev.bookpost.domain.booking.Studio.Brand;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.text.Localized;
 import dev.bookpost.domain.text.Texts;
+import dev.bookpost.http.ConsoleOnly;
 import dev.bookpost.http.HttpSettings;
 import dev.bookpost.http.LimitedMembers;
 import dev.bookpost.http.Problem;
@@ -127,7 +128,8 @@ public record Pages(UseCases useCases, HttpSettings settings, LimitedMembers lim
         String query = requireNonNullElse(ctx.queryString(), "").replaceAll("&?language=[^&]*", "");
         return new Page(
                 studio, member, texts, useCases.clock().instant(), settings.basePath(), ctx.path(),
-                "?" + (query.isEmpty() ? "" : query + "&") + "language=" + texts.get("other.language.code"));
+                "?" + (query.isEmpty() ? "" : query + "&") + "language=" + texts.get("other.language.code"),
+                ctx.attribute(ConsoleOnly.ATTRIBUTE) != null);
     }
 
     void signIn(Context ctx, Session session) {

@@ -31,6 +31,9 @@ public record SignInPages(Pages pages, LimitedMembers limited) {
 
     private void signIn(Context ctx) {
         Form form = Form.of(pages.page(ctx), ctx);
+        if (form.page().consoleOnly() && (form.isOfNewMember() || !form.typed("forgot").isEmpty())) {
+            throw Refusal.notFound();
+        }
         try {
             if (form.typed("forgot").isEmpty()) {
                 String start = enter(ctx, form).role() == Role.MEMBER ? "/" : "/studio/day";

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
-import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
 import org.slf4j.Logger;
@@ -123,9 +122,10 @@ public final class KafkaMailConsumer implements MailGateway, AutoCloseable {
     }
 
     @Override
+    @SuppressWarnings({"deprecation", "removal"}) // host applications may have a 3.x client, which lacks CloseOptions
     public void close() {
         if (consumer != null) {
-            consumer.close(CloseOptions.timeout(Duration.ofSeconds(2)));
+            consumer.close(Duration.ofSeconds(2));
         }
     }
 }

@@ -37,8 +37,9 @@ final class History {
                                 FINISHED.ID, FINISHED.SEQ, FINISHED.KIND, FINISHED.REFERENCE, FINISHED.GROUP_KEY,
                                 FINISHED.RECIPIENT, FINISHED.LOCALE, FINISHED.ENQUEUED_AT, FINISHED.DUE_AT,
                                 currentInstant(), attempts, uncertain, val(state.name()),
-                                val(reason == null ? null : reason.name()), log, FINISHED.ACT, FINISHED.TRACKING_ID)
-                        .from(name("finished")))
+                                val(reason == null ? null : reason.name()), log, FINISHED.ACT, FINISHED.TRACKING_ID,
+                                FINISHED.REFERENCE_TEXT)
+                        .from("finished")) // as plain SQL, or a schema mapping would qualify it
                 .execute();
     }
 }

@@ -367,7 +367,12 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
         db.deleteFrom(OUTBOX_ACT).where(OUTBOX_ACT.AT.lt(before)).execute();
         db.deleteFrom(OUTBOX_DISPATCHER).where(OUTBOX_DISPATCHER.SEEN_AT.lt(before)).execute();
         db.deleteFrom(EMAIL_BOUNCE).where(EMAIL_BOUNCE.RECEIVED_AT.lt(before)).execute();
-        int deleted = db.deleteFrom(EMAIL_HISTORY).where(EMAIL_HISTORY.FINISHED_AT.lt(before)).limit(limit).execute();
+        UUID[] deleted = db.deleteFrom(EMAIL_HISTORY)
+                .where(EMAIL_HISTORY.FINISHED_AT.lt(before))
+                .limit(limit)
+                .returningResult(EMAIL_HISTORY.ID)
+                .fetchArray(EMAIL_HISTORY.ID);
+        db.deleteFrom(EMAIL_DEDUP).where(EMAIL_DEDUP.EMAIL_ID.eq(any(deleted))).execute();
         int discarded = History.receive(
                 db, EMAIL_OUTBOX.ID.in(select(EMAIL_OUTBOX.ID)
                         .from(EMAIL_OUTBOX)
@@ -377,6 +382,6 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
                         .forUpdate()
                         .skipLocked()),
                 MailState.DISCARDED, Reason.TOO_OLD);
-        return Math.max(deleted, discarded);
+        return Math.max(deleted.length, discarded);
     }
 }

@@ -6,6 +6,7 @@ import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
 import java.util.Optional;
+import org.simplejavamail.api.email.Email;
 import org.simplejavamail.converter.EmailConverter;
 
 /** Knows the kinds of mails of one program, and turns their contents into what leaves. */
@@ -19,7 +20,7 @@ public interface Composer extends MailPreview {
         try {
             MimeMessage message = compose(mail);
             return Optional.ofNullable(switch (part) {
-                case HTML -> EmailConverter.mimeMessageToEmail(message).getHTMLText();
+                case HTML -> asHtml(EmailConverter.mimeMessageToEmail(message));
                 case TEXT -> EmailConverter.mimeMessageToEmail(message).getPlainText();
                 case CALENDAR -> EmailConverter.mimeMessageToEmail(message).getCalendarText();
                 case SOURCE -> EmailConverter.mimeMessageToEML(message);
@@ -27,5 +28,14 @@ public interface Composer extends MailPreview {
         } catch (IOException | MessagingException | RuntimeException e) {
             return Optional.empty();
         }
+    }
+
+    /** The console previews HTML, so an email without any is shown as preformatted text. */
+    private static String asHtml(Email email) {
+        if (email.getHTMLText() != null || email.getPlainText() == null) {
+            return email.getHTMLText();
+        }
+        String escaped = email.getPlainText().replace("&", "&amp;").replace("<", "&lt;");
+        return "<pre style=\"white-space:pre-wrap\">" + escaped + "</pre>";
     }
 }

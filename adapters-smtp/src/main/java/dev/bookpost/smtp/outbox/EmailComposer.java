@@ -4,6 +4,7 @@ import dev.bookpost.domain.outbox.Mail;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.simplejavamail.api.email.Email;
 import org.simplejavamail.converter.EmailConverter;
@@ -19,11 +20,20 @@ public interface EmailComposer extends Composer {
      */
     Email describe(Mail mail) throws IOException;
 
+    /** Returns the message if it was enqueued complete. It is then sent as it is, and {@link #describe} is not called. */
+    default Optional<MimeMessage> prebuilt(Mail mail) throws IOException, MessagingException {
+        return Optional.empty();
+    }
+
     @Override
     default MimeMessage compose(Mail mail) throws IOException, MessagingException {
+        Optional<MimeMessage> prebuilt = prebuilt(mail);
+        if (prebuilt.isPresent()) {
+            return prebuilt.get();
+        }
         MimeMessage message = EmailConverter.emailToMimeMessage(describe(mail));
         message.saveChanges();
-        MessageHeaders.addRelatedType(message);
+        MessageHeaders.fixContentTypes(message);
         return message;
     }
 }

@@ -6,6 +6,7 @@ import dev.bookpost.domain.outbox.TrackingCode;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Multipart;
 import jakarta.mail.Part;
+import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
 import java.util.Optional;
@@ -20,6 +21,11 @@ public final class MessageHeaders {
     /** Returns a Message-ID that is the same for every attempt and lets a bounce be matched to the email. */
     public static String messageId(Mail mail, String domain) {
         return "<" + trackingCode(mail).orElseGet(mail.id()::toString) + "@" + domain + ">";
+    }
+
+    static EmailAddress from(MimeMessage message) throws MessagingException {
+        return EmailAddress.parse(((InternetAddress) message.getFrom()[0]).getAddress())
+                .orElseThrow(() -> new MessagingException("The From address is invalid"));
     }
 
     private static Optional<String> trackingCode(Mail mail) {
@@ -44,11 +50,18 @@ public final class MessageHeaders {
         return signed;
     }
 
-    /** RFC 2387 requires multipart/related to name the type of its first part. Simple Java Mail leaves that out. */
-    static void addRelatedType(Part part) throws IOException, MessagingException {
+    /**
+     * Corrects two things in the output of Simple Java Mail: multipart/related lacks the type parameter that RFC 2387
+     * requires, and file names are not encoded in Content-Type. Content-Disposition has the name too.
+     */
+    static void fixContentTypes(Part part) throws IOException, MessagingException {
         String type = part.getContentType();
-        if (type.startsWith("multipart/mixed")) {
-            addRelatedType(firstPart(part));
+        if (type.startsWith("multipart/mixed") && part.getContent() instanceof Multipart mixed) {
+            for (int i = 0; i < mixed.getCount(); i++) {
+                fixContentTypes(mixed.getBodyPart(i));
+            }
+        } else if (type.chars().anyMatch(character -> character > '~')) {
+            part.setHeader("Content-Type", type.replaceFirst("(?s);\\s*(file)?name=.*", ""));
         } else if (type.startsWith("multipart/related")) {
             String rootType = firstPart(part).getContentType().split(";", 2)[0];
             part.setHeader("Content-Type", type + ";\r\n\ttype=\"" + rootType + "\"");

@@ -41,7 +41,8 @@ final class SmtpConnection extends SMTPTransport {
     private static final Pattern NO_SUCH_ADDRESS = Pattern.compile("5\\d\\d[ -]5\\.1\\.(1|2|6|10)\\b.*");
 
     private final Relay relay;
-    private final EmailAddress sender;
+    private final boolean hasFixedSender;
+    private EmailAddress sender;
     private final Socket socket; // under any encryption
     private volatile boolean aborted;
     private volatile boolean awaitsReply;
@@ -60,6 +61,7 @@ final class SmtpConnection extends SMTPTransport {
         super(session, null);
         this.relay = relay;
         this.sender = sender;
+        hasFixedSender = sender != null;
         this.socket = socket;
     }
 
@@ -85,6 +87,9 @@ final class SmtpConnection extends SMTPTransport {
 
     /** Greets the relay first, if that was not done yet. */
     void send(MimeMessage message, EmailAddress recipient) throws IOException, MessagingException {
+        if (!hasFixedSender) {
+            sender = MessageHeaders.from(message);
+        }
         if (stage == Stage.CONNECT) {
             connect(relay.security() == Security.TLS
                     ? SocketFetcher.startTLS(socket, relay.host(), session.getProperties(), "mail.smtp")
@@ -121,6 +126,10 @@ final class SmtpConnection extends SMTPTransport {
                 : RejectionCause.OTHER;
         if (stage.compareTo(Stage.RCPT) < 0) {
             Reply explained = new Reply(refused ? code : 0, explain(failure));
+            boolean rejectsSender = cause == RejectionCause.SENDER || (cause == RejectionCause.OTHER && code >= 500);
+            if (!hasFixedSender && stage == Stage.MAIL && rejectsSender) { // emails from other senders can go on
+                return Rejected.because(RejectionCause.SENDER, explained);
+            }
             return switch (cause) {
                 case RATE_LIMIT, CONNECTION_LIMIT, QUOTA -> Rejected.because(cause, explained);
                 case AUTHENTICATION -> new Unreachable(explained,

@@ -1,7 +1,6 @@
 package dev.bookpost.smtp.outbox;
 
 import static java.util.Objects.requireNonNull;
-import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.RejectionCause;
@@ -39,7 +38,7 @@ final class SmtpConnectionPool implements AutoCloseable {
     private record Send(long deadline, BooleanSupplier mayKeepWaiting) {}
 
     private final Relay relay;
-    private final EmailAddress sender;
+    private final @Nullable EmailAddress sender;
     private final Duration timeout;
     private final SmtpOptions options;
     private final Session session;
@@ -48,14 +47,18 @@ final class SmtpConnectionPool implements AutoCloseable {
     private final AtomicInteger callers = new AtomicInteger();
     private volatile boolean closed;
 
-    SmtpConnectionPool(Relay relay, EmailAddress sender, Duration timeout, SmtpOptions options) {
+    SmtpConnectionPool(Relay relay, @Nullable EmailAddress sender, Duration timeout, SmtpOptions options) {
         this.relay = relay;
-        this.sender = requireNonNullElse(options.envelopeFrom(), sender);
+        this.sender = options.envelopeFrom() == null ? sender : options.envelopeFrom();
         this.timeout = timeout;
         this.options = options;
         Properties properties = new Properties();
-        properties.setProperty("mail.smtp.from", this.sender.value());
-        properties.setProperty("mail.smtp.localhost", sender.domain()); // avoids looking up this machine's name
+        if (this.sender != null) {
+            properties.setProperty("mail.smtp.from", this.sender.value());
+        }
+        if (sender != null) {
+            properties.setProperty("mail.smtp.localhost", sender.domain()); // avoids looking up this machine's name
+        }
         properties.setProperty("mail.smtp.quitwait", "false");
         properties.setProperty("mail.smtp.ssl.protocols", "TLSv1.3 TLSv1.2");
         properties.setProperty(

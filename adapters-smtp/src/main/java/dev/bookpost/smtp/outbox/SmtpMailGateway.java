@@ -13,6 +13,7 @@ import jakarta.mail.Session;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.function.BooleanSupplier;
 import org.simplejavamail.api.email.Email;
@@ -46,6 +47,7 @@ public final class SmtpMailGateway implements MailGateway, AutoCloseable {
         this(relay, sender, composer, deadline, SmtpOptions.DEFAULT.withFinalReplyTimeout(Duration.ZERO));
     }
 
+    /** @param sender the envelope sender, or null to use the From address of each message */
     public SmtpMailGateway(
             Relay relay, EmailAddress sender, Composer composer, Duration deadline, SmtpOptions options) {
         this.sender = sender;
@@ -72,13 +74,15 @@ public final class SmtpMailGateway implements MailGateway, AutoCloseable {
     public SendOutcome send(Mail mail, BooleanSupplier mayKeepWaiting) {
         try {
             Transfer transfer = new Transfer(mail, mayKeepWaiting);
-            if (composer instanceof EmailComposer emails) {
+            Optional<MimeMessage> prebuilt = composer instanceof EmailComposer emails
+                    ? emails.prebuilt(mail)
+                    : Optional.of(composer.compose(mail));
+            if (prebuilt.isPresent()) { // a Mailer cannot send a finished message unchanged
+                prebuilt.get().saveChanges();
+                transfer.run(prebuilt.get());
+            } else {
                 current.set(transfer);
-                mailer.sendMail(emails.describe(mail), false);
-            } else { // the message is already built, and a Mailer cannot send one unchanged
-                MimeMessage message = composer.compose(mail);
-                message.saveChanges();
-                transfer.run(message);
+                mailer.sendMail(((EmailComposer) composer).describe(mail), false);
             }
             return transfer.outcome;
         } catch (IOException | MessagingException | RuntimeException e) {
@@ -107,7 +111,8 @@ public final class SmtpMailGateway implements MailGateway, AutoCloseable {
         void run(MimeMessage message) throws IOException, MessagingException {
             // An id that is not derived from the email would change with each attempt.
             if (!String.valueOf(message.getMessageID()).contains(mail.id().toString())) {
-                message.setHeader("Message-ID", MessageHeaders.messageId(mail, sender.domain()));
+                String domain = (sender == null ? MessageHeaders.from(message) : sender).domain();
+                message.setHeader("Message-ID", MessageHeaders.messageId(mail, domain));
             }
             outcome = connections.send(MessageHeaders.complete(message, mail, options), recipient, mayKeepWaiting);
         }
@@ -118,7 +123,7 @@ public final class SmtpMailGateway implements MailGateway, AutoCloseable {
         @Override
         public void sendMessage(OperationalConfig config, Session session, Email email, MimeMessage message) {
             try {
-                MessageHeaders.addRelatedType(message);
+                MessageHeaders.fixContentTypes(message);
                 current.get().run(message);
             } catch (IOException | MessagingException e) {
                 throw new IllegalStateException(e);

@@ -38,4 +38,14 @@ public record SmtpOptions(
     public SmtpOptions withOAuth(OAuthTokens tokens) {
         return new SmtpOptions(finalReplyTimeout, envelopeFrom, replyTo, tls, tokens, dkimKeys);
     }
+
+    /** Returns these options with other trusted certificates. */
+    public SmtpOptions withTls(SSLContext context) {
+        return new SmtpOptions(finalReplyTimeout, envelopeFrom, replyTo, context, oauth, dkimKeys);
+    }
+
+    /** Returns these options with another envelope sender. */
+    public SmtpOptions withEnvelopeFrom(@Nullable EmailAddress address) {
+        return new SmtpOptions(finalReplyTimeout, address, replyTo, tls, oauth, dkimKeys);
+    }
 }

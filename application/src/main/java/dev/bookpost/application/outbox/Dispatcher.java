@@ -50,6 +50,7 @@ public final class Dispatcher implements AutoCloseable {
     public Dispatcher(
             OutboxTransactions transactions, MailGateway gateway, MailRules rules, DispatcherSettings settings,
             DispatchObserver observer) {
+        settings.requireShorterThan(rules.leaseLength());
         this.settings = settings;
         claim = new ClaimEmailsUseCase(transactions, gateway, rules, observer);
         send = new SendEmailUseCase(gateway, rules, settings, observer);

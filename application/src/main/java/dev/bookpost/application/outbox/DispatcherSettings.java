@@ -31,4 +31,12 @@ public record DispatcherSettings(
     public Duration deadlineWithMargin() {
         return sendDeadline.plus(margin);
     }
+
+    /** Rejects a lease under which emails would be claimed again and again, and never sent. */
+    public void requireShorterThan(Duration lease) {
+        if (lease.compareTo(deadlineWithMargin()) <= 0) {
+            throw new IllegalArgumentException("The lease (" + lease + ") must be longer than the send deadline plus"
+                    + " its margin (" + deadlineWithMargin() + "), or no send could start");
+        }
+    }
 }

@@ -1,6 +1,7 @@
 package dev.bookpost.bootstrap.legacy;
 
 import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.References;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
@@ -14,16 +15,12 @@ public final class LegacyValues {
 
     private LegacyValues() {}
 
-    /** Accepts {@code booking:ID} and {@code member:ID} as well as a bare ID. */
+    /** Accepts {@code booking:ID} and {@code member:ID} as well as a bare ID or an application's own reference. */
     public static final class Reference implements ITypeConverter<UUID> {
 
         @Override
         public UUID convert(String text) {
-            try {
-                return UUID.fromString(text.replaceFirst("^(booking|member):", ""));
-            } catch (IllegalArgumentException e) {
-                throw new TypeConversionException("'" + text + "' is not the ID of a booking or member");
-            }
+            return References.toId(text.replaceFirst("^(booking|member):(?=[\\p{XDigit}-]{36}$)", ""));
         }
     }
 

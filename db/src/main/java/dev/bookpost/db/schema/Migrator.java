@@ -24,6 +24,11 @@ public final class Migrator {
 
     /** Creates or upgrades only the outbox, in a schema of its own. The schema is created if it is missing. */
     public static void migrateOutbox(DataSource database, String schema) {
+        migrateInSchema(database, schema, SchemaPart.OUTBOX);
+    }
+
+    /** Applies one part of the migrations to the given schema, which is created if it is missing. */
+    public static void migrateInSchema(DataSource database, String schema, SchemaPart part) {
         run(database, transaction -> {
             String quoted = MaintenanceTransaction.quote(schema);
             // IF NOT EXISTS would need the CREATE privilege even when the schema exists.
@@ -31,7 +36,7 @@ public final class Migrator {
                 transaction.execute("create schema " + quoted);
             }
             transaction.execute("set local search_path = " + quoted);
-            SchemaPart.OUTBOX.migrate(transaction);
+            part.migrate(transaction);
         });
     }
 

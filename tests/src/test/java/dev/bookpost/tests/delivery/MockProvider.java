@@ -25,22 +25,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** An SMTP server on loopback whose replies a test decides. It keeps the messages that it accepts. */
-final class MockProvider implements AutoCloseable {
+public final class MockProvider implements AutoCloseable {
 
     /** Returns a reply, or null for the usual one. The stage is a command, GREETING or DOT. */
-    interface Script {
+    public interface Script {
         String reply(String stage, String argument) throws InterruptedException;
     }
 
-    record Accepted(String sender, String recipient, String source) {}
+    /** The envelope and source of one message. */
+    public record Accepted(String sender, String recipient, String source) {}
 
-    final List<Accepted> accepted = new CopyOnWriteArrayList<>();
+    public final List<Accepted> accepted = new CopyOnWriteArrayList<>();
     final Set<Socket> open = ConcurrentHashMap.newKeySet();
-    volatile Script script = (stage, argument) -> null;
+    public volatile Script script = (stage, argument) -> null;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final ServerSocket server;
 
-    MockProvider() {
+    public MockProvider() {
         try {
             server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         } catch (IOException e) {
@@ -68,15 +69,15 @@ final class MockProvider implements AutoCloseable {
         };
     }
 
-    void answer(String stage, String reply) {
+    public void answer(String stage, String reply) {
         script = (asked, argument) -> asked.equals(stage) ? reply : null;
     }
 
-    Relay relay() {
+    public Relay relay() {
         return new Relay("127.0.0.1", server.getLocalPort(), Relay.Security.NONE, null, null);
     }
 
-    List<String> recipients() {
+    public List<String> recipients() {
         return accepted.stream().map(Accepted::recipient).toList();
     }
 

@@ -1,4 +1,4 @@
-package dev.bookpost.tests;
+package dev.bookpost.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -23,18 +23,18 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** What every outbox does for its senders. */
-abstract class OutboxContract {
+/** Extend this JUnit class to test your own {@link OutboxRepository}. Each test must start with an empty outbox. */
+public abstract class OutboxContract {
 
-    static final Duration MINUTE = Duration.ofMinutes(1);
+    public static final Duration MINUTE = Duration.ofMinutes(1);
 
-    record Greeting(String name) {}
+    public record Greeting(String name) {}
 
-    abstract OutboxTransactions outbox();
+    protected abstract OutboxTransactions outbox();
 
-    abstract void add(NewMail mail);
+    protected abstract void add(NewMail mail);
 
-    abstract void passTime(Duration time);
+    protected abstract void passTime(Duration time);
 
     @Test
     void the_longest_due_leave_first_and_later_ones_not_at_all() {
@@ -48,6 +48,15 @@ abstract class OutboxContract {
         assertThat(lockDue(10)).isEmpty();
         passTime(MINUTE);
         assertThat(lockDue(10)).hasSize(3);
+    }
+
+    @Test
+    void bulk_emails_come_last_but_keep_their_place_in_a_group() {
+        add(greeting("bulk", "group").asBulk());
+        add(greeting("behind the bulk one", "group"));
+        add(greeting("urgent", null));
+
+        assertThat(lockDue(10)).extracting(Mail::kind).containsExactly("urgent", "bulk");
     }
 
     @Test
@@ -149,43 +158,52 @@ abstract class OutboxContract {
     void what_fails_changes_nothing() {
         add(greeting("kept", null));
         assertThatThrownBy(() -> outbox().call(tx -> {
-            tx.save(tx.lockDue(10).stream().map(mail -> mail.with(ended(MailState.SENT, null))).toList());
-            throw new IllegalStateException("after the change");
-        })).hasMessage("after the change");
+                    tx.save(tx.lockDue(10).stream()
+                            .map(mail -> mail.with(ended(MailState.SENT, null)))
+                            .toList());
+                    throw new IllegalStateException("after the change");
+                }))
+                .hasMessage("after the change");
         assertThat(lockDue(10)).hasSize(1);
     }
 
-    static NewMail greeting(String kind, String group) {
+    public static NewMail greeting(String kind, String group) {
         return new NewMail(
-                kind, UUID.randomUUID(), group, new EmailAddress("minji@mail.example"), Locale.KOREAN,
-                new Greeting("민지"), null, null);
+                kind,
+                UUID.randomUUID(),
+                group,
+                new EmailAddress("minji@mail.example"),
+                Locale.KOREAN,
+                new Greeting("민지"),
+                null,
+                null);
     }
 
-    static MailProgress waiting(Duration delay) {
+    public static MailProgress waiting(Duration delay) {
         return new MailProgress(MailState.PENDING, null, null, delay, 0, null, false);
     }
 
-    static MailProgress leased(UUID lease) {
+    public static MailProgress leased(UUID lease) {
         return new MailProgress(MailState.SENDING, null, lease, MINUTE, 0, null, false);
     }
 
-    static MailProgress ended(MailState state, Reason reason) {
+    public static MailProgress ended(MailState state, Reason reason) {
         return new MailProgress(state, reason, null, Duration.ZERO, 0, null, false);
     }
 
-    List<Mail> lockDue(int limit) {
+    protected List<Mail> lockDue(int limit) {
         return outbox().call(tx -> tx.lockDue(limit));
     }
 
-    Optional<Mail> lockLost() {
+    protected Optional<Mail> lockLost() {
         return outbox().call(OutboxRepository::lockLost);
     }
 
-    List<Mail> lockPublished(List<Mail> mails, UUID lease) {
+    protected List<Mail> lockPublished(List<Mail> mails, UUID lease) {
         return outbox().call(tx -> tx.lockPublished(records(mails, lease), 10));
     }
 
-    Set<UUID> findPublished(List<Mail> mails, UUID lease) {
+    protected Set<UUID> findPublished(List<Mail> mails, UUID lease) {
         return outbox().call(tx -> tx.findPublished(records(mails, lease)));
     }
 
@@ -197,13 +215,15 @@ abstract class OutboxContract {
         return outbox().call(tx -> tx.lockLeased(ids));
     }
 
-    void save(List<Mail> mails, MailProgress progress) {
+    protected void save(List<Mail> mails, MailProgress progress) {
         saveEach(mails.stream().map(mail -> mail.with(progress)).toList());
     }
 
-    void saveAsSentToNobody(List<Mail> mails) {
+    protected void saveAsSentToNobody(List<Mail> mails) {
         MailProgress dead = ended(MailState.DEAD, Reason.NO_SUCH_ADDRESS);
-        saveEach(mails.stream().map(mail -> mail.with(dead, new Reply(550, "550 5.1.1 no such user"))).toList());
+        saveEach(mails.stream()
+                .map(mail -> mail.with(dead, new Reply(550, "550 5.1.1 no such user")))
+                .toList());
     }
 
     private void saveEach(List<Mail> mails) {

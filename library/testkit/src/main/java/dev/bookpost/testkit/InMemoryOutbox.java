@@ -29,7 +29,7 @@ public final class InMemoryOutbox implements OutboxTransactions, OutboxRepositor
 
     private static final Set<MailState> LIVE = EnumSet.of(MailState.PENDING, MailState.SENDING, MailState.PUBLISHED);
 
-    private record Row(long seq, String group, Instant nextAttemptAt, Mail mail) {
+    private record Row(long seq, String group, boolean bulk, Instant nextAttemptAt, Mail mail) {
 
         boolean isLive() {
             return LIVE.contains(mail.progress().state());
@@ -42,13 +42,48 @@ public final class InMemoryOutbox implements OutboxTransactions, OutboxRepositor
     private RelayState relay;
     private Instant retryAt;
 
+    public InMemoryOutbox() {}
+
+    InMemoryOutbox(Instant now) {
+        this.now = now;
+    }
+
+    synchronized Instant now() {
+        return now;
+    }
+
+    synchronized Instant nextAttemptAt(UUID id) {
+        return rows.get(id).nextAttemptAt();
+    }
+
     public synchronized UUID add(NewMail mail) {
+        return add(mail, mail.contents().toString());
+    }
+
+    synchronized UUID add(NewMail mail, String payload) {
         UUID id = UUID.randomUUID();
         Instant dueAt = mail.dueAt() == null ? now : mail.dueAt();
         MailProgress progress = new MailProgress(MailState.PENDING, null, null, Duration.ZERO, 0, null, false);
-        rows.put(id, new Row(rows.size(), mail.group(), dueAt, new Mail(
-                id, mail.kind(), mail.reference(), mail.recipient().value(), mail.locale(), mail.contents().toString(),
-                dueAt, mail.expiresAt(), false, now, progress, List.of())));
+        rows.put(
+                id,
+                new Row(
+                        rows.size(),
+                        mail.group(),
+                        mail.bulk(),
+                        dueAt,
+                        new Mail(
+                                id,
+                                mail.kind(),
+                                mail.reference(),
+                                mail.recipient().value(),
+                                mail.locale(),
+                                payload,
+                                dueAt,
+                                mail.expiresAt(),
+                                false,
+                                now,
+                                progress,
+                                List.of())));
         return id;
     }
 
@@ -92,6 +127,7 @@ public final class InMemoryOutbox implements OutboxTransactions, OutboxRepositor
     @Override
     public List<Mail> lockDue(int limit) {
         return due().filter(row -> !row.mail().isLeased() && isFirstOfItsGroup(row))
+                .sorted(Comparator.comparing(Row::bulk))
                 .limit(limit)
                 .map(this::read)
                 .toList();
@@ -113,9 +149,12 @@ public final class InMemoryOutbox implements OutboxTransactions, OutboxRepositor
     }
 
     private Stream<Row> published(Map<UUID, UUID> leases) {
-        return leases.keySet().stream().map(rows::get).filter(Objects::nonNull).filter(row ->
-                row.mail().progress().state() == MailState.PUBLISHED
-                        || row.mail().isLeased() && leases.containsValue(row.mail().progress().lease()));
+        return leases.keySet().stream()
+                .map(rows::get)
+                .filter(Objects::nonNull)
+                .filter(row -> row.mail().progress().state() == MailState.PUBLISHED
+                        || row.mail().isLeased()
+                                && leases.containsValue(row.mail().progress().lease()));
     }
 
     private Stream<Row> due() {
@@ -125,20 +164,34 @@ public final class InMemoryOutbox implements OutboxTransactions, OutboxRepositor
     }
 
     private boolean isFirstOfItsGroup(Row row) {
-        return row.group() == null || rows.values().stream()
-                .noneMatch(other -> other.isLive() && row.group().equals(other.group()) && other.seq() < row.seq());
+        return row.group() == null
+                || rows.values().stream()
+                        .noneMatch(other ->
+                                other.isLive() && row.group().equals(other.group()) && other.seq() < row.seq());
     }
 
     private Mail read(Row row) {
         Mail mail = row.mail();
         return new Mail(
-                mail.id(), mail.kind(), mail.reference(), mail.recipient(), mail.locale(), mail.contents(),
-                mail.dueAt(), mail.expiresAt(), isSuppressed(mail.recipient()), now, mail.progress(), mail.log());
+                mail.id(),
+                mail.kind(),
+                mail.reference(),
+                mail.recipient(),
+                mail.locale(),
+                mail.contents(),
+                mail.dueAt(),
+                mail.expiresAt(),
+                isSuppressed(mail.recipient()),
+                now,
+                mail.progress(),
+                mail.log());
     }
 
     private boolean isSuppressed(String recipient) {
-        return rows.values().stream().map(Row::mail).anyMatch(mail ->
-                mail.recipient().equals(recipient) && mail.progress().reason() == Reason.NO_SUCH_ADDRESS);
+        return rows.values().stream()
+                .map(Row::mail)
+                .anyMatch(mail ->
+                        mail.recipient().equals(recipient) && mail.progress().reason() == Reason.NO_SUCH_ADDRESS);
     }
 
     @Override
@@ -147,14 +200,21 @@ public final class InMemoryOutbox implements OutboxTransactions, OutboxRepositor
                 .distinct()
                 .map(rows::get)
                 .filter(row -> row != null && row.mail().isLeased())
-                .collect(Collectors.toMap(row -> row.mail().id(), row -> row.mail().progress().lease()));
+                .collect(Collectors.toMap(
+                        row -> row.mail().id(), row -> row.mail().progress().lease()));
     }
 
     @Override
     public void save(Collection<Mail> mails) {
         for (Mail mail : mails) {
-            rows.computeIfPresent(mail.id(), (id, row) ->
-                    new Row(row.seq(), row.group(), now.plus(mail.progress().delay()), mail));
+            rows.computeIfPresent(
+                    mail.id(),
+                    (id, row) -> new Row(
+                            row.seq(),
+                            row.group(),
+                            row.bulk(),
+                            now.plus(mail.progress().delay()),
+                            mail));
         }
     }
 

@@ -1,0 +1,45 @@
+package dev.bookpost.domain.outbox;
+
+import static java.util.Objects.requireNonNullElse;
+
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An email that an application wrote itself, as opposed to one that Bookpost renders from a template.
+ *
+ * @param mime a complete message in Base64, which replaces all other fields
+ */
+@NullMarked
+public record MessageContent(
+        @Nullable String from,
+        @Nullable String fromName,
+        @Nullable String replyTo,
+        @Nullable String subject,
+        @Nullable String text,
+        @Nullable String html,
+        List<Header> headers,
+        List<Attachment> attachments,
+        @Nullable String mime) {
+
+    /** Stored payloads can leave out the lists. */
+    public MessageContent {
+        headers = List.copyOf(requireNonNullElse(headers, List.of()));
+        attachments = List.copyOf(requireNonNullElse(attachments, List.of()));
+    }
+
+    /** A custom header. */
+    public record Header(String name, String value) {}
+
+    /** An attached file, with its content in Base64. */
+    public record Attachment(String name, String contentType, String base64) {}
+
+    /** The stored form. Its only key tells it apart from the payloads of templates, whatever the email's kind. */
+    public record Payload(MessageContent message) {}
+
+    /** Whether the email's payload has this form. */
+    public static boolean isPayloadOf(Mail mail) {
+        return mail.contents().startsWith("{\"message\":");
+    }
+}

@@ -1,0 +1,19 @@
+package example.spring;
+
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+import org.jspecify.annotations.NullMarked;
+
+@Entity
+@NullMarked
+class Member {
+
+    @Id
+    String email = "";
+
+    Member() {}
+
+    Member(String email) {
+        this.email = email;
+    }
+}

@@ -1,0 +1,1 @@
+create table member (email text primary key);

@@ -1,0 +1,61 @@
+package dev.bookpost.outbox;
+
+import dev.bookpost.domain.outbox.TrackedMail;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import javax.sql.DataSource;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Sends an email if and only if the transaction that enqueued it commits. Delivery is at least once. It is thread-safe.
+ *
+ * <pre>{@code
+ * MailOutbox outbox = MailOutbox.builder(dataSource).smtp(server).from("hello@shop.example").start();
+ * outbox.enqueue(connection, OutgoingEmail.to(address).subject("Welcome").text(body).reference("user:42"));
+ * }</pre>
+ */
+@NullMarked
+public interface MailOutbox extends AutoCloseable {
+
+    /** Begins to configure an outbox in the PostgreSQL database of this data source. */
+    static MailOutboxBuilder builder(DataSource dataSource) {
+        return new MailOutboxBuilder(dataSource);
+    }
+
+    /**
+     * Stores the email in the connection's open transaction. It does not commit, and never contacts the mail server.
+     *
+     * @return the email's id, or the id of the first email with the same deduplication key
+     * @throws IllegalArgumentException if the email is invalid or too large; the transaction stays usable
+     * @throws IllegalStateException if the connection is in auto-commit mode
+     */
+    UUID enqueue(Connection connection, OutgoingEmail email) throws SQLException;
+
+    /** Cancels an email in the connection's transaction. Returns false if it is in flight, finished or unknown. */
+    boolean withdraw(Connection connection, UUID id) throws SQLException;
+
+    /** Returns the state and the latest attempts of a committed email, for as long as its history is kept. */
+    Optional<TrackedMail> status(UUID id);
+
+    /** Returns the committed emails with this reference, oldest first. */
+    List<TrackedMail> findByReference(String reference);
+
+    /**
+     * Gives a dead email new attempts. Returns false if it is not dead, has expired, goes to a suppressed address, or
+     * has a later email in its group.
+     */
+    boolean requeue(UUID id);
+
+    /** Looks for due emails now instead of at the next poll. Calling it after a commit saves up to a second. */
+    void wakeUp();
+
+    /** Sends everything that is due on the calling thread, and returns how many were sent. It is meant for tests. */
+    int sendDue();
+
+    /** Waits about 30 seconds at most for sends in flight. All other emails stay queued. */
+    @Override
+    void close();
+}

@@ -1,0 +1,71 @@
+package dev.bookpost.outbox;
+
+import dev.bookpost.smtp.outbox.OAuthTokens;
+import dev.bookpost.smtp.outbox.Relay;
+import dev.bookpost.smtp.outbox.SmtpOptions;
+import java.util.Objects;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The address, encryption and credentials of an SMTP or IMAP server. It is immutable. Certificates are always verified. */
+@NullMarked
+public final class MailServer {
+
+    private final Relay relay;
+    private final SmtpOptions options;
+
+    private MailServer(Relay relay, SmtpOptions options) {
+        this.relay = relay;
+        this.options = options;
+    }
+
+    private static MailServer of(String host, int port, Relay.Security security) {
+        EmailLimits.require(
+                !host.isBlank() && port > 0 && port <= 65_535,
+                "A mail server needs a host, and a port from 1 to 65535");
+        return new MailServer(new Relay(host, port, security, null, null), SmtpOptions.DEFAULT);
+    }
+
+    /** Requires STARTTLS, usually on port 587. */
+    public static MailServer startTls(String host, int port) {
+        return of(host, port, Relay.Security.STARTTLS);
+    }
+
+    /** Uses TLS from the start, usually on port 465 for SMTP and 993 for IMAP. */
+    public static MailServer tls(String host, int port) {
+        return of(host, port, Relay.Security.TLS);
+    }
+
+    /** Uses no encryption. Choose this only for a server on the same machine or a trusted network. */
+    public static MailServer unencrypted(String host, int port) {
+        return of(host, port, Relay.Security.NONE);
+    }
+
+    /** Authenticates with a password. */
+    public MailServer login(String user, String password) {
+        return new MailServer(account(user, Objects.requireNonNull(password, "password")), options);
+    }
+
+    /** Authenticates with XOAUTH2. */
+    public MailServer oauth(String user, OAuthTokens tokens) {
+        return new MailServer(account(user, null), options.withOAuth(tokens));
+    }
+
+    /** Trusts the certificates of this context instead of the JVM's. */
+    public MailServer trusting(SSLContext tls) {
+        return new MailServer(relay, options.withTls(tls));
+    }
+
+    private Relay account(String user, @Nullable String password) {
+        return new Relay(relay.host(), relay.port(), relay.security(), Objects.requireNonNull(user, "user"), password);
+    }
+
+    Relay relay() {
+        return relay;
+    }
+
+    SmtpOptions options() {
+        return options;
+    }
+}

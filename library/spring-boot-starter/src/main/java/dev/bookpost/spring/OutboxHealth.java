@@ -1,0 +1,75 @@
+package dev.bookpost.spring;
+
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.outbox.PostgresMailOutbox;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** The health of the outbox. A mail server outage only shows in the details, because a restart would not fix it. */
+@NullMarked
+record OutboxHealth(String status, Map<String, Object> details) {
+
+    static OutboxHealth of(MailOutbox outbox) {
+        if (!(outbox instanceof PostgresMailOutbox postgres)) {
+            return new OutboxHealth("UNKNOWN", Map.of());
+        }
+        if (postgres.isStuck()) {
+            return new OutboxHealth("DOWN", Map.of("dispatcher", "stuck"));
+        }
+        try {
+            MailDesk.Stats stats = postgres.stats();
+            return new OutboxHealth(
+                    "UP",
+                    Map.of(
+                            "mailServer",
+                            stats.relay().state(),
+                            "paused",
+                            stats.paused(),
+                            "due",
+                            stats.due(),
+                            "dead",
+                            stats.dead(),
+                            "oldestDueSeconds",
+                            stats.oldestDueSeconds()));
+        } catch (RuntimeException e) {
+            return new OutboxHealth("DOWN", Map.of("database", "unavailable"));
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(org.springframework.boot.actuate.health.HealthIndicator.class)
+    static class Boot3 {
+
+        @Bean
+        @ConditionalOnMissingBean(name = "mailOutboxHealthIndicator")
+        org.springframework.boot.actuate.health.HealthIndicator mailOutboxHealthIndicator(MailOutbox outbox) {
+            return () -> {
+                OutboxHealth health = of(outbox);
+                return org.springframework.boot.actuate.health.Health.status(health.status())
+                        .withDetails(health.details())
+                        .build();
+            };
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(org.springframework.boot.health.contributor.HealthIndicator.class)
+    static class Boot4 {
+
+        @Bean
+        @ConditionalOnMissingBean(name = "mailOutboxHealthIndicator")
+        org.springframework.boot.health.contributor.HealthIndicator mailOutboxHealthIndicator(MailOutbox outbox) {
+            return () -> {
+                OutboxHealth health = of(outbox);
+                return org.springframework.boot.health.contributor.Health.status(health.status())
+                        .withDetails(health.details())
+                        .build();
+            };
+        }
+    }
+}

@@ -1,0 +1,135 @@
+package dev.bookpost.spring;
+
+import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.outbox.OutgoingEmail;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import javax.sql.DataSource;
+import org.jspecify.annotations.NullMarked;
+import org.springframework.jdbc.UncategorizedSQLException;
+import org.springframework.jdbc.core.ConnectionCallback;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.transaction.IllegalTransactionStateException;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** Enqueues emails in the current Spring transaction, whether JPA or JDBC manages it. */
+@NullMarked
+public class TransactionalOutbox {
+
+    private final MailOutbox outbox;
+    private final DataSource dataSource;
+    private final JdbcTemplate jdbc;
+
+    /** Takes the data source that the application's transaction manager uses. */
+    public TransactionalOutbox(MailOutbox outbox, DataSource dataSource) {
+        this.outbox = outbox;
+        this.dataSource = unwrap(dataSource);
+        jdbc = new JdbcTemplate(this.dataSource);
+    }
+
+    /** The outbox commits its own work, so it must never be handed the connection of the caller's transaction. */
+    static DataSource unwrap(DataSource dataSource) {
+        return dataSource instanceof TransactionAwareDataSourceProxy proxy
+                ? Objects.requireNonNull(proxy.getTargetDataSource())
+                : dataSource;
+    }
+
+    /**
+     * Enqueues the email and returns its id. Sending starts as soon as the transaction commits.
+     *
+     * @throws IllegalTransactionStateException if there is no transaction on the outbox's data source
+     */
+    public UUID enqueue(OutgoingEmail email) {
+        return inCurrentTransaction(connection -> outbox.enqueue(connection, email));
+    }
+
+    /** Cancels an email in the current transaction. Returns false if it is in flight, finished or unknown. */
+    public boolean withdraw(UUID id) {
+        return inCurrentTransaction(connection -> outbox.withdraw(connection, id));
+    }
+
+    private <T> T inCurrentTransaction(ConnectionCallback<T> work) {
+        if (!isTransactionOpen() || !TransactionSynchronizationManager.hasResource(dataSource)) {
+            throw new IllegalTransactionStateException("There is no transaction on the outbox's DataSource. Call this"
+                    + " from a @Transactional method, so that the email commits with your other changes.");
+        }
+        T result = Objects.requireNonNull(jdbc.execute(work));
+        TransactionSynchronizationManager.registerSynchronization(
+                new WakeUp(DataSourceUtils.getConnection(dataSource)));
+        return result;
+    }
+
+    private static boolean isTransactionOpen() {
+        return TransactionSynchronizationManager.isActualTransactionActive()
+                && TransactionSynchronizationManager.isSynchronizationActive();
+    }
+
+    /** Existing code also sends outside transactions, in read-only ones and after a commit. Those commit at once. */
+    void enqueueAnywhere(List<OutgoingEmail> emails) {
+        if (isTransactionOpen()
+                && !TransactionSynchronizationManager.isCurrentTransactionReadOnly()
+                && !isCommitted()) {
+            emails.forEach(this::enqueue);
+            return;
+        }
+        try (Connection connection = dataSource.getConnection()) {
+            boolean autoCommit = connection.getAutoCommit();
+            connection.setAutoCommit(false);
+            try {
+                for (OutgoingEmail email : emails) {
+                    outbox.enqueue(connection, email);
+                }
+                connection.commit();
+            } finally {
+                connection.rollback(); // does nothing after the commit
+                connection.setAutoCommit(autoCommit);
+            }
+        } catch (SQLException e) {
+            throw new UncategorizedSQLException("Enqueueing an email", null, e);
+        }
+        outbox.wakeUp();
+    }
+
+    /** Hibernate turns auto-commit back on before Spring runs its afterCommit callbacks. */
+    private boolean isCommitted() {
+        return TransactionSynchronizationManager.hasResource(dataSource)
+                && Boolean.TRUE.equals(jdbc.execute(Connection::getAutoCommit));
+    }
+
+    private final class WakeUp implements TransactionSynchronization {
+
+        private final Connection connection;
+        private boolean enqueuedBeforeCommit;
+
+        WakeUp(Connection connection) {
+            this.connection = connection;
+        }
+
+        @Override
+        public void beforeCompletion() {
+            enqueuedBeforeCommit = true;
+        }
+
+        @Override
+        public void afterCompletion(int status) {
+            if (status != STATUS_COMMITTED) {
+                return;
+            }
+            try {
+                // Work done in an afterCommit callback is on the same connection, and nothing else would commit it.
+                if (!enqueuedBeforeCommit && !connection.getAutoCommit()) {
+                    connection.commit();
+                }
+            } catch (SQLException e) {
+                throw new UncategorizedSQLException("Committing an email", null, e);
+            }
+            outbox.wakeUp();
+        }
+    }
+}

@@ -1,0 +1,176 @@
+package dev.bookpost.testkit;
+
+import dev.bookpost.application.outbox.DispatchObserver;
+import dev.bookpost.application.outbox.DispatcherSettings;
+import dev.bookpost.application.outbox.SendDueUseCase;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MailGateway;
+import dev.bookpost.domain.outbox.MailProgress;
+import dev.bookpost.domain.outbox.MailRules;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.NewMail;
+import dev.bookpost.domain.outbox.NewMessage;
+import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.References;
+import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.outbox.OutgoingEmail;
+import dev.bookpost.smtp.outbox.MessageComposer;
+import java.sql.Connection;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A {@link MailOutbox} for unit tests, with the real validation and retry rules and no database. It ignores the
+ * connection, so a rollback does not remove an email. Nothing is sent until {@link #sendDue} is called.
+ */
+@NullMarked
+public final class InMemoryMailOutbox implements MailOutbox {
+
+    private static final MailRules RULES = new MailRules(Duration.ofMinutes(1), 3, Duration.ofMinutes(1));
+
+    private record Entry(UUID id, int seq, NewMessage message, Instant enqueuedAt) {}
+
+    private final InMemoryOutbox store;
+    private final MailGateway gateway;
+    private final Map<UUID, Entry> entries = new LinkedHashMap<>();
+    private final Map<String, UUID> byDedupKey = new HashMap<>();
+    private final Map<UUID, Instant> finishedAt = new HashMap<>();
+
+    /** Takes the gateway to send to, and the time at which the outbox's clock stands until {@link #advance}. */
+    public InMemoryMailOutbox(MailGateway gateway, Instant now) {
+        this.gateway = gateway;
+        store = new InMemoryOutbox(now);
+    }
+
+    /** Moves the clock forward, which makes scheduled emails and retries due. */
+    public void advance(Duration time) {
+        store.advance(time);
+    }
+
+    @Override
+    public synchronized UUID enqueue(@Nullable Connection connection, OutgoingEmail email) {
+        NewMessage message = email.validated();
+        String key = message.dedupKey();
+        return key == null ? add(message) : byDedupKey.computeIfAbsent(key, unused -> add(message));
+    }
+
+    private UUID add(NewMessage message) {
+        UUID reference =
+                Optional.ofNullable(message.reference()).map(References::toId).orElseGet(UUID::randomUUID);
+        NewMail mail = new NewMail(
+                message.kind(),
+                reference,
+                message.group(),
+                message.recipient(),
+                Locale.ENGLISH,
+                message.content(),
+                message.dueAt(),
+                message.expiresAt(),
+                message.bulk());
+        UUID id = store.add(mail, MessageComposer.write(message.content()));
+        entries.put(id, new Entry(id, entries.size(), message, store.now()));
+        return id;
+    }
+
+    @Override
+    public synchronized boolean withdraw(@Nullable Connection connection, UUID id) {
+        boolean isUnfinished = entries.containsKey(id) && !finishedAt.containsKey(id);
+        if (isUnfinished) {
+            setState(id, MailState.WITHDRAWN);
+            finishedAt.put(id, store.now());
+        }
+        return isUnfinished;
+    }
+
+    @Override
+    public synchronized boolean requeue(UUID id) {
+        Entry entry = entries.get(id);
+        if (entry == null || store.get(id).progress().state() != MailState.DEAD) {
+            return false;
+        }
+        Mail mail = store.get(id);
+        String group = entry.message().group();
+        boolean isExpired = mail.expiresAt() != null && mail.expiresAt().isBefore(store.now());
+        boolean isSuperseded = group != null
+                && entries.values().stream()
+                        .anyMatch(other -> other.seq() > entry.seq()
+                                && group.equals(other.message().group()));
+        if (isExpired || isSuperseded || mail.progress().reason() == Reason.NO_SUCH_ADDRESS) {
+            return false;
+        }
+        setState(id, MailState.PENDING);
+        return true;
+    }
+
+    private void setState(UUID id, MailState state) {
+        store.save(List.of(store.get(id).with(new MailProgress(state, null, null, Duration.ZERO, 0, null, false))));
+    }
+
+    @Override
+    public synchronized Optional<TrackedMail> status(UUID id) {
+        return Optional.ofNullable(entries.get(id)).map(this::track);
+    }
+
+    @Override
+    public synchronized List<TrackedMail> findByReference(String reference) {
+        return entries.values().stream()
+                .filter(entry -> reference.equals(entry.message().reference()))
+                .map(this::track)
+                .toList();
+    }
+
+    private TrackedMail track(Entry entry) {
+        Mail mail = store.get(entry.id());
+        MailProgress progress = mail.progress();
+        return new TrackedMail(
+                mail.id(),
+                entry.seq(),
+                mail.kind(),
+                mail.reference(),
+                entry.message().group(),
+                mail.recipient(),
+                mail.locale(),
+                progress.state(),
+                progress.reason(),
+                progress.attempts(),
+                progress.uncertain(),
+                entry.enqueuedAt(),
+                progress.state() == MailState.PENDING ? store.nextAttemptAt(mail.id()) : null,
+                finishedAt.get(mail.id()),
+                mail.log(),
+                null,
+                mail.dueAt(),
+                entry.message().reference());
+    }
+
+    @Override
+    public synchronized int sendDue() {
+        int sent =
+                new SendDueUseCase(store, gateway, RULES, DispatcherSettings.DEFAULT, new DispatchObserver() {}).run();
+        for (UUID id : entries.keySet()) {
+            MailState state = store.get(id).progress().state();
+            if (state != MailState.PENDING && state != MailState.DEAD) {
+                finishedAt.putIfAbsent(id, store.now());
+            }
+        }
+        return sent;
+    }
+
+    /** Does nothing, because there is no background thread. */
+    @Override
+    public void wakeUp() {}
+
+    /** Does nothing, because there is nothing to release. */
+    @Override
+    public void close() {}
+}

@@ -1,0 +1,172 @@
+package dev.bookpost.tests.library;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bookpost.bootstrap.Cli;
+import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.TestDatabase;
+import dev.bookpost.tests.delivery.MockProvider;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.assertj.core.api.Assertions;
+import org.jooq.impl.DSL;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the examples as processes of their own, on the packaged jars. It needs the package phase. */
+@Tag("slow")
+class ExamplesTest {
+
+    private static final Path EXAMPLES = Path.of("../library/examples");
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    @TempDir
+    Path folder;
+
+    private final MockProvider provider = new MockProvider();
+    private final String url = TestDatabase.createEmpty("example" + System.nanoTime());
+    private Process process;
+
+    private interface SignUp {
+        boolean succeeds(String address) throws IOException;
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        if (process != null) {
+            process.destroyForcibly().onExit().join();
+        }
+        provider.close();
+    }
+
+    @Test
+    void plain_jdbc() throws IOException {
+        check(java("-cp", "jdbc/target/classes:jdbc/target/dependency/*", "example.jdbc.SignUp"), this::type);
+    }
+
+    @Test
+    void spring_boot_3() throws IOException {
+        check(java("-jar", "spring-boot3/target/spring-boot3-example-1.jar"), this::type);
+    }
+
+    @Test
+    @Tag("full")
+    void spring_boot_4() throws IOException {
+        check(java("-jar", "spring/target/spring-example-1.jar"), this::type);
+    }
+
+    @Test
+    void psql() throws IOException {
+        Cli.on(url, "migrate", "--outbox-schema", "bookpost").succeeded();
+        ProcessBuilder serve = Cli.process(
+                "128m",
+                "serve",
+                "--outbox-schema=bookpost",
+                "--roles=dispatcher",
+                "--db-url=" + url,
+                "--smtp-host=127.0.0.1",
+                "--smtp-port=" + provider.relay().port(),
+                "--smtp-security=none",
+                "--mail-from=hello@shop.example");
+        check(
+                serve,
+                address -> new ProcessBuilder(
+                                        "psql",
+                                        "-X",
+                                        "-v",
+                                        "address=" + address,
+                                        "-f",
+                                        "psql/sign-up.sql",
+                                        url.substring("jdbc:".length()))
+                                .directory(EXAMPLES.toFile())
+                                .start()
+                                .onExit()
+                                .join()
+                                .exitValue()
+                        == 0);
+    }
+
+    @Test
+    void the_jar_has_no_booking_code_and_nothing_that_can_clash() throws IOException {
+        File[] jars = EXAMPLES.resolve("jdbc/target/dependency").toFile().listFiles();
+        assertThat(jars)
+                .extracting(File::getName)
+                .noneMatch(name -> name.matches("(jooq|flyway|jackson|logback|kafka|domain).*"));
+        try (ZipFile jar = new ZipFile(Stream.of(jars)
+                .filter(file -> file.getName().startsWith("bookpost"))
+                .findAny()
+                .orElseThrow())) {
+            assertThat(jar.stream().map(ZipEntry::getName).filter(name -> name.matches(".*\\.(class|sql)")))
+                    .allMatch(name -> name.startsWith("dev/bookpost/"))
+                    .filteredOn(name -> !name.contains("/shaded/"))
+                    .noneMatch(name -> name.matches("(?i).*(booking|member|studio).*"));
+        }
+    }
+
+    private void check(ProcessBuilder application, SignUp signUp) throws IOException {
+        process = application
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("log").toFile())
+                .start();
+        try (var db = DSL.using(url)) {
+            assertThat(signUp.succeeds("ann@mail.example")).isTrue();
+            assertThat(signUp.succeeds("ann@mail.example")).as("a duplicate").isFalse();
+            await(() -> db.fetch("select id from bookpost.email_outbox").isEmpty());
+
+            provider.answer("MAIL", "421 4.3.2 Unavailable");
+            assertThat(signUp.succeeds("bob@mail.example"))
+                    .as("during an outage")
+                    .isTrue();
+            await(() -> db.fetch("select id from bookpost.email_outbox where log <> '[]'")
+                    .isNotEmpty());
+
+            process.destroyForcibly().onExit().join();
+            provider.answer("MAIL", null);
+            db.execute("update bookpost.email_outbox set next_attempt_at = now()"); // ends any lease
+            process = application.start();
+            await(() -> db.fetch("select id from bookpost.email_outbox").isEmpty());
+        }
+        assertThat(provider.recipients()).containsExactly("ann@mail.example", "bob@mail.example");
+    }
+
+    private ProcessBuilder java(String... arguments) {
+        ProcessBuilder builder = new ProcessBuilder(
+                System.getProperty("java.home") + "/bin/java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
+        builder.command().addAll(List.of(arguments));
+        builder.environment().put("DATABASE_URL", url);
+        builder.environment().put("SMTP_PORT", String.valueOf(provider.relay().port()));
+        return builder.directory(EXAMPLES.toFile());
+    }
+
+    private boolean type(String address) throws IOException {
+        int before = answers().size();
+        process.outputWriter(UTF_8).append(address).append('\n').flush();
+        await(() -> answers().size() > before);
+        return answers().getLast().startsWith("Signed up");
+    }
+
+    private List<String> answers() {
+        return log().lines()
+                .filter(line -> line.matches("(Signed up|Rolled back) .*"))
+                .toList();
+    }
+
+    private void await(BooleanSupplier condition) {
+        Eventually.within(TIMEOUT, () -> !process.isAlive() || condition.getAsBoolean());
+        assertThat(process.isAlive()).as(this::log).isTrue();
+    }
+
+    private String log() {
+        return Assertions.contentOf(folder.resolve("log").toFile(), UTF_8);
+    }
+}

@@ -1,0 +1,120 @@
+package dev.bookpost.tests.library;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.spring.MailOutboxAutoConfiguration;
+import dev.bookpost.spring.TransactionalOutbox;
+import dev.bookpost.tests.Eventually;
+import java.util.Map;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.actuate.health.HealthIndicator;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.mail.SimpleMailMessage;
+import org.springframework.mail.javamail.JavaMailSender;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+class SpringStarterTest extends HostApplication {
+
+    private AnnotationConfigApplicationContext context;
+    private TransactionTemplate transaction;
+    private JavaMailSender sender;
+
+    @BeforeEach
+    void startSpring() {
+        HikariDataSource dataSource = new HikariDataSource();
+        dataSource.setJdbcUrl(DATABASE_URL);
+        dataSource.setMaximumPoolSize(3);
+        dataSource.setAutoCommit(false); // nothing is committed by accident
+        Map<String, Object> properties = Map.of(
+                "spring.mail.host",
+                "127.0.0.1",
+                "spring.mail.port",
+                provider.relay().port(),
+                "bookpost.outbox.mail-sender",
+                "true",
+                "bookpost.outbox.poll-interval",
+                "1h");
+        context = new AnnotationConfigApplicationContext();
+        context.getEnvironment().getPropertySources().addFirst(new MapPropertySource("test", properties));
+        context.registerBean(DataSource.class, () -> dataSource);
+        context.register(MailOutboxAutoConfiguration.class);
+        context.refresh();
+        transaction = new TransactionTemplate(new DataSourceTransactionManager(dataSource));
+        sender = context.getBean(JavaMailSender.class);
+    }
+
+    @AfterEach
+    void stopSpring() {
+        context.close();
+    }
+
+    private static SimpleMailMessage message(String recipient) {
+        SimpleMailMessage message = new SimpleMailMessage();
+        message.setFrom("Shop <sales@shop.example>");
+        message.setTo(recipient);
+        message.setSubject("Welcome");
+        message.setText("Hello");
+        return message;
+    }
+
+    @Test
+    void each_recipient_is_tracked_and_bcc_stays_hidden() {
+        provider.script =
+                (stage, argument) -> stage.equals("RCPT") && argument.startsWith("cc") ? "550 5.1.1 Unknown" : null;
+        SimpleMailMessage message = message(ANN);
+        message.setCc("cc@mail.example");
+        message.setBcc("hidden@mail.example", ANN);
+        transaction.executeWithoutResult(status -> sender.send(message));
+        Eventually.until(() -> provider.accepted.size() == 2 && outbox.stats().dead() == 1);
+        assertThat(provider.recipients()).containsExactlyInAnyOrder(ANN, "hidden@mail.example");
+        assertThat(provider.accepted).allSatisfy(copy -> {
+            assertThat(copy.sender()).isEqualTo("sales@shop.example");
+            assertThat(copy.source()).contains("Cc: cc@mail.example", "Hello").doesNotContain("hidden");
+        });
+        assertThat(context.getBean(HealthIndicator.class).health().toString()).contains("UP", "dead=1");
+    }
+
+    @Test
+    void a_rollback_or_a_transaction_on_another_data_source_stores_nothing() {
+        transaction.executeWithoutResult(status -> {
+            sender.send(message(ANN));
+            status.setRollbackOnly();
+        });
+        TransactionTemplate other = new TransactionTemplate(new DataSourceTransactionManager(pool));
+        assertThatThrownBy(() -> other.executeWithoutResult(status -> sender.send(message(ANN))))
+                .hasMessageContaining("no transaction");
+        assertThatThrownBy(() -> context.getBean(TransactionalOutbox.class).enqueue(welcome(ANN)))
+                .hasMessageContaining("@Transactional");
+        assertThat(db.fetch("select id from bookpost.email")).isEmpty();
+    }
+
+    @Test
+    void existing_code_can_send_outside_a_writable_transaction() {
+        sender.send(message("none@mail.example"));
+        transaction.executeWithoutResult(
+                status -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                    @Override
+                    public void afterCommit() {
+                        sender.send(message("commit@mail.example"));
+                    }
+
+                    @Override
+                    public void afterCompletion(int outcome) {
+                        sender.send(message("completion@mail.example"));
+                    }
+                }));
+        transaction.setReadOnly(true);
+        transaction.executeWithoutResult(status -> sender.send(message("read-only@mail.example")));
+        Eventually.until(() -> provider.accepted.size() == 4);
+        assertThat(provider.recipients()).doesNotHaveDuplicates();
+    }
+}
