@@ -9,17 +9,11 @@ import dev.bookpost.domain.booking.Studio.Letterhead;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.persistence.Json;
-import jakarta.mail.Message.RecipientType;
-import jakarta.mail.MessagingException;
-import jakarta.mail.Session;
-import jakarta.mail.internet.MimeMessage;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
-import java.util.Properties;
 import java.util.UUID;
 
 /** The mails that are sent: confirmations of a booking. */
@@ -35,7 +29,6 @@ final class Sample {
             BookingState.confirmed(Instant.EPOCH), "민지", "김서연 개인 레슨", "스튜디오 C, 3층", SEOUL, SEOUL,
             Slot.of(START, Duration.ofMinutes(50)), null, START.minus(Duration.ofHours(12)), null);
     static final String JSON = Json.write(CONTENTS).data();
-    private static final Session SESSION = Session.getInstance(new Properties());
 
     private Sample() {}
 
@@ -46,17 +39,4 @@ final class Sample {
                 null, List.of());
     }
 
-    /** 1.9 kB with its headers. */
-    static MimeMessage plain(Mail mail) throws IOException {
-        try {
-            MimeMessage message = new MimeMessage(SESSION);
-            message.setFrom(SENDER.value());
-            message.setRecipients(RecipientType.TO, mail.recipient());
-            message.setSubject("Your booking is confirmed");
-            message.setText("Your booking is confirmed. See you soon.\r\n".repeat(38));
-            return message;
-        } catch (MessagingException e) {
-            throw new IOException(e);
-        }
-    }
 }

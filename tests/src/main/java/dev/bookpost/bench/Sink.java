@@ -6,9 +6,12 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 
 /** A relay that accepts every mail and forgets it. Its clients must wait for each answer. */
 final class Sink {
@@ -16,9 +19,13 @@ final class Sink {
     private final ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
     private final ExecutorService threads = Executors.newCachedThreadPool(Thread.ofPlatform().daemon().factory());
     private final AtomicInteger accepted = new AtomicInteger();
+    private final Duration latency;
+    private volatile long firstAcceptedAt;
     private volatile long lastAcceptedAt;
 
-    Sink() throws IOException {
+    /** @param latency how long it takes to accept one email */
+    Sink(Duration latency) throws IOException {
+        this.latency = latency;
         threads.submit(() -> {
             while (true) {
                 Socket client = server.accept();
@@ -33,11 +40,24 @@ final class Sink {
 
     /** Waits for so many mails, and returns when the last was accepted, on the clock of {@link System#nanoTime}. */
     long await(int mails) throws InterruptedException {
+        long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(10);
         while (accepted.get() < mails) {
+            if (System.nanoTime() > deadline) {
+                throw new IllegalStateException("Only " + accepted + " of " + mails + " emails arrived");
+            }
             Thread.sleep(5);
         }
-        accepted.set(0);
+        accepted.addAndGet(-mails);
         return lastAcceptedAt;
+    }
+
+    long firstAcceptedAt() {
+        return firstAcceptedAt;
+    }
+
+    /** Returns how many emails arrived that nobody has waited for. */
+    int surplus() {
+        return accepted.get();
     }
 
     private Void serve(Socket client) throws IOException {
@@ -51,8 +71,11 @@ final class Sink {
             String end = new String(received, Math.max(0, size - 5), Math.min(5, size), US_ASCII);
             if (end.endsWith(mail ? "\r\n.\r\n" : "\r\n")) {
                 if (mail) {
+                    LockSupport.parkNanos(latency.toNanos());
                     lastAcceptedAt = System.nanoTime();
-                    accepted.incrementAndGet();
+                    if (accepted.incrementAndGet() == 1) {
+                        firstAcceptedAt = lastAcceptedAt;
+                    }
                 }
                 mail = !mail && received[0] == 'D'; // DATA
                 answer(client, mail ? "354 go on" : "250 accepted");

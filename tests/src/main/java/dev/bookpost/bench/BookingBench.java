@@ -1,0 +1,141 @@
+package dev.bookpost.bench;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Many members booking at the same moment. Their emails are sent meanwhile. */
+@NullMarked
+final class BookingBench {
+
+    private static final int CONNECTIONS = 64;
+    private static final int MEMBERS = 5_000;
+    private static final int SEATS = 20;
+    private static final int WARM_UP_ROUNDS = 3;
+
+    private record Round(double reads, double refusals, double accepted, double idleMillis, double busyMillis) {}
+
+    private final Installation site;
+    private final int port;
+    private final long millis;
+    private final Instant firstHour;
+    private final List<UUID> rooms;
+    private final AtomicInteger bookings = new AtomicInteger();
+
+    private BookingBench(BenchRun run, Installation site) throws IOException {
+        this.site = site;
+        millis = run.size(4_000);
+        site.addMembers(MEMBERS);
+        rooms = Stream.generate(() -> site.addResource(1)).limit(31).toList();
+        firstHour = site.sql
+                .fetchSingle("select now() + interval '3 days'")
+                .get(0, Instant.class)
+                .truncatedTo(ChronoUnit.HOURS);
+        port = site.serve();
+    }
+
+    static void rush(BenchRun run) throws IOException, ExecutionException, InterruptedException {
+        try (Installation site = new Installation(run, Duration.ZERO)) {
+            BookingBench bench = new BookingBench(run, site);
+            List<Round> rounds = new ArrayList<>();
+            for (int round = 1 - WARM_UP_ROUNDS; round <= run.rounds(); round++) {
+                run.progress(round > 0 ? "round " + round : "warming up");
+                rounds.add(bench.round());
+            }
+            rounds.subList(0, WARM_UP_ROUNDS).clear();
+            run.report(
+                    "Signed-in reads per second",
+                    rounds.stream().map(Round::reads).toList());
+            run.report(
+                    "Refusals for a full class, with 20 winners, against reads",
+                    rounds.stream()
+                            .map(round -> round.refusals() / round.reads())
+                            .toList());
+            run.report(
+                    "Booking another room during the rush, median against idle",
+                    rounds.stream()
+                            .map(round -> round.busyMillis() / round.idleMillis())
+                            .toList());
+            run.report(
+                    "Accepted bookings across 31 rooms, against reads",
+                    rounds.stream()
+                            .map(round -> round.accepted() / round.reads())
+                            .toList());
+        }
+    }
+
+    private Round round() throws ExecutionException, InterruptedException {
+        site.sql.execute("analyze");
+        Load reads = new Load(port, CONNECTIONS, millis, (http, i) -> http.send(i + 1, "GET /api/members/me", ""))
+                .await(200);
+        Load idle = bookFreeRooms(1, millis / 4).await(201);
+        String popular = request(site.addResource(SEATS), 0);
+        Load rush = new Load(port, CONNECTIONS, millis, (http, i) -> http.send(i + 1, "POST /api/bookings", popular));
+        Load busy = bookFreeRooms(1, millis).await(201);
+        BenchRun.check(rush.await(201, 409).millis(201).size() == SEATS, "The class does not have exactly 20 winners");
+        Load accepted = bookFreeRooms(CONNECTIONS, millis).await(201);
+        return new Round(
+                reads.perSecond(200),
+                rush.perSecond(409),
+                accepted.perSecond(201),
+                idle.medianMillis(201),
+                busy.medianMillis(201));
+    }
+
+    static void overload(BenchRun run) throws IOException, ExecutionException, InterruptedException {
+        try (Installation site = new Installation(run, Duration.ZERO)) {
+            BookingBench bench = new BookingBench(run, site);
+            run.progress("warming up");
+            bench.bookFreeRooms(CONNECTIONS, 3 * bench.millis).await(201, 503);
+            int before = site.sink.surplus();
+            run.progress("800 connections");
+            Load load = new Load(bench.port, 800, 2 * bench.millis, (http, i) -> {
+                        int status = bench.bookFreeRoom(http);
+                        LockSupport.parkNanos(
+                                status == 201 ? 0 : TimeUnit.SECONDS.toNanos(1)); // a client that backs off
+                        return status;
+                    })
+                    .await(201, 503);
+            run.report(
+                    "Emails sent during the overload, per accepted booking",
+                    List.of((site.sink.surplus() - before)
+                            / (double) load.millis(201).size()));
+            run.report("Milliseconds until a 201", load.millis(201));
+            if (load.millis(503).isEmpty()) {
+                run.progress("no request was refused");
+            } else {
+                run.report(
+                        "Milliseconds until a 503",
+                        load.millis(503).stream().map(time -> time - 1_000).toList());
+            }
+        }
+    }
+
+    private Load bookFreeRooms(int connections, long time) {
+        return new Load(port, connections, time, (http, i) -> bookFreeRoom(http));
+    }
+
+    private int bookFreeRoom(HttpConnection http) throws IOException {
+        int number = bookings.getAndIncrement();
+        return http.send(
+                1 + number % MEMBERS,
+                "POST /api/bookings",
+                request(rooms.get(number % rooms.size()), number / rooms.size()));
+    }
+
+    private String request(UUID resource, int hour) {
+        Instant start = firstHour.plus(Duration.ofHours(hour));
+        return "{\"resourceId\": \"%s\", \"start\": \"%s\", \"end\": \"%s\"}"
+                .formatted(resource, start, start.plus(Duration.ofMinutes(50)));
+    }
+}

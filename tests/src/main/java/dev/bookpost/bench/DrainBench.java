@@ -1,0 +1,140 @@
+package dev.bookpost.bench;
+
+import dev.bookpost.application.outbox.DispatcherSettings;
+import dev.bookpost.bootstrap.KafkaServer;
+import dev.bookpost.domain.outbox.MailGateway;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.NullMarked;
+
+/** How fast {@code serve} sends a backlog of booking confirmations. */
+@NullMarked
+final class DrainBench {
+
+    private static final int BATCH = 20_000;
+
+    private DrainBench() {}
+
+    static void drain(BenchRun run) throws IOException, InterruptedException {
+        int emails = run.size(BATCH);
+        try (Installation site = new Installation(run, Duration.ZERO)) {
+            SchedulerPeer peer = new SchedulerPeer(site);
+            MailGateway gateway = site.bookingGateway();
+            run.progress("warming up the peers");
+            sendDirectly(site, gateway, emails);
+            peer.drain(gateway, emails);
+            site.serve();
+            run.progress("first emails after a start");
+            double cold = sendBacklog(site, emails);
+            sendBacklog(site, 2 * emails);
+            List<Double> warm = new ArrayList<>();
+            List<Double> scheduler = new ArrayList<>();
+            List<Double> direct = new ArrayList<>();
+            for (int round = 1; round <= run.rounds(); round++) {
+                run.progress("round " + round);
+                warm.add(sendBacklog(site, emails));
+                scheduler.add(peer.drain(gateway, emails));
+                direct.add(sendDirectly(site, gateway, emails));
+            }
+            run.report("Emails per second, warm", warm);
+            run.reportRatio("against db-scheduler", warm, scheduler);
+            run.reportRatio("against our client with no database", warm, direct);
+            run.report(
+                    "First batch after a start, against warm",
+                    warm.stream().map(rate -> cold / rate).toList());
+        }
+    }
+
+    static void snapshot(BenchRun run) throws IOException, InterruptedException, SQLException {
+        int emails = run.size(BATCH);
+        try (Installation site = new Installation(run, Duration.ZERO)) {
+            site.serve();
+            run.progress("warming up");
+            sendBacklog(site, 3 * emails);
+            double before = sendBacklog(site, emails);
+            double third;
+            try (Connection backup = site.pool.getConnection()) {
+                backup.setAutoCommit(false);
+                DSL.using(backup)
+                        .execute("set transaction isolation level repeatable read; select count(*) from email");
+                run.progress("three batches under a snapshot");
+                sendBacklog(site, emails);
+                sendBacklog(site, emails);
+                third = sendBacklog(site, emails);
+            }
+            run.report(
+                    "Third batch under a snapshot, against none before and after",
+                    List.of(third / before, third / sendBacklog(site, emails)));
+        }
+    }
+
+    static void scale(BenchRun run) throws IOException, InterruptedException {
+        try (Installation site = new Installation(run, Duration.ofMillis(50))) {
+            compareOneAndFour(run, site, "dispatchers", "--roles=dispatcher");
+            Path folder = Files.createTempDirectory("bookpost-bench");
+            try (KafkaServer kafka = KafkaServer.start(folder)) {
+                String brokers = "--kafka-bootstrap=" + kafka.address();
+                site.serve("--roles=publisher", brokers);
+                compareOneAndFour(run, site, "Kafka consumers", "--roles=consumer", brokers);
+            }
+            try (Stream<Path> files = Files.walk(folder)) {
+                for (Path file : files.toList().reversed()) {
+                    Files.delete(file);
+                }
+            }
+        }
+    }
+
+    private static void compareOneAndFour(BenchRun run, Installation site, String name, String... options)
+            throws IOException, InterruptedException {
+        run.progress(name + ": one, then four");
+        site.serve(options);
+        sendBacklog(site, run.size(300));
+        double one = sendBacklog(site, run.size(800));
+        for (int i = 1; i < 4; i++) {
+            site.serve(options);
+        }
+        sendBacklog(site, run.size(3_000));
+        double four = sendBacklog(site, run.size(6_000));
+        site.stopProcesses();
+        BenchRun.check(site.sink.surplus() == 0, "Some emails were sent twice");
+        run.report("Four " + name + " against one, with no duplicates", List.of(four / one));
+    }
+
+    private static double sendBacklog(Installation site, int emails) throws InterruptedException {
+        site.sql.execute("update outbox_control set paused_since = now()");
+        site.enqueue(emails);
+        site.sql.execute("vacuum analyze email_outbox");
+        site.sql.execute("checkpoint");
+        site.sql.execute("update outbox_control set paused_since = null");
+        return rate(site, "email_outbox", emails);
+    }
+
+    private static double sendDirectly(Installation site, MailGateway gateway, int emails) throws InterruptedException {
+        try (ExecutorService senders = Executors.newFixedThreadPool(DispatcherSettings.DEFAULT.senders())) {
+            IntStream.range(0, emails).forEach(i -> senders.execute(() -> gateway.send(Sample.mail(Sample.JSON))));
+            return rate(site, "scheduled_tasks", emails);
+        }
+    }
+
+    /** Returns emails per second, from the first accepted email until the last result has been written. */
+    static double rate(Installation site, String table, int emails) throws InterruptedException {
+        site.sink.await(emails);
+        while (site.sql.fetchExists(DSL.table(table))) {
+            TimeUnit.MILLISECONDS.sleep(1);
+        }
+        return emails * 1e9 / (System.nanoTime() - site.sink.firstAcceptedAt());
+    }
+}

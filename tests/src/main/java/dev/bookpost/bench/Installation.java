@@ -1,0 +1,149 @@
+package dev.bookpost.bench;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.application.outbox.DispatcherSettings;
+import dev.bookpost.bootstrap.Main;
+import dev.bookpost.db.Migrations;
+import dev.bookpost.domain.outbox.MailGateway;
+import dev.bookpost.smtp.BookpostComposer;
+import dev.bookpost.smtp.outbox.Composer;
+import dev.bookpost.smtp.outbox.Relay;
+import dev.bookpost.smtp.outbox.SmtpMailGateway;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jooq.DSLContext;
+import org.jooq.SQLDialect;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.NullMarked;
+
+/** A database, a mail server and any number of real {@code serve} processes, with default settings and a 256 MB heap. */
+@NullMarked
+final class Installation implements AutoCloseable {
+
+    private static final String ADD_MAILS = """
+            insert into email_outbox
+                (kind, version, reference, group_key, recipient, locale, payload, next_attempt_at, dead, reason)
+            select 'booking-confirmed', 1, id, id, 'minji@mail.example', 'ko', cast(? as jsonb),
+                   now() + cast(? as interval), reason is not null, reason
+            from (select gen_random_uuid() as id, cast(? as text) as reason from generate_series(1, ?)) as mail""";
+
+    final HikariDataSource pool = new HikariDataSource();
+    final DSLContext sql = DSL.using(pool, SQLDialect.POSTGRES);
+    final Sink sink;
+    private final List<Process> processes = new CopyOnWriteArrayList<>();
+
+    Installation(BenchRun run, Duration mailServerLatency) throws IOException {
+        String name = "bench" + System.nanoTime();
+        DSL.using(run.server().dataSource("postgres"), SQLDialect.POSTGRES)
+                .createDatabase(name)
+                .execute();
+        pool.setJdbcUrl(run.server().url(name));
+        Migrations.migrate(pool);
+        sink = new Sink(mailServerLatency);
+        Runtime.getRuntime().addShutdownHook(new Thread(this::stopProcesses));
+    }
+
+    /** Starts a process and returns its HTTP port once it is ready. {@code -Dbench.jvm} adds a JVM option, such as a profiler. */
+    int serve(String... options) throws IOException {
+        int port;
+        try (ServerSocket free = new ServerSocket(0)) {
+            port = free.getLocalPort();
+        }
+        List<String> command =
+                new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-Xmx256m", "-XX:+UseSerialGC"));
+        Optional.ofNullable(System.getProperty("bench.jvm")).ifPresent(command::add);
+        command.addAll(List.of(
+                "-cp",
+                System.getProperty("java.class.path"),
+                Main.class.getName(),
+                "serve",
+                "--db-url=" + pool.getJdbcUrl(),
+                "--http-port=" + port,
+                "--public-url=http://localhost:" + port,
+                "--smtp-host=localhost",
+                "--smtp-security=none",
+                "--smtp-port=" + sink.port(),
+                "--mail-from=" + Sample.SENDER.value(),
+                "--secret-key=a-key-that-is-only-used-for-benchmarks",
+                "--throttle-factor=10000"));
+        command.addAll(List.of(options));
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().keySet().removeIf(name -> name.startsWith("BOOKPOST_"));
+        Process process = builder.start();
+        processes.add(process);
+        StringBuilder output = new StringBuilder();
+        BufferedReader lines = process.inputReader(UTF_8);
+        for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+            if (line.matches("Bookpost +at .*")) {
+                Thread.ofPlatform()
+                        .daemon()
+                        .start(() -> lines.lines()
+                                .filter(text -> text.contains("ERROR"))
+                                .forEach(System.err::println));
+                return port;
+            }
+            output.append(line).append('\n');
+        }
+        throw new IOException("serve did not start:\n" + output);
+    }
+
+    MailGateway gateway(Composer composer) {
+        Relay relay = new Relay("localhost", sink.port(), Relay.Security.NONE, null, null);
+        return new SmtpMailGateway(relay, Sample.SENDER, composer, DispatcherSettings.DEFAULT.sendDeadline());
+    }
+
+    MailGateway bookingGateway() {
+        return gateway(
+                new BookpostComposer(Sample.SENDER, Sample.SENDER.domain(), "https://hangang.example", () -> null));
+    }
+
+    void enqueue(int emails) {
+        sql.execute(ADD_MAILS, Sample.JSON, "0", null, emails);
+    }
+
+    void addLaterAndDeadEmails(int each) {
+        sql.execute(ADD_MAILS, "{}", "1 year", null, each);
+        sql.execute(ADD_MAILS, "{}", "0", "REFUSED", each);
+    }
+
+    /** Adds members whose session tokens are their numbers. Number 0 is an operator. */
+    void addMembers(int count) {
+        sql.execute("""
+                insert into member (id, email, name, locale, time_zone, email_confirmed, role)
+                select md5('member' || i)::uuid, i || '@mail.example', 'Member ' || i, 'en', 'UTC', true,
+                       case i when 0 then 'OPERATOR' else 'MEMBER' end
+                from generate_series(0, ?) i""", count);
+        sql.execute("""
+                insert into member_token (digest, member_id, purpose, about, expires_at)
+                select sha256(i::text::bytea), md5('member' || i)::uuid, 'SESSION', 'bench', now() + interval '1 day'
+                from generate_series(0, ?) i""", count);
+    }
+
+    /** Adds a resource that can be booked at every full hour. */
+    UUID addResource(int capacity) {
+        return sql.fetchSingle("""
+                insert into resource (names, time_zone, capacity, lengths, every_minutes)
+                values ('{"en": "Room"}', 'UTC', ?, '{50}', 60) returning id""", capacity).get(0, UUID.class);
+    }
+
+    void stopProcesses() {
+        processes.forEach(process -> process.toHandle().destroy());
+        processes.forEach(process -> process.onExit().join());
+        processes.clear();
+    }
+
+    @Override
+    public void close() {
+        stopProcesses();
+        pool.close();
+    }
+}

@@ -1,0 +1,131 @@
+package dev.bookpost.bench;
+
+import dev.bookpost.application.outbox.ClaimEmailsUseCase;
+import dev.bookpost.application.outbox.DispatchObserver;
+import dev.bookpost.application.outbox.Dispatcher;
+import dev.bookpost.application.outbox.DispatcherSettings;
+import dev.bookpost.domain.outbox.MailRules;
+import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.outbox.OutgoingEmail;
+import dev.bookpost.persistence.Database;
+import dev.bookpost.smtp.outbox.MessageComposer;
+import dev.bookpost.testkit.FakeGateway;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Single steps of the outbox, measured inside this JVM. */
+@NullMarked
+final class OutboxBench {
+
+    private static final MailRules RULES = new MailRules(Duration.ofMinutes(1), 3, Duration.ofMinutes(1));
+    private static final DispatchObserver NO_OBSERVER = new DispatchObserver() {};
+    private static final String ADD_FINISHED = """
+            insert into email_history (id, seq, kind, reference, group_key, recipient, locale, enqueued_at, due_at,
+                                       attempt_count, uncertain, state, log)
+            select id, 0, 'booking-confirmed', id, id, 'minji@mail.example', 'ko', now(), now(), 0, false, 'SENT', '[]'
+            from (select gen_random_uuid() as id from generate_series(1, ?)) as mail""";
+    private static final String PLAIN_INSERT = """
+            insert into bookpost.email_outbox (kind, version, reference, recipient, locale, payload)
+            values ('email', 2, gen_random_uuid(), ?, 'en', ?::jsonb)""";
+
+    private OutboxBench() {}
+
+    static void latency(BenchRun run) throws IOException, InterruptedException {
+        try (Installation site = new Installation(run, Duration.ZERO);
+                Dispatcher dispatcher = new Dispatcher(
+                        new Database(site.pool).outboxTransactions(),
+                        site.bookingGateway(),
+                        RULES,
+                        DispatcherSettings.DEFAULT,
+                        NO_OBSERVER)) {
+            dispatcher.start();
+            site.enqueue(run.size(10_000));
+            site.sink.await(run.size(10_000));
+            List<Double> millis = new ArrayList<>();
+            for (int i = 0; i < run.size(500); i++) {
+                TimeUnit.MILLISECONDS.sleep(20); // until the dispatcher is idle again
+                site.enqueue(1);
+                long committedAt = System.nanoTime();
+                dispatcher.wakeUp();
+                millis.add((site.sink.await(1) - committedAt) / 1e6);
+            }
+            run.report("Milliseconds from commit to accepted, when idle", millis);
+        }
+    }
+
+    static void claims(BenchRun run) throws IOException {
+        try (Installation empty = new Installation(run, Duration.ZERO);
+                Installation crowded = new Installation(run, Duration.ZERO)) {
+            int others = run.size(1_000_000);
+            run.progress("adding %,d each of dead, finished and scheduled emails".formatted(others));
+            crowded.addLaterAndDeadEmails(others);
+            crowded.sql.execute(ADD_FINISHED, others);
+            for (Installation site : List.of(empty, crowded)) {
+                site.enqueue(200 * DispatcherSettings.DEFAULT.batch());
+                site.sql.execute("vacuum analyze");
+            }
+            run.report(
+                    "A claim among them, against none",
+                    Stream.generate(() -> timeClaim(crowded) / timeClaim(empty))
+                            .limit(200)
+                            .toList());
+        }
+    }
+
+    private static double timeClaim(Installation site) {
+        long begin = System.nanoTime();
+        new ClaimEmailsUseCase(new Database(site.pool).outboxTransactions(), new FakeGateway(), RULES, NO_OBSERVER)
+                .claimDue(DispatcherSettings.DEFAULT.batch());
+        return (System.nanoTime() - begin) / 1e6;
+    }
+
+    static void enqueue(BenchRun run) throws IOException, SQLException {
+        try (Installation site = new Installation(run, Duration.ZERO);
+                MailOutbox outbox = MailOutbox.builder(site.pool)
+                        .from(Sample.SENDER.value())
+                        .build();
+                Connection connection = site.pool.getConnection()) {
+            connection.setAutoCommit(false);
+            List<Double> ratios = new ArrayList<>();
+            for (int round = 0; round <= run.rounds(); round++) {
+                ratios.add(compareWithInsert(outbox, connection, run.size(3_000)));
+            }
+            run.report(
+                    "Library enqueue and commit, against a plain INSERT and commit", ratios.subList(1, ratios.size()));
+        }
+    }
+
+    private static double compareWithInsert(MailOutbox outbox, Connection connection, int times) throws SQLException {
+        Supplier<OutgoingEmail> email = () -> OutgoingEmail.to("ann@mail.example")
+                .subject("Welcome")
+                .text("Thanks for signing up. ".repeat(20))
+                .reference("user:42");
+        String payload = MessageComposer.write(email.get().validated().content());
+        List<Double> library = new ArrayList<>();
+        List<Double> plain = new ArrayList<>();
+        for (int i = 0; i < times; i++) {
+            long begin = System.nanoTime();
+            outbox.enqueue(connection, email.get());
+            connection.commit();
+            long middle = System.nanoTime();
+            try (PreparedStatement insert = connection.prepareStatement(PLAIN_INSERT)) {
+                insert.setString(1, "ann@mail.example");
+                insert.setString(2, payload);
+                insert.executeUpdate();
+            }
+            connection.commit();
+            plain.add((System.nanoTime() - middle) / 1e6);
+            library.add((middle - begin) / 1e6);
+        }
+        return BenchRun.median(library) / BenchRun.median(plain);
+    }
+}
