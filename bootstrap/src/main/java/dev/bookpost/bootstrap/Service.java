@@ -34,7 +34,6 @@ final class Service {
         }
         Service service = new Service(settings);
         Runtime.getRuntime().addShutdownHook(new Thread(service.running::close));
-        settings.applyConsoleDefaults();
         if (settings.embedded) {
             service.embedDatabase(sample);
             service.embedKafka();

@@ -153,6 +153,7 @@ public final class Settings extends DatabaseSettings {
 
     /** @return whether the service can start; if not, it has said why */
     boolean check() {
+        applyConsoleDefaults();
         if (publicUrl != null) {
             publicUrl = publicUrl.replaceFirst("/+$", "");
         }
@@ -170,8 +171,8 @@ public final class Settings extends DatabaseSettings {
     }
 
     /** An embedded outbox has no links in its emails, and a console alone sends nothing, so fewer settings are needed. */
-    void applyConsoleDefaults() {
-        if (outboxSchema == null) {
+    private void applyConsoleDefaults() {
+        if (outboxSchema == null || embedded) {
             return;
         }
         publicUrl = requireNonNullElse(publicUrl, "http://localhost:" + httpPort);
