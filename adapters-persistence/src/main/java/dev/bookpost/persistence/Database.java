@@ -16,12 +16,14 @@ import dev.bookpost.persistence.booking.JooqResourceRepository;
 import dev.bookpost.persistence.jdbc.JdbcTransactions;
 import dev.bookpost.persistence.member.JooqMemberRepository;
 import dev.bookpost.persistence.outbox.AesPayloadCipher;
+import dev.bookpost.persistence.outbox.ClaimCursor;
 import dev.bookpost.persistence.outbox.JooqAlertRepository;
 import dev.bookpost.persistence.outbox.JooqBounceRepository;
 import dev.bookpost.persistence.outbox.JooqMailDesk;
 import dev.bookpost.persistence.outbox.JooqOutbox;
 import dev.bookpost.persistence.outbox.JooqOutboxRepository;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import javax.sql.DataSource;
@@ -72,10 +74,11 @@ public record Database(DataSource dataSource, String schema) {
     }
 
     public OutboxTransactions outboxTransactions() {
+        ClaimCursor cursor = new ClaimCursor();
         return new OutboxTransactions() {
             @Override
             public <R> R call(Function<OutboxRepository, R> work) {
-                return inTransaction(db -> work.apply(new JooqOutboxRepository(db)));
+                return inTransaction(db -> work.apply(new JooqOutboxRepository(db, cursor, Set.of())));
             }
         };
     }

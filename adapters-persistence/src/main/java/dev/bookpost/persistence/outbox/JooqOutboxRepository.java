@@ -36,21 +36,28 @@ import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.JSONB;
+import org.jooq.Record;
 import org.jooq.impl.DSL;
 import org.jooq.impl.SQLDataType;
 import org.jooq.types.DayToSecond;
 
-public record JooqOutboxRepository(DSLContext db, Set<String> skippedDomains) implements OutboxRepository {
+public record JooqOutboxRepository(DSLContext db, ClaimCursor cursor, Set<String> skippedDomains)
+        implements OutboxRepository {
 
     private static final TypeReference<List<Attempt>> ATTEMPTS = new TypeReference<>() {};
+    private static final Field<Instant> READ_AT = currentInstant().as("read_at");
+    private static final Field<Boolean> SUPPRESSED = field(exists(selectOne()
+            .from(EMAIL_SUPPRESSION)
+            .where(EMAIL_SUPPRESSION.RECIPIENT.eq(EMAIL_OUTBOX.RECIPIENT))))
+            .as("suppressed");
 
     public JooqOutboxRepository(DSLContext db) {
-        this(db, Set.of());
+        this(db, new ClaimCursor(), Set.of());
     }
 
     @Override
     public OutboxRepository skippingDomains(Set<String> domains) {
-        return new JooqOutboxRepository(db, domains);
+        return new JooqOutboxRepository(db, cursor, domains);
     }
 
     @Override
@@ -60,9 +67,9 @@ public record JooqOutboxRepository(DSLContext db, Set<String> skippedDomains) im
         if (!skippedDomains.isEmpty()) {
             ready = ready.and(DSL.splitPart(EMAIL_OUTBOX.RECIPIENT, "@", 2).notIn(skippedDomains));
         }
-        List<Mail> mails = new ArrayList<>(lock(ready.and(not(EMAIL_OUTBOX.BULK)), limit));
+        List<Mail> mails = new ArrayList<>(lockNext(ready, false, limit));
         if (mails.size() < limit) {
-            mails.addAll(lock(ready.and(EMAIL_OUTBOX.BULK), limit - mails.size()));
+            mails.addAll(lockNext(ready, true, limit - mails.size()));
         }
         return mails;
     }
@@ -94,14 +101,21 @@ public record JooqOutboxRepository(DSLContext db, Set<String> skippedDomains) im
                 .and(EMAIL_OUTBOX.VERSION.le(NewMail.VERSION));
     }
 
+    private List<Mail> lockNext(Condition ready, boolean bulk, int limit) {
+        return toMails(cursor.next(bulk, limit, position -> lockRows(ready.and(position), limit)));
+    }
+
     private List<Mail> lock(Condition condition, int limit) {
-        Field<Instant> readAt = currentInstant().as("read_at");
-        Field<Boolean> suppressed = field(exists(selectOne()
-                        .from(EMAIL_SUPPRESSION)
-                        .where(EMAIL_SUPPRESSION.RECIPIENT.eq(EMAIL_OUTBOX.RECIPIENT))))
-                .as("suppressed");
+        return toMails(lockRows(condition, limit));
+    }
+
+    private static List<Mail> toMails(List<Record> rows) {
+        return rows.stream().map(row -> toMail(row.into(EMAIL_OUTBOX), row.get(READ_AT), row.get(SUPPRESSED))).toList();
+    }
+
+    private List<Record> lockRows(Condition condition, int limit) {
         return db.select(EMAIL_OUTBOX.fields())
-                .select(readAt, suppressed)
+                .select(READ_AT, SUPPRESSED)
                 .from(EMAIL_OUTBOX)
                 .where(condition)
                 .and(notExists(selectOne().from(OUTBOX_CONTROL).where(OUTBOX_CONTROL.PAUSED_SINCE.isNotNull())))
@@ -110,7 +124,7 @@ public record JooqOutboxRepository(DSLContext db, Set<String> skippedDomains) im
                 .forUpdate()
                 .of(EMAIL_OUTBOX)
                 .skipLocked()
-                .fetch(row -> toMail(row.into(EMAIL_OUTBOX), row.get(readAt), row.get(suppressed)));
+                .fetch();
     }
 
     static Condition isFirstOfItsGroup() {

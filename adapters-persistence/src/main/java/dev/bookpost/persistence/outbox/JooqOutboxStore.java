@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -42,6 +43,7 @@ public final class JooqOutboxStore implements OutboxTransactions {
     private final JdbcTransactions transactions;
     private final Settings qualifiedNames;
     private final String insert;
+    private final ClaimCursor cursor = new ClaimCursor();
 
     public JooqOutboxStore(DataSource dataSource, String schema) {
         transactions = new JdbcTransactions(dataSource, schema);
@@ -55,7 +57,7 @@ public final class JooqOutboxStore implements OutboxTransactions {
 
     @Override
     public <R> R call(Function<OutboxRepository, R> work) {
-        return transactions.call(db -> work.apply(new JooqOutboxRepository(db)));
+        return transactions.call(db -> work.apply(new JooqOutboxRepository(db, cursor, Set.of())));
     }
 
     /** Runs an operator's query or action in a transaction of its own. */

@@ -15,6 +15,7 @@ import dev.bookpost.domain.outbox.MailFlow;
 import dev.bookpost.domain.outbox.PayloadCipher;
 import dev.bookpost.persistence.outbox.AesPayloadCipher;
 import dev.bookpost.testkit.FakeGateway;
+import dev.bookpost.tests.Eventually;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,5 +92,18 @@ class UseCasesTest extends OutboxFixture {
         start(new DecryptingGateway(gateway, cipher, MINUTE));
         await(1, "state = 'SENT'");
         assertThat(gateway.given()).extracting(Mail::contents).containsExactly("{\"token\": \"s3cret\"}");
+    }
+
+    @Test
+    void a_late_commit_is_found_while_a_backlog_is_being_claimed() {
+        enqueue(500, "backlog.example");
+        ClaimEmailsUseCase claim =
+                new ClaimEmailsUseCase(database.outboxTransactions(), new FakeGateway(), rules, observer);
+        claim.claimDue(1);
+        enqueue(1, "late.example");
+        db.execute("update email_outbox set next_attempt_at = '2000-01-01' where recipient = '1@late.example'");
+        Eventually.until(
+                () -> claim.claimDue(1).leased().getFirst().mail().recipient().equals("1@late.example"));
+        assertThat(count("state = 'SENDING'")).isLessThan(200);
     }
 }
