@@ -56,7 +56,8 @@ public final class Bookpost implements AutoCloseable {
         DeliveryService delivery = new DeliveryService(settings, database, running);
         delivery.addDispatchers(gateway == null ? delivery.smtpGateway(composer) : gateway, metrics);
 
-        Transactions transactions = database.transactions(delivery::wakeUp, new AesPayloadCipher(settings.secretKey));
+        Transactions transactions = new LimitedTransactions(
+                database.transactions(delivery::wakeUp, new AesPayloadCipher(settings.secretKey)), settings.dbPoolSize);
         BookingService bookings =
                 sendsOnly ? null : new BookingService(settings, transactions, composer, clock, running);
         if (bookings != null) {

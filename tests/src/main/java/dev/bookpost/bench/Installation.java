@@ -58,8 +58,7 @@ final class Installation implements AutoCloseable {
         try (ServerSocket free = new ServerSocket(0)) {
             port = free.getLocalPort();
         }
-        List<String> command =
-                new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-Xmx256m", "-XX:+UseSerialGC"));
+        List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-Xmx256m"));
         Optional.ofNullable(System.getProperty("bench.jvm")).ifPresent(command::add);
         command.addAll(List.of(
                 "-cp",

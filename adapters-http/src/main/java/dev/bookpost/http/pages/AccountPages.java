@@ -57,10 +57,8 @@ public record AccountPages(Pages pages, LimitedMembers limited) {
 
     private void show(Context ctx, Form form) {
         Member member = pages.member(form.page());
-        long ahead = pages.useCases().bookings().visits(member).stream()
-                .filter(visit -> visit.booking().isAhead(form.page().now()))
-                .count();
-        boolean refused = pages.useCases().accounts().mails(member).reversed().stream()
+        long ahead = pages.useCases().bookings().upcoming(member).size();
+        boolean refused = pages.useCases().accounts().latestMails(member).stream()
                 .map(mail -> Look.of(mail, form.page().now()))
                 .filter(EnumSet.of(Look.SENT, Look.REFUSED)::contains)
                 .findFirst()

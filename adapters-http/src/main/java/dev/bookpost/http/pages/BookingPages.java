@@ -1,5 +1,6 @@
 package dev.bookpost.http.pages;
 
+import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.booking.Bookings.Visit;
 import dev.bookpost.application.booking.Resources.Offer;
 import dev.bookpost.domain.Refusal;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 /** What members have booked, where its mails are, and what they can still change. */
 public record BookingPages(Pages pages) {
@@ -119,16 +121,18 @@ public record BookingPages(Pages pages) {
 
     private void list(Context ctx) {
         Page page = pages.page(ctx);
-        List<Booked> all = pages.useCases().bookings().visits(pages.member(page)).stream()
+        Function<List<Visit>, List<Booked>> toRows = visits -> visits.stream()
                 .map(visit -> Booked.of(pages, Form.of(page, ctx), visit, List.of()))
                 .toList();
-        List<Booked> past = all.reversed().stream().filter(booked -> !booked.isAhead()).toList();
-        Optional<Offer> next = !all.isEmpty() ? Optional.empty() : pages.useCases().resources().offers().stream()
+        List<Visit> ahead = pages.useCases().bookings().upcoming(pages.member(page));
+        Bookings.PastVisits past = pages.useCases().bookings()
+                .past(pages.member(page), ctx.queryParam("past") == null ? PAST_SHOWN : Integer.MAX_VALUE);
+        boolean hasAny = !ahead.isEmpty() || past.total() > 0;
+        Optional<Offer> next = hasAny ? Optional.empty() : pages.useCases().resources().offers().stream()
                 .filter(offer -> offer.next().isPresent())
                 .min(Comparator.comparing(offer -> offer.next().get().slot().start()));
         pages.render(ctx, "bookings.jte", new MyBookings(
-                page, all.stream().filter(Booked::isAhead).toList(),
-                ctx.queryParam("past") == null ? past.stream().limit(PAST_SHOWN).toList() : past, past.size(), next));
+                page, toRows.apply(ahead), toRows.apply(past.latest()), past.total(), next));
     }
 
     private void calendar(Context ctx) {

@@ -35,8 +35,7 @@ public record ResourcePages(Pages pages) {
         Map<String, List<Offer>> sections = pages.useCases().resources().offers().stream()
                 .collect(groupingBy(offer -> page.text(offer.resource().section()), LinkedHashMap::new, toList()));
         Optional<Booked> ahead = page.member().stream()
-                .flatMap(member -> pages.useCases().bookings().visits(member).stream())
-                .filter(visit -> visit.booking().isAhead(page.now()))
+                .flatMap(member -> pages.useCases().bookings().upcoming(member).stream())
                 .findFirst()
                 .map(visit -> Booked.of(pages, Form.of(page, ctx), visit, List.of()));
         boolean needsSetup = sections.isEmpty() && pages.useCases().firstRun().isNeeded();

@@ -1,7 +1,6 @@
 package dev.bookpost.persistence.booking;
 
 import static dev.bookpost.persistence.generated.Tables.*;
-import static org.jooq.Records.mapping;
 import static org.jooq.impl.DSL.*;
 
 import dev.bookpost.domain.Faults;
@@ -98,6 +97,23 @@ public record JooqBookingRepository(DSLContext db) implements BookingRepository 
     }
 
     @Override
+    public List<Booking> findPast(UUID memberId, Instant now, int limit) {
+        return db.selectFrom(BOOKING)
+                .where(BOOKING.MEMBER_ID.eq(memberId))
+                .andNot(IS_LIVE.and(BOOKING.ENDS_AT.gt(now)))
+                .orderBy(BOOKING.STARTS_AT.desc(), BOOKING.ID.desc())
+                .limit(limit)
+                .fetch(JooqBookingRepository::toBooking);
+    }
+
+    /** As a difference, because the total can be counted from an index alone. */
+    @Override
+    public int countPast(UUID memberId, Instant now) {
+        return db.fetchCount(BOOKING, BOOKING.MEMBER_ID.eq(memberId))
+                - countLive(new Filter(null, null, memberId, now, null));
+    }
+
+    @Override
     public List<Booking> findOverdue(UUID resourceId, Instant now, int limit) {
         return db.selectFrom(BOOKING)
                 .where(BOOKING.STATUS.eq(DSL.inline(Status.PENDING.name())))
@@ -163,7 +179,7 @@ public record JooqBookingRepository(DSLContext db) implements BookingRepository 
     }
 
     static Condition matches(Filter filter) {
-        return isNullOr(filter.status(), status -> BOOKING.STATUS.eq(status.name()))
+        return isNullOr(filter.status(), status -> BOOKING.STATUS.eq(DSL.inline(status.name())))
                 .and(isNullOr(filter.resourceId(), BOOKING.RESOURCE_ID::eq))
                 .and(isNullOr(filter.memberId(), BOOKING.MEMBER_ID::eq))
                 .and(isNullOr(filter.from(), BOOKING.ENDS_AT::gt))
@@ -176,14 +192,23 @@ public record JooqBookingRepository(DSLContext db) implements BookingRepository 
 
     @Override
     public Occupancy occupancy(Resource resource, Slot span) {
-        return new Occupancy(resource, db
-                .select(BOOKING.ID, BOOKING.UNIT, BOOKING.STARTS_AT, BOOKING.FREE_AGAIN_AT)
+        return occupancies(List.of(resource), span).getFirst();
+    }
+
+    @Override
+    public List<Occupancy> occupancies(List<Resource> resources, Slot span) {
+        Map<UUID, List<Taken>> taken = db
+                .select(BOOKING.ID, BOOKING.UNIT, BOOKING.STARTS_AT, BOOKING.FREE_AGAIN_AT, BOOKING.RESOURCE_ID)
                 .from(BOOKING)
-                .where(BOOKING.RESOURCE_ID.eq(resource.id()))
+                .where(BOOKING.RESOURCE_ID.in(resources.stream().map(Resource::id).toList()))
                 .and(IS_LIVE)
                 .and(BOOKING.FREE_AGAIN_AT.gt(span.start()))
                 .and(BOOKING.STARTS_AT.lt(span.end()))
-                .fetch(mapping((id, unit, start, end) -> new Taken(id, unit, new Slot(start, end)))));
+                .fetchGroups(BOOKING.RESOURCE_ID,
+                        row -> new Taken(row.value1(), row.value2(), new Slot(row.value3(), row.value4())));
+        return resources.stream()
+                .map(resource -> new Occupancy(resource, taken.getOrDefault(resource.id(), List.of())))
+                .toList();
     }
 
     /** @param freeAgainAt null: stays as it is */

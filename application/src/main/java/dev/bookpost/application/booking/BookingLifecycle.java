@@ -36,10 +36,16 @@ public final class BookingLifecycle {
 
     private final List<BookingListener> listeners;
     private final Clock clock;
+    private final BookingQueue queue = new BookingQueue();
 
     public BookingLifecycle(List<BookingListener> listeners, Clock clock) {
         this.listeners = List.copyOf(listeners);
         this.clock = clock;
+    }
+
+    /** Returns the queue in which new bookings wait before they open a transaction. */
+    BookingQueue queue() {
+        return queue;
     }
 
     /** Locks the resources and members of existing bookings. */

@@ -57,6 +57,13 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
         Access.toBook(actor, wish.memberId());
         String note = clean(wish.note(), LONGEST_NOTE, "note");
         UUID id = idOf(actor, wish);
+        return lifecycle().queue().book(
+                new BookingQueue.Request(wish.resourceId(), wish.slot(), actor.role(), window),
+                () -> book(actor, wish, window, id, note),
+                () -> wish.requestKey() != null && transactions.call(tx -> tx.bookings().find(id)).isPresent());
+    }
+
+    private Booking book(Member actor, Wish wish, BookingWindow window, UUID id, String note) {
         return takeTime(wish.slot(), tx -> {
             // Request keys belong to the actor, whose lock makes requests with the same key take turns.
             UUID keyOwner = wish.requestKey() == null ? wish.memberId() : actor.id();
@@ -64,7 +71,7 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
             Resource resource = asOffered(locks.resource(wish.resourceId()), actor, window);
             int request = Objects.hash(
                     wish.resourceId(), wish.memberId(), wish.slot().start(), wish.slot().end(), note);
-            Optional<Booking> earlier = tx.bookings().find(id);
+            Optional<Booking> earlier = wish.requestKey() == null ? Optional.empty() : tx.bookings().find(id);
             if (earlier.isPresent()) {
                 return earlier.filter(same -> same.request() == request)
                         .orElseThrow(() -> new Refusal(Code.IDEMPOTENCY_CONFLICT));
@@ -244,6 +251,29 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
 
     public List<Visit> visits(Member member) {
         return visits(member, new Filter(null, null, member.id(), null, null));
+    }
+
+    /** Returns the member's live bookings that have not ended, without reading their history. */
+    public List<Visit> upcoming(Member member) {
+        return transactions.call(tx -> toVisits(tx, tx.bookings().findAhead(member.id(), clock.instant()), member));
+    }
+
+    /** The latest of a member's ended, cancelled and failed bookings, and how many there are in all. */
+    public record PastVisits(List<Visit> latest, int total) {}
+
+    public PastVisits past(Member member, int limit) {
+        Instant now = clock.instant();
+        return transactions.call(tx -> new PastVisits(
+                toVisits(tx, tx.bookings().findPast(member.id(), now, limit), member),
+                tx.bookings().countPast(member.id(), now)));
+    }
+
+    private static List<Visit> toVisits(Transaction tx, List<Booking> bookings, Member member) {
+        Map<UUID, Resource> resources = new HashMap<>();
+        return bookings.stream()
+                .map(booking -> new Visit(
+                        booking, resources.computeIfAbsent(booking.resourceId(), tx.resources()::get), member))
+                .toList();
     }
 
     /** Members see their own only. */

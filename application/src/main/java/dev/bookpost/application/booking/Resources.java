@@ -198,9 +198,15 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
 
     public List<Offer> offers() {
         Instant now = clock.instant();
-        return transactions.call(tx -> tx.resources().list(false, EVERYTHING).items().stream()
-                .map(resource -> new Offer(resource, new FreeTimes(tx, resource, now).first()))
-                .toList());
+        Slot soon = Slot.of(now, Duration.ofDays(3));
+        return transactions.call(tx -> {
+            // One query answers for most resources. Only those with nothing free soon need one of their own.
+            List<Resource> resources = tx.resources().list(false, EVERYTHING).items();
+            return tx.bookings().occupancies(resources, soon).stream()
+                    .map(known -> new Offer(known.resource(),
+                            known.firstFreeWithin(soon).or(new FreeTimes(tx, known.resource(), now)::first)))
+                    .toList();
+        });
     }
 
     /**

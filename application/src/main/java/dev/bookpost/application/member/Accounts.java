@@ -20,6 +20,8 @@ import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.member.Token.Purpose;
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.TrackedMail;
 import java.time.Clock;
 import java.time.Duration;
@@ -27,6 +29,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -107,6 +110,13 @@ public record Accounts(
         return transactions.call(tx -> tx.outbox().about(references(tx, member)).stream()
                 .filter(mail -> !mail.kind().equals(BookingMails.TO_APPROVE))
                 .toList());
+    }
+
+    /** Returns the latest emails to the member's current address that were sent or failed, newest first. */
+    public List<TrackedMail> latestMails(Member member) {
+        Set<MailState> decided = Set.of(MailState.SENT, MailState.DEAD, MailState.DISCARDED);
+        MailDesk.Filter toMember = new MailDesk.Filter(null, List.of(member.email().value()), null, null);
+        return transactions.call(tx -> tx.mailDesk().list(decided, toMember, new Page.Request(null, 20))).items();
     }
 
     /** What mails to or about this member refer to. */

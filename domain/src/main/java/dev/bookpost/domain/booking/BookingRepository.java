@@ -74,4 +74,22 @@ public interface BookingRepository {
     default Optional<ReminderRefreshQueue> reminderRefreshQueue() {
         return Optional.empty();
     }
+
+    /** Returns a member's bookings that have ended or no longer hold a seat, latest first. */
+    default List<Booking> findPast(UUID memberId, Instant now, int limit) {
+        return List.copyOf(withMembers(new Filter(null, null, memberId, null, null)).keySet()).reversed().stream()
+                .filter(booking -> !booking.isAhead(now))
+                .limit(limit)
+                .toList();
+    }
+
+    /** Counts the bookings of {@link #findPast}. */
+    default int countPast(UUID memberId, Instant now) {
+        return findPast(memberId, now, Integer.MAX_VALUE).size();
+    }
+
+    /** Returns the {@link #occupancy} of several resources, in the same order. */
+    default List<Occupancy> occupancies(List<Resource> resources, Slot span) {
+        return resources.stream().map(resource -> occupancy(resource, span)).toList();
+    }
 }

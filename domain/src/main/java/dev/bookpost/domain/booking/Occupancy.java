@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.UUID;
@@ -38,6 +39,16 @@ public record Occupancy(Resource resource, List<Taken> taken) {
                 .map(slot -> new FreeSlot(slot, resource.capacity() - overlaps.peak(rules.withBreak(slot))))
                 .filter(free -> free.places() > 0)
                 .toList();
+    }
+
+    /** Returns the first free time of the shortest length in a period that starts now and whose bookings are known. */
+    public Optional<FreeSlot> firstFreeWithin(Slot period) {
+        TimeRules rules = resource.rules();
+        return LocalDate.ofInstant(period.start(), rules.zone())
+                .datesUntil(LocalDate.ofInstant(period.end(), rules.zone()))
+                .flatMap(day -> freeOn(day, day.plusDays(1), rules.shortestLength(), period.start()).stream())
+                .findFirst()
+                .filter(free -> !rules.withBreak(free.slot()).end().isAfter(period.end()));
     }
 
     /** Whether one more booking stays within the capacity at every moment of the slot and its break. */
