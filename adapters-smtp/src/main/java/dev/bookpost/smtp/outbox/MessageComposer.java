@@ -59,14 +59,16 @@ public final class MessageComposer implements EmailComposer {
 
     @Override
     public Optional<MimeMessage> prebuilt(Mail mail) throws IOException, MessagingException {
-        String mime = read(mail).mime();
+        MessageContent content = read(mail);
+        String mime = content.mime();
         if (mime == null) {
             return Optional.empty();
         }
         MimeMessage message = new MimeMessage(
                 SESSION, new ByteArrayInputStream(Base64.getDecoder().decode(mime)));
         if (message.getFrom() == null) {
-            message.setFrom(new InternetAddress(defaultSender(), senderName, UTF_8.name()));
+            Recipient from = senderOf(content);
+            message.setFrom(new InternetAddress(from.getAddress(), from.getName(), UTF_8.name()));
         }
         return Optional.of(message);
     }
@@ -74,11 +76,8 @@ public final class MessageComposer implements EmailComposer {
     @Override
     public Email describe(Mail mail) throws IOException {
         MessageContent content = read(mail);
-        Recipient from = content.from() == null
-                ? new Recipient(senderName, defaultSender(), null)
-                : new Recipient(content.fromName(), content.from(), null);
         EmailPopulatingBuilder email = EmailBuilder.startingBlank()
-                .from(from)
+                .from(senderOf(content))
                 .to(new Recipient(null, mail.recipient(), Message.RecipientType.TO))
                 .withSubject(content.subject())
                 .withPlainText(content.text())
@@ -103,10 +102,13 @@ public final class MessageComposer implements EmailComposer {
         return email.buildEmail();
     }
 
-    private String defaultSender() throws IOException {
+    private Recipient senderOf(MessageContent content) throws IOException {
+        if (content.from() != null) {
+            return new Recipient(content.fromName(), content.from(), null);
+        }
         if (sender == null) {
             throw new IOException("The email has no sender, and no default sender is configured");
         }
-        return sender.value();
+        return new Recipient(senderName, sender.value(), null);
     }
 }

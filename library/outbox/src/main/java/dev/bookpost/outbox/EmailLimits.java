@@ -73,7 +73,9 @@ final class EmailLimits {
     }
 
     static MessageContent.Header header(String name, String value) {
-        require(HEADER_NAME.matcher(name).matches(), "A header name must be 1 to 76 letters, digits or hyphens");
+        require(
+                HEADER_NAME.matcher(name).matches(),
+                "A header name must be 1 to 76 letters, digits, hyphens or underscores");
         require(!RESERVED_HEADER.matcher(name).matches(), name + " cannot be set as a custom header");
         return new MessageContent.Header(name, line(name, value, MAX_HEADER_VALUE));
     }

@@ -10,7 +10,7 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Sends an email if and only if the transaction that enqueued it commits. Delivery is at least once. It is thread-safe.
+ * Sends an email only if the transaction that enqueued it commits. Delivery is at least once. It is thread-safe.
  *
  * <pre>{@code
  * MailOutbox outbox = MailOutbox.builder(dataSource).smtp(server).from("hello@shop.example").start();
@@ -20,7 +20,10 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public interface MailOutbox extends AutoCloseable {
 
-    /** Begins to configure an outbox in the PostgreSQL database of this data source. */
+    /**
+     * Returns a builder for an outbox in this PostgreSQL database. Pass the pool itself, not a proxy that returns the
+     * current transaction's connection, because the outbox commits the connections that it borrows.
+     */
     static MailOutboxBuilder builder(DataSource dataSource) {
         return new MailOutboxBuilder(dataSource);
     }
@@ -44,7 +47,7 @@ public interface MailOutbox extends AutoCloseable {
     List<TrackedMail> findByReference(String reference);
 
     /**
-     * Gives a dead email new attempts. Returns false if it is not dead, has expired, goes to a suppressed address, or
+     * Retries a dead email. Returns false if it is not dead, has expired, goes to a suppressed address, or
      * has a later email in its group.
      */
     boolean requeue(UUID id);

@@ -16,7 +16,7 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Configures an outbox. Only {@link #smtp} or {@link #gateway} is required. */
+/** Configures an outbox. To send, it needs {@link #smtp} or {@link #gateway}. */
 @NullMarked
 public final class MailOutboxBuilder {
 
@@ -72,6 +72,7 @@ public final class MailOutboxBuilder {
     /** Sets the default sender. Without one, every email must name its own. */
     public MailOutboxBuilder from(String address) {
         from = EmailLimits.address("from", address);
+        fromName = null;
         return this;
     }
 
@@ -190,6 +191,10 @@ public final class MailOutboxBuilder {
                 time.toMillis() > 0 && time.toDays() <= 3_650,
                 name + " must be greater than zero and at most ten years");
         return time;
+    }
+
+    boolean usesSmtp() {
+        return smtp != null && gateway == null;
     }
 
     MailRules rules() {

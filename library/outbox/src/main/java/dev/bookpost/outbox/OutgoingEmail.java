@@ -14,8 +14,9 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -77,19 +78,28 @@ public final class OutgoingEmail {
         return copies;
     }
 
-    private static List<EmailAddress> addresses(String field, Address @Nullable [] addresses) {
-        return Stream.ofNullable(addresses)
-                .flatMap(Stream::of)
-                .map(address -> address instanceof InternetAddress internet ? internet.getAddress() : "")
-                .map(address -> EmailLimits.address(field, address))
-                .distinct()
-                .toList();
+    /** Replaces each group with its members. The common {@code undisclosed-recipients:;} has none. */
+    private static List<EmailAddress> addresses(String field, Address @Nullable [] addresses)
+            throws MessagingException {
+        Set<EmailAddress> mailboxes = new LinkedHashSet<>();
+        for (Address address : addresses == null ? new Address[0] : addresses) {
+            if (!(address instanceof InternetAddress internet)) {
+                throw new IllegalArgumentException(field + " must be an email address");
+            }
+            if (internet.isGroup()) {
+                mailboxes.addAll(addresses(field, internet.getGroup(true)));
+            } else {
+                mailboxes.add(EmailLimits.address(field, internet.getAddress()));
+            }
+        }
+        return List.copyOf(mailboxes);
     }
 
     /** Replaces the outbox's default sender. */
     public OutgoingEmail from(String address) {
         requireEditable();
         from = EmailLimits.address("from", address).value();
+        fromName = null;
         return this;
     }
 
@@ -188,7 +198,7 @@ public final class OutgoingEmail {
         return this;
     }
 
-    /** Sends this email after all other due emails, because nobody is waiting for it. */
+    /** Gives this email low priority, so that other due emails are sent first. */
     public OutgoingEmail bulk() {
         bulk = true;
         return this;

@@ -6,6 +6,7 @@ import dev.bookpost.db.schema.Migrator;
 import dev.bookpost.domain.outbox.BounceReport;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.NewMessage;
 import dev.bookpost.domain.outbox.References;
 import dev.bookpost.domain.outbox.TrackedMail;
@@ -50,7 +51,7 @@ public final class PostgresMailOutbox implements MailOutbox {
         observer = config.metrics == null ? new DispatchObserver() {} : config.metrics.observe(this::stats);
     }
 
-    /** Starts sending in the background, unless it already does. It can be started again after {@link #close}. */
+    /** Starts sending in the background, unless it is already running. It can be started again after {@link #close}. */
     public synchronized void start() {
         if (workers != null) {
             return;
@@ -67,16 +68,51 @@ public final class PostgresMailOutbox implements MailOutbox {
 
     @Override
     public UUID enqueue(Connection connection, OutgoingEmail email) throws SQLException {
-        NewMessage message = email.validated();
-        EmailLimits.require(
-                config.from != null || message.content().from() != null,
-                "The email has no sender. Set from(...) on the email, or a default sender on the outbox");
+        NewMessage message = withSender(email.validated());
         if (connection.getAutoCommit()) {
             throw new IllegalStateException(
                     "The connection is in auto-commit mode, so the email would be sent even if your"
                             + " other changes fail. Call setAutoCommit(false), and enqueue on the connection that makes them.");
         }
         return store.add(connection, message);
+    }
+
+    /**
+     * Stores the default sender for a custom gateway or another process, which would not know it. Over SMTP it is added
+     * when sending, so that correcting a rejected sender also corrects the queued emails.
+     */
+    private NewMessage withSender(NewMessage message) {
+        MessageContent content = message.content();
+        if (content.from() != null) {
+            return message;
+        }
+        if (config.from == null) {
+            throw new IllegalArgumentException(
+                    "The email has no sender. Set from(...) on the email, or a default sender on the outbox");
+        }
+        if (config.usesSmtp()) {
+            return message;
+        }
+        MessageContent withDefault = new MessageContent(
+                config.from.value(),
+                config.fromName,
+                content.replyTo(),
+                content.subject(),
+                content.text(),
+                content.html(),
+                content.headers(),
+                content.attachments(),
+                content.mime());
+        return new NewMessage(
+                message.recipient(),
+                withDefault,
+                message.kind(),
+                message.reference(),
+                message.group(),
+                message.dueAt(),
+                message.expiresAt(),
+                message.dedupKey(),
+                message.bulk());
     }
 
     @Override

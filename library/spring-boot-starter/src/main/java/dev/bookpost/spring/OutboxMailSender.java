@@ -63,7 +63,7 @@ final class OutboxMailSender implements JavaMailSender {
             for (MimeMessage message : mimeMessages) {
                 emails.addAll(OutgoingEmail.copiesOf(message));
             }
-            outbox.enqueueAnywhere(emails);
+            outbox.enqueueInCurrentOrNewTransaction(emails);
         } catch (IOException | MessagingException | IllegalArgumentException e) {
             throw new MailParseException("Could not enqueue the message: " + e.getMessage(), e);
         } catch (DataAccessException e) {

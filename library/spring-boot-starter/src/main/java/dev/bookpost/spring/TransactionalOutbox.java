@@ -6,6 +6,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
@@ -25,12 +26,14 @@ public class TransactionalOutbox {
     private final MailOutbox outbox;
     private final DataSource dataSource;
     private final JdbcTemplate jdbc;
+    private final ThreadConnection threadConnection;
 
     /** Takes the data source that the application's transaction manager uses. */
     public TransactionalOutbox(MailOutbox outbox, DataSource dataSource) {
         this.outbox = outbox;
         this.dataSource = unwrap(dataSource);
         jdbc = new JdbcTemplate(this.dataSource);
+        threadConnection = new ThreadConnection(this.dataSource);
     }
 
     /** The outbox commits its own work, so it must never be handed the connection of the caller's transaction. */
@@ -55,7 +58,7 @@ public class TransactionalOutbox {
     }
 
     private <T> T inCurrentTransaction(ConnectionCallback<T> work) {
-        if (!isTransactionOpen() || !TransactionSynchronizationManager.hasResource(dataSource)) {
+        if (!isTransactionOpen() || !threadConnection.isManaged()) {
             throw new IllegalTransactionStateException("There is no transaction on the outbox's DataSource. Call this"
                     + " from a @Transactional method, so that the email commits with your other changes.");
         }
@@ -71,24 +74,22 @@ public class TransactionalOutbox {
     }
 
     /** Existing code also sends outside transactions, in read-only ones and after a commit. Those commit at once. */
-    void enqueueAnywhere(List<OutgoingEmail> emails) {
+    void enqueueInCurrentOrNewTransaction(List<OutgoingEmail> emails) {
         if (isTransactionOpen()
                 && !TransactionSynchronizationManager.isCurrentTransactionReadOnly()
                 && !isCommitted()) {
             emails.forEach(this::enqueue);
             return;
         }
-        try (Connection connection = dataSource.getConnection()) {
-            boolean autoCommit = connection.getAutoCommit();
-            connection.setAutoCommit(false);
-            try {
-                for (OutgoingEmail email : emails) {
-                    outbox.enqueue(connection, email);
+        try {
+            // After a commit, the thread still holds its connection. Waiting for a second one can deadlock the pool.
+            Optional<Connection> held = threadConnection.ifIdle();
+            if (held.isPresent()) {
+                enqueueAndCommit(held.get(), emails);
+            } else {
+                try (Connection connection = dataSource.getConnection()) {
+                    enqueueAndCommit(connection, emails);
                 }
-                connection.commit();
-            } finally {
-                connection.rollback(); // does nothing after the commit
-                connection.setAutoCommit(autoCommit);
             }
         } catch (SQLException e) {
             throw new UncategorizedSQLException("Enqueueing an email", null, e);
@@ -96,10 +97,23 @@ public class TransactionalOutbox {
         outbox.wakeUp();
     }
 
+    private void enqueueAndCommit(Connection connection, List<OutgoingEmail> emails) throws SQLException {
+        boolean autoCommit = connection.getAutoCommit();
+        connection.setAutoCommit(false);
+        try {
+            for (OutgoingEmail email : emails) {
+                outbox.enqueue(connection, email);
+            }
+            connection.commit();
+        } finally {
+            connection.rollback(); // does nothing after the commit
+            connection.setAutoCommit(autoCommit);
+        }
+    }
+
     /** Hibernate turns auto-commit back on before Spring runs its afterCommit callbacks. */
     private boolean isCommitted() {
-        return TransactionSynchronizationManager.hasResource(dataSource)
-                && Boolean.TRUE.equals(jdbc.execute(Connection::getAutoCommit));
+        return threadConnection.isManaged() && Boolean.TRUE.equals(jdbc.execute(Connection::getAutoCommit));
     }
 
     private final class WakeUp implements TransactionSynchronization {

@@ -46,7 +46,7 @@ public final class InMemoryMailOutbox implements MailOutbox {
     private final Map<String, UUID> byDedupKey = new HashMap<>();
     private final Map<UUID, Instant> finishedAt = new HashMap<>();
 
-    /** Takes the gateway to send to, and the time at which the outbox's clock stands until {@link #advance}. */
+    /** Takes the gateway to send to, and the initial time. Only {@link #advance} moves the clock. */
     public InMemoryMailOutbox(MailGateway gateway, Instant now) {
         this.gateway = gateway;
         store = new InMemoryOutbox(now);

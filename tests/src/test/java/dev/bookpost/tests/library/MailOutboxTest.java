@@ -14,6 +14,7 @@ import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.outbox.KafkaTransport;
+import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.OutboxMetrics;
 import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.Client;
@@ -86,6 +87,42 @@ class MailOutboxTest extends HostApplication {
                 .containsExactly("환영해요", "Hello", "<p>안녕</p>");
         assertThat(email.getAttachments().getFirst().getDataSource().getName()).isEqualTo("영수증.csv");
         assertThat(email.getAttachments().getFirst().readAllBytes()).isEqualTo(file);
+    }
+
+    @Test
+    void an_outbox_that_only_enqueues_keeps_its_own_sender() throws SQLException {
+        try (MailOutbox billing = MailOutbox.builder(pool)
+                        .skipMigrations()
+                        .from("billing@shop.example", "Billing")
+                        .build();
+                Connection connection = begin()) {
+            billing.enqueue(connection, welcome(ANN));
+            connection.commit();
+        }
+        outbox.sendDue();
+        assertThat(provider.accepted.getFirst().source()).contains("From: Billing <billing@shop.example>");
+    }
+
+    @Test
+    void a_new_sender_replaces_the_previous_name() {
+        commit(welcome(ANN).from("billing@shop.example", "Billing").from("sales@shop.example"));
+        outbox.sendDue();
+        assertThat(provider.accepted.getFirst().source()).contains("From: sales@shop.example");
+    }
+
+    @Test
+    void unusual_text_cannot_add_a_header() {
+        // Cut to bytes, these two letters are CR and LF. Some parts of Simple Java Mail decode encoded words.
+        for (String text : List.of("ačĊX-Added: 1", "=?UTF-8?Q?a=0D=0AX-Added:_1?=", "a\"; b=\\", " ")) {
+            commit(welcome(ANN)
+                    .text("")
+                    .subject(text)
+                    .from("sales@shop.example", text)
+                    .header("X-Note", text)
+                    .attach(text, "text/plain", new byte[] {1}));
+            assertThat(outbox.sendDue()).as(text).isOne();
+            assertThat(provider.accepted.getLast().source()).isASCII().doesNotContain("\nX-Added");
+        }
     }
 
     @Test

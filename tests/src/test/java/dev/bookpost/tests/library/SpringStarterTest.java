@@ -7,6 +7,8 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.spring.MailOutboxAutoConfiguration;
 import dev.bookpost.spring.TransactionalOutbox;
 import dev.bookpost.tests.Eventually;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.Map;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
@@ -15,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.core.env.MapPropertySource;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.mail.SimpleMailMessage;
 import org.springframework.mail.javamail.JavaMailSender;
@@ -95,6 +98,58 @@ class SpringStarterTest extends HostApplication {
         assertThatThrownBy(() -> context.getBean(TransactionalOutbox.class).enqueue(welcome(ANN)))
                 .hasMessageContaining("@Transactional");
         assertThat(db.fetch("select id from bookpost.email")).isEmpty();
+    }
+
+    @Test
+    void a_query_during_another_data_sources_transaction_is_not_mistaken_for_a_transaction() {
+        new TransactionTemplate(new DataSourceTransactionManager(pool)).executeWithoutResult(status -> {
+            new JdbcTemplate(context.getBean(DataSource.class)).execute("select 1");
+            assertThatThrownBy(() -> sender.send(message(ANN))).hasMessageContaining("no transaction");
+        });
+    }
+
+    @Test
+    void sending_after_a_commit_needs_no_second_connection() throws SQLException {
+        DataSource dataSource = context.getBean(DataSource.class);
+        try (Connection first = dataSource.getConnection();
+                Connection second = dataSource.getConnection()) {
+            assertThat(first).isNotSameAs(second);
+            transaction.executeWithoutResult(status -> sendAfterCompletion());
+            assertThat(db.fetch("select id from bookpost.email")).hasSize(1);
+        }
+    }
+
+    @Test
+    void sending_after_an_inner_transaction_does_not_commit_the_outer_one() {
+        transaction.executeWithoutResult(outer -> {
+            new JdbcTemplate(context.getBean(DataSource.class)).execute("insert into member values ('outer')");
+            new TransactionTemplate(new DataSourceTransactionManager(pool))
+                    .executeWithoutResult(inner -> sendAfterCompletion());
+            outer.setRollbackOnly();
+        });
+        assertThat(db.fetch("select id from bookpost.email")).hasSize(1);
+        assertThat(db.fetch("select theirs from member where theirs = 'outer'")).isEmpty();
+    }
+
+    /** This is when Spring calls a TransactionalEventListener. */
+    private void sendAfterCompletion() {
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void afterCompletion(int outcome) {
+                sender.send(message(ANN));
+            }
+        });
+    }
+
+    @Test
+    void address_groups_are_expanded() {
+        SimpleMailMessage message = message("undisclosed-recipients:;");
+        message.setBcc("Team: hidden1@mail.example, hidden2@mail.example;");
+        sender.send(message);
+        Eventually.until(() -> provider.accepted.size() == 2);
+        assertThat(provider.recipients()).containsExactlyInAnyOrder("hidden1@mail.example", "hidden2@mail.example");
+        assertThat(provider.accepted)
+                .allSatisfy(copy -> assertThat(copy.source()).doesNotContain("hidden"));
     }
 
     @Test

@@ -1,0 +1,55 @@
+package dev.bookpost.spring;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+import javax.sql.DataSource;
+import org.jspecify.annotations.NullMarked;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** Inspects the connection that Spring has bound to the current thread for one data source. */
+@NullMarked
+record ThreadConnection(DataSource dataSource) {
+
+    /**
+     * Whether a transaction manager will commit the connection. Being bound is not enough: during a transaction on
+     * another data source, any query binds a synchronized connection that nobody commits. JPA binds its connection
+     * without marking it as synchronized.
+     */
+    boolean isManaged() {
+        return TransactionSynchronizationManager.getResource(dataSource) instanceof ConnectionHolder holder
+                && (!holder.isSynchronizedWithTransaction() || new JdbcTransactionCheck(dataSource).isActive());
+    }
+
+    /** Returns the managed connection if it is writable and a commit on it cannot include the application's work. */
+    Optional<Connection> ifIdle() {
+        if (!isManaged() || TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
+            return Optional.empty();
+        }
+        Connection connection = DataSourceUtils.getConnection(dataSource);
+        try {
+            boolean readOnly = connection.isReadOnly();
+            connection.setReadOnly(readOnly); // changes nothing, but JDBC refuses it during a transaction
+            return readOnly ? Optional.empty() : Optional.of(connection);
+        } catch (SQLException busyOrBroken) {
+            return Optional.empty();
+        }
+    }
+
+    /** Spring exposes this check only to subclasses. */
+    private static final class JdbcTransactionCheck extends DataSourceTransactionManager {
+
+        private static final long serialVersionUID = 1;
+
+        JdbcTransactionCheck(DataSource dataSource) {
+            super(dataSource);
+        }
+
+        boolean isActive() {
+            return isExistingTransaction(doGetTransaction());
+        }
+    }
+}
