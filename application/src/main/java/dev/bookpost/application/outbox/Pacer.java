@@ -38,6 +38,7 @@ final class Pacer {
     private long lastStart;
     private long rateLoweredAt;
     private OptionalLong rejectingSince = OptionalLong.empty();
+    private long rejectedAt;
     private int inFlight;
     private int connectionLimit = Integer.MAX_VALUE;
     private long connectionsLoweredAt;
@@ -70,12 +71,17 @@ final class Pacer {
     /** A rejected email uses up no allowance, so the next try comes soon and then backs off until one is accepted. */
     private long interval() {
         long regular = (long) (SECOND / rate());
-        if (rejectingSince.isEmpty()) {
+        if (!isRejecting()) {
             return regular;
         }
-        long rejectingFor = lastStart - rejectingSince.getAsLong();
+        long rejectingFor = rejectedAt - rejectingSince.getAsLong();
         long retry = Math.clamp(rejectingFor / 4, Math.min(regular, FIRST_RETRY), SLOWEST_RETRY);
         return Math.max(retry, (long) (SECOND / maxRate));
+    }
+
+    /** Only rate limit replies keep this up. Bad addresses are not accepted either, but say nothing about the limit. */
+    private boolean isRejecting() {
+        return rejectingSince.isPresent() && clock.getAsLong() - rejectedAt < FORGET_AFTER;
     }
 
     synchronized void onStart() {
@@ -104,9 +110,10 @@ final class Pacer {
     }
 
     private void lowerRate(long now) {
-        if (rejectingSince.isEmpty()) {
+        if (!isRejecting()) {
             rejectingSince = OptionalLong.of(now);
         }
+        rejectedAt = now;
         throttledAt = now;
         if (now - rateLoweredAt < SECOND) {
             return; // several senders hit the same limit

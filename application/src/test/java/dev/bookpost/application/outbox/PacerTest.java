@@ -2,6 +2,7 @@ package dev.bookpost.application.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RejectionCause;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome.Delivered;
@@ -85,5 +86,22 @@ class PacerTest {
         assertThat(pacer.rate()).isInfinite();
         assertThat(pacer.connectionLimit()).isEqualTo(Integer.MAX_VALUE);
         assertThat(health.isPaused()).isFalse();
+    }
+
+    @Test
+    void bad_addresses_after_a_rate_limit_do_not_slow_the_sender_further() {
+        Pacer pacer = new Pacer(Double.POSITIVE_INFINITY, () -> now);
+        pacer.onStart();
+        pacer.onFinish(Rejected.because(RejectionCause.RATE_LIMIT, REPLY));
+
+        for (int i = 0; i < 1_000; i++) {
+            for (long wait = pacer.tryAcquire(); wait > 0; wait = pacer.tryAcquire()) {
+                now += wait;
+            }
+            pacer.onStart();
+            pacer.onFinish(new Rejected(REPLY, Reason.NO_SUCH_ADDRESS, true, false, RejectionCause.OTHER, true));
+        }
+
+        assertThat(now / SECOND).as("the limit is forgotten after 30 seconds").isLessThanOrEqualTo(30);
     }
 }
