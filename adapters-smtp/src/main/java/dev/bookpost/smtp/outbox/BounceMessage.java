@@ -22,6 +22,7 @@ import java.util.Locale;
 import java.util.Properties;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** An incoming message, split into its explanation, its machine-readable report and the original that it quotes. */
 @NullMarked
@@ -31,6 +32,9 @@ final class BounceMessage {
 
     /** Reports and headers come first, so the rest of a long part is not read. */
     private static final int MAX_PART_BYTES = 64 * 1024;
+
+    /** Anybody can write to the mailbox, and matching patterns against a huge header would take hours. */
+    private static final int MAX_HEADER_LENGTH = 4_096;
 
     private static final Session SESSION = Session.getInstance(new Properties());
 
@@ -92,11 +96,15 @@ final class BounceMessage {
     }
 
     String header(String name) throws MessagingException {
-        return requireNonNullElse(message.getHeader(name, ","), "");
+        return shortened(message.getHeader(name, ","));
     }
 
     String subject() throws MessagingException {
-        return requireNonNullElse(message.getSubject(), "");
+        return shortened(message.getSubject());
+    }
+
+    private static String shortened(@Nullable String header) {
+        return header == null ? "" : header.substring(0, Math.min(header.length(), MAX_HEADER_LENGTH));
     }
 
     String explanation() {

@@ -4,6 +4,7 @@ import static dev.bookpost.smtp.outbox.BounceMessage.field;
 
 import dev.bookpost.domain.outbox.BounceReport;
 import dev.bookpost.domain.outbox.BounceType;
+import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.TrackingCode;
 import jakarta.mail.MessagingException;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -78,8 +80,7 @@ public final class BounceParser {
 
     private static List<BounceReport> complaint(BounceMessage message, String feedbackType) throws MessagingException {
         BounceType type = COMPLAINT_TYPES.contains(feedbackType) ? BounceType.COMPLAINT : BounceType.NONE;
-        String recipient =
-                firstAddress(field(message.report(), "Original-Rcpt-To") + " " + field(message.original(), "To"));
+        String recipient = firstAddress(field(message.report(), "Original-Rcpt-To"), field(message.original(), "To"));
         return List.of(new BounceReport(recipient, type, null, message.trackingCodes()));
     }
 
@@ -88,7 +89,7 @@ public final class BounceParser {
         List<BounceReport> reports = new ArrayList<>();
         for (String block : report.split("\n\n+", MAX_RECIPIENTS + 1)) {
             String original = firstAddress(field(block, "Original-Recipient"));
-            String recipient = firstAddress(field(block, "Final-Recipient") + " " + original);
+            String recipient = firstAddress(field(block, "Final-Recipient"), field(block, "Original-Recipient"));
             if (recipient != null) {
                 String cause = field(block, "Status") + " " + field(block, "Diagnostic-Code");
                 boolean failed = field(block, "Action").matches("(?i)(fail|expired).*");
@@ -132,7 +133,17 @@ public final class BounceParser {
         return List.of(new BounceReport(recipient.get(), type, BounceText.status(text), message.trackingCodes()));
     }
 
-    private static @Nullable String firstAddress(String text) {
-        return BounceText.addresses(text).stream().findFirst().orElse(null);
+    private static @Nullable String firstAddress(String... fields) {
+        return Stream.of(fields)
+                .flatMap(field -> addressIn(field).stream())
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** A field that holds only an address may use characters that would be punctuation in free text. */
+    private static Optional<String> addressIn(String field) {
+        return EmailAddress.parse(field.replaceAll("(?i)^rfc822 ?;|[<>]", ""))
+                .map(EmailAddress::value)
+                .or(() -> BounceText.addresses(field).stream().findFirst());
     }
 }

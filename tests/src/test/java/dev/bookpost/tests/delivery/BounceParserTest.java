@@ -15,8 +15,10 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BounceParserTest {
 
@@ -88,5 +90,22 @@ class BounceParserTest {
         for (int length = 0; length < report.length(); length += 3) {
             assertThat(parse(report.substring(0, length))).hasSize(1);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ann/kim@mail.example", "+821012345678@mail.example", "ann#1@mail.example"})
+    void standard_reports_name_any_address_that_we_can_send_to(String address) throws IOException {
+        for (String report : List.of(
+                Reports.bounce(address, "failed", "5.1.1", ""), Reports.complaint("abuse", "To: <" + address + ">"))) {
+            assertThat(parse(report)).extracting(BounceReport::recipient).containsExactly(address);
+        }
+    }
+
+    @Test
+    @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void a_huge_subject_does_not_hang_the_parser() throws IOException {
+        assertThat(parse(Reports.text(ANN, "auto".repeat(500_000), "Hello")))
+                .extracting(BounceReport::type)
+                .containsExactly(BounceType.NONE);
     }
 }
