@@ -71,7 +71,8 @@ public record JooqOutbox(DSLContext db, AtomicBoolean newMail, PayloadCipher cip
     @Override
     public int withdrawWaiting(String kind, UUID reference) {
         Condition isMeant = EMAIL_OUTBOX.REFERENCE.eq(reference).and(EMAIL_OUTBOX.KIND.eq(kind));
-        return History.receive(db, isMeant.and(EMAIL_OUTBOX.LEASE.isNull()), MailState.WITHDRAWN, null);
+        Condition isUnsent = EMAIL_OUTBOX.LEASE.isNull().andNot(EMAIL_OUTBOX.UNCERTAIN).andNot(EMAIL_OUTBOX.DEAD);
+        return History.receive(db, isMeant.and(isUnsent), MailState.WITHDRAWN, null);
     }
 
     @Override

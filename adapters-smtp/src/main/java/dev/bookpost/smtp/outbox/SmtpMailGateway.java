@@ -78,11 +78,17 @@ public final class SmtpMailGateway implements MailGateway, AutoCloseable {
                     ? emails.prebuilt(mail)
                     : Optional.of(composer.compose(mail));
             if (prebuilt.isPresent()) { // a Mailer cannot send a finished message unchanged
-                prebuilt.get().saveChanges();
-                transfer.run(prebuilt.get());
+                MimeMessage message = prebuilt.get();
+                message.saveChanges();
+                String id = message.getMessageID();
+                message.saveChanges(); // generates another Message-ID, unless the composer fixed it
+                transfer.hasFixedId = id != null && id.equals(message.getMessageID());
+                transfer.run(message);
             } else {
+                Email email = ((EmailComposer) composer).describe(mail);
+                transfer.hasFixedId = email.getId() != null;
                 current.set(transfer);
-                mailer.sendMail(((EmailComposer) composer).describe(mail), false);
+                mailer.sendMail(email, false);
             }
             return transfer.outcome;
         } catch (IOException | MessagingException | RuntimeException e) {
@@ -100,6 +106,7 @@ public final class SmtpMailGateway implements MailGateway, AutoCloseable {
         private final Mail mail;
         private final EmailAddress recipient;
         private final BooleanSupplier mayKeepWaiting;
+        private boolean hasFixedId;
         private SendOutcome outcome;
 
         Transfer(Mail mail, BooleanSupplier mayKeepWaiting) {
@@ -109,8 +116,7 @@ public final class SmtpMailGateway implements MailGateway, AutoCloseable {
         }
 
         void run(MimeMessage message) throws IOException, MessagingException {
-            // An id that is not derived from the email would change with each attempt.
-            if (!String.valueOf(message.getMessageID()).contains(mail.id().toString())) {
+            if (!hasFixedId) { // a generated id would change with each attempt
                 String domain = (sender == null ? MessageHeaders.from(message) : sender).domain();
                 message.setHeader("Message-ID", MessageHeaders.messageId(mail, domain));
             }

@@ -16,15 +16,17 @@ public interface Outbox {
     int withdraw(String kind, UUID reference);
 
     /**
-     * Like {@link #withdraw}, but leaves emails that are in flight. Use it when the email will be replaced, because
-     * the recipient would otherwise get both.
+     * Like {@link #withdraw}, but leaves emails that are in flight, uncertain or dead. Use it when the email will be
+     * replaced, because the recipient could otherwise get both.
      *
      * @return how many emails were withdrawn
      */
     default int withdrawWaiting(String kind, UUID reference) {
-        boolean inFlight = about(List.of(reference)).stream()
-                .anyMatch(mail -> mail.kind().equals(kind) && mail.state() == MailState.SENDING);
-        return inFlight ? 0 : withdraw(kind, reference);
+        boolean mustStay = about(List.of(reference)).stream()
+                .filter(mail -> mail.kind().equals(kind) && mail.finishedAt() == null)
+                .anyMatch(mail ->
+                        mail.uncertain() || mail.state() == MailState.SENDING || mail.state() == MailState.DEAD);
+        return mustStay ? 0 : withdraw(kind, reference);
     }
 
     /** Sends what still waits, and has one of these references, to another address. */
