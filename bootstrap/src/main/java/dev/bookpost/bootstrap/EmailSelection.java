@@ -76,13 +76,16 @@ final class EmailSelection {
     }
 
     DeadFilter filter(MailDesk desk) {
-        DeadFilter matching = new DeadFilter(new Filter(kind, null, null, null), null, reason, deadBefore);
+        // Emails that die while the operator is being asked were not counted, so they must be left alone.
+        Instant now = desk.now();
+        Instant before = deadBefore != null && deadBefore.isBefore(now) ? deadBefore : now;
+        DeadFilter matching = new DeadFilter(new Filter(kind, null, null, null), null, reason, before);
         if (limit == null) {
             return matching;
         }
         List<UUID> oldest =
                 desk.findDead(matching, 0, limit).stream().map(DeadMail::id).toList();
-        return new DeadFilter(matching.mails(), oldest, reason, deadBefore);
+        return new DeadFilter(matching.mails(), oldest, reason, before);
     }
 
     @SuppressWarnings("SystemConsoleNull") // The launcher selects the console that is null without a terminal.

@@ -1,0 +1,34 @@
+package dev.bookpost.bootstrap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.domain.Transactions;
+import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
+import dev.bookpost.persistence.Database;
+import dev.bookpost.tests.TestDatabase;
+import dev.bookpost.tests.database.Sql;
+import org.junit.jupiter.api.Test;
+
+class EmailSelectionTest {
+
+    @Test
+    void emails_that_die_while_the_operator_is_asked_are_not_selected() {
+        Sql sql = Sql.sampleDatabase();
+        String addDeadEmail = """
+                insert into email_outbox (kind, version, reference, recipient, locale, payload, dead, reason)
+                values ('test', 1, gen_random_uuid(), 'ann@mail.example', 'en', '{}', true, 'REFUSED')""";
+        try (HikariDataSource pool = TestDatabase.pool(sql.url())) {
+            Transactions transactions = new Database(pool).transactions(() -> {});
+            sql.execute(addDeadEmail);
+            DeadFilter confirmed = transactions.call(tx -> new EmailSelection().filter(tx.mailDesk()));
+
+            sql.execute(addDeadEmail);
+
+            assertThat(transactions
+                            .call(tx -> tx.mailDesk().countDead(confirmed))
+                            .total())
+                    .isOne();
+        }
+    }
+}
