@@ -11,6 +11,9 @@ where not dead and (state <> 'PENDING' or least(due_at, next_attempt_at) <= now(
 update email_outbox set published_position = null, republish_count = 0
 where published_position is not null or republish_count > 0;
 
+-- The age of the backup does not count toward the time limits for deferred emails.
+update email_outbox set failing_since = now() where failing_since is not null and not dead;
+
 update outbox_control set paused_since = coalesce(paused_since, now());
 
 delete from outbox_dispatcher;

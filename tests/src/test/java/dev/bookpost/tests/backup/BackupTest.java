@@ -41,6 +41,7 @@ class BackupTest {
                 insert into studio_logo (png) values (sha512('logo'));
                 update email_outbox set lease = gen_random_uuid(), next_attempt_at = now() + '1h' where seq = 18;
                 update email_outbox set published_at = now(), next_attempt_at = now() + '1h' where seq = 20;
+                update email_outbox set failing_since = now() - interval '7 days' where seq = 18;
                 create table "Their notes" as select 'not ours' as note
                 """);
         backup = directory.resolve("backup.gz");
@@ -67,6 +68,8 @@ class BackupTest {
             assertThat(target.column(query)).containsExactlyInAnyOrderElementsOf(source.column(query));
         }
         assertThat(target.count("member_token where purpose = 'SESSION'")).isZero();
+        assertThat(target.count("email_outbox where not dead and failing_since < now() - interval '1 hour'"))
+                .isZero();
         assertThat(target.count("outbox_control where paused_since is not null"))
                 .isOne();
         assertThat(target.count("email_outbox where uncertain and state = 'PENDING' and next_attempt_at <= now()"))
