@@ -41,6 +41,7 @@ final class Service {
         service.loadSecretKey();
         service.choosePorts();
         if (settings.embedded) {
+            settings.lacksMailServer = settings.smtpHost == null && !sample;
             service.embedInbox();
         }
         return service.run();
@@ -113,6 +114,9 @@ final class Service {
         if (settings.secretKey == null) {
             System.err.println("bookpost: BOOKPOST_SECRET_KEY is not set, so anyone who can read the database can use"
                     + " the password reset links in queued emails. Generate a key with: openssl rand -hex 32");
+        }
+        if (settings.lacksMailServer) {
+            System.err.println("bookpost: " + Settings.NO_MAIL_SERVER);
         }
         TimeZoneData timeZones = TimeZoneData.installed();
         timeZones.printWarning();

@@ -10,6 +10,7 @@ import dev.bookpost.bootstrap.settings.SettingsFile;
 import dev.bookpost.domain.member.Passwords;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.RelayCheck;
+import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.http.HttpSettings;
 import dev.bookpost.kafka.outbox.Topic;
 import dev.bookpost.kafka.outbox.TopicLayout;
@@ -38,6 +39,9 @@ import picocli.CommandLine.Spec.Target;
 
 /** Everything that can be set. Where each value comes from: {@link SettingsSource}. */
 public final class Settings extends DatabaseSettings {
+
+    static final String NO_MAIL_SERVER = "BOOKPOST_SMTP_HOST is not set, so emails go to a test inbox and are not"
+            + " delivered. Set it and restart before you take real bookings.";
 
     public enum ProcessRole { HTTP, DISPATCHER, PUBLISHER, CONSUMER }
 
@@ -129,6 +133,9 @@ public final class Settings extends DatabaseSettings {
     @Mixin
     public LegacySettings legacy = new LegacySettings();
 
+    /** Whether emails go to the embedded inbox although this is not a demo. */
+    boolean lacksMailServer;
+
     @Spec(Target.MIXEE)
     CommandSpec command;
 
@@ -192,6 +199,9 @@ public final class Settings extends DatabaseSettings {
     }
 
     RelayCheck relayCheck() {
+        if (lacksMailServer) { // the inbox would accept the test email, and the operator would think that sending works
+            return recipient -> new RelayCheck.Result(RelayCheck.Finding.OTHER, new Reply(0, NO_MAIL_SERVER));
+        }
         return new SmtpRelayCheck(relay(), mailFrom, outboxSendDeadline, delivery.smtpOptions(this));
     }
 

@@ -45,7 +45,7 @@ class StartupTest {
 
     @Test
     @Timeout(120)
-    void port_zero_is_replaced_by_the_real_port() throws IOException {
+    void startup_names_the_real_port_and_warns_about_the_test_inbox() throws IOException {
         Process service = Cli.process(
                         "256m",
                         "serve",
@@ -57,6 +57,7 @@ class StartupTest {
         try {
             String output = startupOutput(service);
             assertThat(output).containsPattern("tzdb \\d{4}[a-z]").doesNotContain("BOOKPOST_SECRET_KEY is not set");
+            assertThat(output).contains("BOOKPOST_SMTP_HOST is not set");
             new Client(output.substring(output.lastIndexOf("http://")).strip(), null)
                     .get("/health/ready")
                     .expect(200);
