@@ -55,7 +55,7 @@ class DuplicatesTest extends OutboxFixture {
     /** Sends one email as a description and as a finished message, and returns their Message-ID headers. */
     private List<String> sendWithBothInterfaces(EmailComposer describing) {
         Mail mail = database.transactions(() -> {}).call(tx -> tx.outbox().draft(email("ann@mail.example", null)));
-        for (Composer composer : List.<Composer>of(describing, describing::compose)) {
+        for (Composer composer : List.<Composer>of(describing, queued -> describing.compose(queued))) {
             try (SmtpMailGateway gateway = new SmtpMailGateway(provider.relay(), SENDER, composer, MINUTE)) {
                 gateway.send(mail);
             }
