@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 
 /** Many members booking at the same moment. Their emails are sent meanwhile. */
@@ -75,6 +76,9 @@ final class BookingBench {
     }
 
     private Round round() throws ExecutionException, InterruptedException {
+        while (site.sql.fetchExists(DSL.table("email_outbox"), DSL.condition("not dead and due_at <= now()"))) {
+            TimeUnit.MILLISECONDS.sleep(50); // emails from the previous round would slow down the baseline
+        }
         site.sql.execute("analyze");
         Load reads = new Load(port, CONNECTIONS, millis, (http, i) -> http.send(i + 1, "GET /api/members/me", ""))
                 .await(200);

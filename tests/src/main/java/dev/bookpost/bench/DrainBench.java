@@ -34,7 +34,7 @@ final class DrainBench {
             MailGateway gateway = site.bookingGateway();
             run.progress("warming up the peers");
             sendDirectly(site, gateway, emails);
-            peer.drain(gateway, emails);
+            peer.drain(gateway, 2 * emails);
             site.serve();
             run.progress("first emails after a start");
             double cold = sendBacklog(site, emails);
@@ -102,7 +102,7 @@ final class DrainBench {
         run.progress(name + ": one, then four");
         site.serve(options);
         sendBacklog(site, run.size(300));
-        double one = sendBacklog(site, run.size(800));
+        double one = sendBacklog(site, run.size(1_500));
         for (int i = 1; i < 4; i++) {
             site.serve(options);
         }

@@ -10,7 +10,6 @@ import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailPreview.Part;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
-import dev.bookpost.domain.outbox.References;
 import dev.bookpost.domain.text.Typed;
 import dev.bookpost.http.UseCases;
 import io.javalin.config.RoutesConfig;
@@ -19,6 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.UUID;
 
 public record OutboxApi(UseCases useCases) {
 
@@ -73,8 +73,7 @@ public record OutboxApi(UseCases useCases) {
         MailDesk.Filter filter = new MailDesk.Filter(
                 ctx.queryParam("kind"),
                 request.query("recipient", typed -> List.of(EmailAddress.parse(typed).orElseThrow().value())),
-                request.query("reference", typed -> 
-                        References.toId(typed.replaceFirst("^(booking|member):(?=[\\p{XDigit}-]{36}$)", ""))), request.query("since", Typed::instant));
+                request.query("reference", typed -> UUID.fromString(typed.replaceFirst("^(booking|member):", ""))), request.query("since", Typed::instant));
         ctx.json(useCases.mails().list(member(ctx), states, filter, request.page()).map(StaffMailJson::of));
     }
 
