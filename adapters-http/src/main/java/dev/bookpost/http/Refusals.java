@@ -59,7 +59,7 @@ record Refusals(Pages pages) {
         Problem problem = Problem.of(refusal);
         ctx.status(problem.status());
         if (refusal.code() == Code.UNAVAILABLE) {
-            ctx.header("Retry-After", "60");
+            ctx.header("Retry-After", "5");
         }
         if (refusal.code() == Code.PAYLOAD_TOO_LARGE || refusal.code() == Code.UNSUPPORTED_MEDIA_TYPE) {
             ctx.header("Connection", "close"); // the body was not read, so the connection cannot be reused

@@ -337,7 +337,8 @@ paths:
         - { name: state, in: query, schema: { $ref: '#/components/schemas/MailState' } }
         - { name: kind, in: query, schema: { type: string } }
         - { name: recipient, in: query, schema: { type: string } }
-        - { name: reference, in: query, schema: { type: string } }
+        - { name: reference, in: query, schema: { type: string, format: uuid } }
+        - { name: referenceText, in: query, description: An application's own reference, schema: { type: string } }
         - { name: since, in: query, schema: { type: string, format: date-time } }
         - { $ref: '#/components/parameters/Cursor' }
         - { $ref: '#/components/parameters/Limit' }

@@ -117,7 +117,8 @@ final class Metrics implements DispatchObserver {
         }
         registry.counter("bookpost.mails.finished", "kind", mail.kind(), "outcome", state.name()).increment();
         if (state == MailState.SENT) {
-            commitToSent.record(Duration.between(mail.dueAt(), clock.instant()));
+            Duration delay = Duration.between(mail.dueAt(), clock.instant());
+            commitToSent.record(delay.isNegative() ? Duration.ZERO : delay); // the database has its own clock
         }
         if (state == MailState.DEAD) {
             String reason = mail.progress().reason().name();

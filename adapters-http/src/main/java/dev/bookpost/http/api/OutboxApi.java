@@ -10,6 +10,7 @@ import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailPreview.Part;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.References;
 import dev.bookpost.domain.text.Typed;
 import dev.bookpost.http.UseCases;
 import io.javalin.config.RoutesConfig;
@@ -73,7 +74,7 @@ public record OutboxApi(UseCases useCases) {
         MailDesk.Filter filter = new MailDesk.Filter(
                 ctx.queryParam("kind"),
                 request.query("recipient", typed -> List.of(EmailAddress.parse(typed).orElseThrow().value())),
-                request.query("reference", typed -> UUID.fromString(typed.replaceFirst("^(booking|member):", ""))), request.query("since", Typed::instant));
+                reference(request), request.query("since", Typed::instant));
         ctx.json(useCases.mails().list(member(ctx), states, filter, request.page()).map(StaffMailJson::of));
     }
 
@@ -95,5 +96,12 @@ public record OutboxApi(UseCases useCases) {
 
     private Member member(Context ctx) {
         return new Request(ctx).member(useCases.members());
+    }
+
+    private static UUID reference(Request request) {
+        UUID ofText = request.query("referenceText", References::toId);
+        return ofText != null
+                ? ofText
+                : request.query("reference", typed -> UUID.fromString(typed.replaceFirst("^(booking|member):", "")));
     }
 }
