@@ -10,7 +10,7 @@
 !{var moving = choice.moving();}
 !{var gone = resource.archived() || slot.start().isBefore(page.now());}
 !{var held = choice.held();}
-!{var title = page.text(moving == null ? "book.title" : "move.title");}
+!{var title = page.text(choice.offersWaitlist() ? "waitlist.full" : moving == null ? "book.title" : "move.title");}
 @template.layout(page = page, title = title, content = @`
   <div class="stack loose">
     <h1>${title}</h1>
@@ -42,14 +42,24 @@
             @template.note(form = form)
           @elseif(!moving.isOwn())
             <p>${page.text("group.member")}: <strong>${page.name(moving.member())}</strong></p>
-          @elseif(resource.approval() == Approval.MANUAL && !page.isForOperator())
+          @elseif(resource.approval() == Approval.MANUAL && !page.runsDesk())
             <p class="panel wait">${page.text("move.approval")}</p>
           @endif
+          @if(choice.isLateMove())<p class="panel wait">${page.text("move.late")}</p>@endif
+          @if(moving == null && resource.requirements().pass())<p>${page.text("pass.needed")}</p>@endif
+          @if(choice.offersWaitlist())
+            <div class="stack">
+              <button class="go full" name="waitlist" value="1">${page.text("waitlist.join")}</button>
+              <p class="soft small">${page.text("waitlist.text")}</p>
+            </div>
+          @else
           <div class="stack"><button class="go full" name="again" value="${held.isPresent() ? "1" : ""}">${moving != null ? page.text("move.button") : held.isPresent() ? page.text("book.again") : page.text("book." + resource.approval(), times.moment(slot.start(), page.now()))}</button>
-          @if(moving == null || moving.isOwn())
+          @if(moving == null || moving.isOwn() && !choice.isLateMove())
             <p class="soft small">${cancelUntil.isAfter(page.now()) ? page.text("book.free", times.moment(cancelUntil, page.now())) : page.text("cancel.late")} ${page.text("book.mail")}</p>
           @endif
           </div>
+          @endif
+          @if(moving == null && page.member().isPresent())<p><a href="${choice.weeklyLink()}">${page.text("series")}</a></p>@endif
         </form>
       @endif
     </div>

@@ -11,7 +11,7 @@
 !{var state = booking.state();}
 !{var times = booked.times();}
 !{var start = booking.slot().start();}
-!{var cancelUntil = resource.freeCancelUntil(booking.slot());}
+!{var cancelUntil = resource.freeCancelUntil(booking);}
 !{var home = page.atHome(times, start);}
 !{var cause = state.failure() != null ? "." + state.failure() : state.cancelledBy() != null ? "." + state.cancelledBy() : "";}
 !{var live = booked.mails().stream().anyMatch(mail -> Look.of(mail, page.now()) == Look.ON_ITS_WAY);}
@@ -32,7 +32,7 @@
         </div>
         <dl class="facts">
           @if(!own)
-            <div><dt>${page.text("group.member")}</dt><dd><strong>${page.name(member)}</strong><br>${member.email().value()}<br>${member.phone()}</dd></div>
+            <div><dt>${page.text("group.member")}</dt><dd><a href="${page.link(member)}"><strong>${page.name(member)}</strong></a><br>${member.emailText()}<br>${member.phone()}</dd></div>
           @endif
           @if(state.isLive())
             !{var place = page.text(resource.location());}
@@ -56,22 +56,26 @@
       @elseif(booked.look() == Look.WAITING)
         <p>${page.text("schedule.answer", times.moment(state.holdUntil(), page.now()))}</p>
       @endif
+      @template.attendance(booked = booked, target = base + "/bookings/" + id)
       @if(booked.canBeApproved())
         @template.decide(booked = booked)
       @endif
       <div class="line">
         @if(booked.canBeChanged())
+          @if(own && booked.look() == Look.OFFERED)
+            <form method="post" action="${base}/bookings/${id}"><button class="go" name="accept" value="1">${page.text("waitlist.accept")}</button></form>
+          @endif
           @if(own && state.holdUntil() == null)
             <a class="btn go" href="${base}/bookings/${id}/calendar.ics">@template.icon(name = "cal")${page.text("booking.calendar")}</a>
           @endif
-          @if(page.isForOperator() || !booked.unproved())
-            <a class="btn" href="${base}/resources/${resource.id().toString()}?move=${id}&day=${start.atZone(times.zone()).toLocalDate().toString()}">${page.text("booking.move")}</a>
+          @if(booked.canBeMoved())
+            <a class="btn" href="${booked.moveLink()}">${page.text("booking.move")}</a>
           @endif
           @if(booked.canChangeEnd())
           <a class="btn" href="${base}/bookings/${id}/end">${page.text("booking.end")}</a>
         @endif
         @if(!booked.canBeApproved())
-            <a class="btn danger" href="${base}/bookings/${id}/cancel">${page.text("booking.cancel." + (own ? state.status() : "CONFIRMED"))}</a>
+            <a class="btn danger" href="${base}/bookings/${id}/cancel">${page.text(booked.look() == Look.OFFERED ? "waitlist.decline" : "booking.cancel." + (own ? state.status() : "CONFIRMED"))}</a>
           @endif
         @elseif(own)
           <a class="btn go" href="${base}/resources/${resource.id().toString()}">${page.text("booking-cancelled.button")}</a>
@@ -91,6 +95,12 @@
       </section>
       <section class="stack"><h2>${page.text("booking.about")}</h2>
         <dl class="facts">
+          @if(!booked.record().isEmpty())
+            <div><dt>${page.text("attendance")}</dt><dd>${booked.record()}</dd></div>
+          @endif
+          @if(!own && (resource.isClass() || resource.requirements().isShared()))
+            <div><dt>${page.text("schedule")}</dt><dd><a href="${booked.classLink()}">${page.text("group.open")}</a></dd></div>
+          @endif
           @if(!booking.note().isEmpty())
             <div><dt>${page.text("booking.note")}</dt><dd>${booking.note()}</dd></div>
           @endif

@@ -2,19 +2,15 @@
 @param MyBookings my
 !{var page = my.page();}
 !{var base = page.base();}
-!{var none = my.ahead().isEmpty() && my.past().isEmpty();}
+!{var none = my.ahead().isEmpty() && my.past().isEmpty() && my.waiting().isEmpty();}
 @template.layout(page = page, title = page.text("nav.bookings"), content = @`
   <div class="stack airy">
     <div class="line"><h1>${page.text("nav.bookings")}</h1>@if(!none)<a class="btn go end" href="${base}/">${page.text("home.title")}</a>@endif</div>
-    @if(!my.ahead().isEmpty())
-      <section class="stack"><h2>${page.text("bookings.ahead")}</h2>
-        <ul class="rows dated">
-          @for(var booked : my.ahead())
-            @template.visit(booked = booked, last = @`@template.state(booked = booked, css = "small")`)
-          @endfor
-        </ul>
-      </section>
+    @if(!my.passes().isEmpty())
+      <section class="stack"><h2>${page.text("passes")}</h2>@template.passes(page = page, passes = my.passes())</section>
     @endif
+    @template.waitlist(page = page, waiting = my.waiting())
+    @template.visits(title = page.text("bookings.ahead"), visits = my.ahead())
     @if(!my.past().isEmpty())
       <section class="stack"><h2>${page.text("bookings.past")}</h2>
         <ul class="rows dated">
@@ -27,6 +23,7 @@
         @endif
       </section>
     @endif
+    <p><a href="${base}/calendars">${page.text("feeds")}</a></p>
     @if(none)
       <div class="empty">
         <h2>${page.text("bookings.none")}</h2>

@@ -1,5 +1,4 @@
 @import dev.bookpost.domain.booking.Slot
-@import dev.bookpost.domain.text.Texts
 @import dev.bookpost.http.pages.DayPages.Day
 @import java.util.Comparator
 @import java.util.List
@@ -13,6 +12,9 @@
   <input type="hidden" name="key" value="${form.key()}">
   <button class="hide" tabindex="-1" aria-hidden="true"></button><%-- Enter presses the first one --%>
   @template.problem(form = form)
+  @if(form.has("classList"))<input type="hidden" name="classList" value="1">@endif
+  @if(form.has("weekly"))<input type="hidden" name="weekly" value="1">@endif
+  @if(day.offersWaitlist())<div><button name="waitlist" value="1">${page.text("waitlist.add")}</button></div>@endif
   @if(form.fault("again") != null)
     <div class="panel wait line" role="alert">
       <p>${form.fault("again")}</p>
@@ -30,12 +32,17 @@
   @if(!day.callers().isEmpty())
     <div class="line">
       @for(var member : day.callers())
-        <button class="slot plain" name="who" value="${member.email().value()}">${member.name()}<small>${member.email().value()} ${member.phone()}</small></button>
+        <button class="slot plain" name="${member.hasEmail() ? "who" : "member"}" value="${member.hasEmail() ? member.emailText() : member.id().toString()}">${member.name()}<small>${member.emailText()} ${member.phone()}</small></button>
       @endfor
     </div>
   @endif
   <div class="fields">
-    @template.field(id = "who", label = page.text("schedule.who"), value = who, autocomplete = "off", fault = form.fault("who"))
+    @if(day.chosen().isPresent())
+      <input type="hidden" name="member" value="${form.typed("member")}">
+      <p><strong>${page.text("group.member")}</strong><br>${day.chosen().get().name()}</p>
+    @else
+      @template.field(id = "who", label = page.text("schedule.who"), value = who, autocomplete = "off", fault = form.fault("who"))
+    @endif
     <div class="field"><label for="resource">${page.text("schedule.what")}</label>
       <select id="resource" name="resource">
         @for(var agenda : day.agendas())
@@ -54,15 +61,15 @@
       @template.field(id = "name", label = page.text("name"), value = form.typedOr("name", who.matches("[^@\\d]*") ? who : ""), autocomplete = "off", fault = form.fault("name"))
       @template.field(id = "email", label = page.text("email"), type = "email", value = form.typed("email"), autocomplete = "off", fault = form.fault("email"))
       @template.field(id = "phone", label = page.text("group.phone"), value = form.typed("phone"), autocomplete = "off", fault = form.fault("phone"))
-      <div class="field"><label for="locale">${page.text("account.locale")}</label>
-        <select id="locale" name="locale">
-          @for(var locale : Texts.LANGUAGES)
-            <option value="${locale.getLanguage()}" lang="${locale.getLanguage()}" selected="${locale.getLanguage().equals(form.typedOr("locale", page.texts().locale().getLanguage()))}">${locale.getDisplayLanguage(locale)}</option>
-          @endfor
-        </select>
-      </div>
+      @template.language(form = form, value = page.texts().locale())
     </div>
   @endif
-  <label class="check"><input type="checkbox" name="confirm" value="1" checked="${!form.fields().containsKey("who") || !form.typed("confirm").isEmpty()}">${page.text("schedule.confirm")}</label>
-  <div><button class="go">${page.text("schedule.book")}</button></div>
+  <label class="check"><input type="checkbox" name="confirm" value="1" checked="${form.refusal() == null || !form.typed("confirm").isEmpty()}">${page.text("schedule.confirm")}</label>
+  <div class="line">
+    <button class="go">${page.text("schedule.book")}</button>
+    @if(form.fault("who") != null || form.fields().containsKey("email"))
+      <button name="walkIn" value="1">${page.text("schedule.walkIn")}</button>
+    @endif
+    <button name="weekly" value="1">${page.text("series")}</button>
+  </div>
 </form>

@@ -11,11 +11,12 @@
 @template.layout(page = page, title = title, live = true, content = @`
   <div class="stack loose">
     <div class="line">
+      <nav class="line" aria-label="${page.text("schedule.days")}"><a class="btn small-btn" href="?day=${date.minusDays(1).toString()}" aria-label="${page.text("schedule.before")}">@template.icon(name = "left")</a><a class="btn small-btn" href="?day=${date.plusDays(1).toString()}" aria-label="${page.text("schedule.after")}">@template.icon(name = "right")</a></nav>
       <h1>${title}</h1>
-      <nav class="line" aria-label="${page.text("schedule.days")}"><a class="btn small-btn" href="?day=${date.minusDays(1).toString()}" aria-label="${page.text("schedule.before")}">@template.icon(name = "left")</a><a class="btn small-btn" href="?day=${date.plusDays(1).toString()}" aria-label="${page.text("schedule.after")}">@template.icon(name = "right")</a>@if(!date.equals(page.now().atZone(times.zone()).toLocalDate()))<a class="btn small-btn" href="?">${page.text("today")}</a>@endif</nav>
+      @if(!date.equals(page.today()))<a class="btn small-btn" href="?">${page.text("today")}</a>@endif
       <form class="to-day"><input type="date" name="day" value="${date.toString()}" aria-label="${page.text("schedule.day")}"><button class="small-btn">${page.text("schedule.show")}</button></form>
-      @if(page.isForOperator())
-        <details class="end" id="new" open="${form.fields().containsKey("start")}">
+      @if(page.runsDesk())
+        <details class="end" id="new" open="${form.fields().containsKey("start") || form.has("member")}">
           <summary class="btn go">@template.icon(name = "plus")${page.text("schedule.new")}</summary>
           @template.call(day = day)
         </details>
@@ -29,6 +30,7 @@
             !{var booking = request.booking();}
             <div class="panel wait stack">
               <div><h3><a id="request-${booking.id().toString()}" href="${base}/bookings/${booking.id().toString()}">${page.name(request.member())}</a></h3><p>${times.near(booking.slot().start(), page.now())}<br>${page.text(request.resource().name())}, ${page.text("minutes", booking.slot().length().toMinutes())}</p>
+                @if(booking.details().offered())@template.state(booked = request, css = "small")@endif
                 <p class="soft small">@if(!booking.note().isEmpty())“${booking.note()}”<br>@endif${page.text("schedule.answer", times.moment(booking.state().holdUntil(), page.now()))}</p></div>
               @if(request.canBeApproved())
                 @template.decide(booked = request, query = "?day=" + date)
@@ -67,13 +69,15 @@
                       !{var only = resource.capacity() == 1 && piece.visits().size() == 1 ? piece.visits().getFirst() : null;}
                       !{var link = only != null ? "/bookings/" + only.booking().id() : "/studio/bookings?resource=" + resource.id() + "&from=" + piece.from() + "&to=" + piece.to();}
                       !{var waits = piece.visits().stream().anyMatch(visit -> visit.booking().state().holdUntil() != null);}
-                      <li class="${height}"><a id="${id}" href="${base}${link}" class="${waits ? "wait" : null}" aria-current="${current}"><span>${times.clock(piece.from())}</span> <b>${only != null ? page.name(only.member()) : page.text("schedule.places", piece.peak(), resource.capacity())}</b><small>${waits ? page.text("schedule.waits") : page.text("minutes", (piece.to().getEpochSecond() - piece.from().getEpochSecond()) / 60)}</small></a></li>
+                      <li class="${height}"><a id="${id}" href="${base}${link}" class="${waits ? "wait" : day.isFull(resource, piece) ? "filled" : null}" aria-current="${current}"><span>${times.clock(piece.from())}</span> <b>${only != null ? page.name(only.member()) : page.text("schedule.places", piece.peak(), resource.capacity())}</b>@if(day.isFull(resource, piece))<b>${page.text("full")}</b>@endif<small>${waits ? page.text("schedule.waits") : page.text("minutes", (piece.to().getEpochSecond() - piece.from().getEpochSecond()) / 60)}</small></a></li>
                     @elseif(piece.kind() == Kind.CLOSED)
                       <li class="${height}"><a id="${id}" class="off"><span>${times.clock(piece.from())}</span> <b>${piece.reason() == null ? page.text("resource.closed") : piece.reason()}</b>@if(piece.to().isBefore(to))<small>${page.text("until", times.clock(piece.to()))}</small>@endif</a></li>
+                    @elseif(piece.kind() == Kind.FREE && resource.isClass())
+                      <li class="${height}"><a id="${id}" class="vacant" href="${day.classLink(resource, piece)}"><span>${times.clock(piece.from())}</span> <b>${page.text("schedule.places", 0, resource.capacity())}</b></a></li>
                     @elseif(piece.kind() == Kind.FREE)
-                      <li class="free ${height}"><a id="${id}" href="${page.isForOperator() ? "?day=" + date + "&resource=" + resource.id() + "&start=" + piece.from().atZone(times.zone()).toLocalDateTime() + "#new" : null}">${page.text("schedule.free", times.clock(piece.from()), times.clock(piece.to()))}</a></li>
+                      <li class="free ${height}"><a id="${id}" href="${page.runsDesk() ? "?day=" + date + "&resource=" + resource.id() + "&start=" + piece.from().atZone(times.zone()).toLocalDateTime() + "#new" : null}">${page.text("schedule.free", times.clock(piece.from()), times.clock(piece.to()))}</a></li>
                     @else
-                      <li class="gap ${height}"></li>
+                      <li class="gap ${height}${day.isClosed(agenda, piece) ? " closed" : ""}"></li>
                     @endif
                   @endfor
                 </ol></section>

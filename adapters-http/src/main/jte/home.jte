@@ -7,6 +7,9 @@
   <div class="split">
     <div class="stack loose">
       <div class="stack"><h1>${page.text("home.title")}</h1><p class="soft">${page.text(page.studio().intro())}</p></div>
+      @if(home.hasClasses())
+        <p><a class="btn" href="${base}/timetable">@template.icon(name = "cal")${page.text("timetable")}</a></p>
+      @endif
       @if(home.ahead().isPresent())
         !{var booked = home.ahead().get();}
         !{var times = page.times(booked.resource().rules().zone());}

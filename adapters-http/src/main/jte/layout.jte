@@ -48,9 +48,15 @@
             <a href="${base}/console" aria-current="${page.current("/console")}">${page.text("nav.console")}</a>
           @elseif(page.isOfStudio())
             <a href="${base}/studio/day" aria-current="${page.current("/studio/day")}">${page.text("nav.day")}</a>
+            <a href="${base}/studio/week" aria-current="${page.current("/studio/week")}">${page.text("nav.week")}</a>
+            <a href="${base}/studio/month" aria-current="${page.current("/studio/month")}">${page.text("nav.month")}</a>
+            <a href="${base}/studio/members" aria-current="${page.current("/studio/members")}">${page.text("members")}</a>
+            @if(!page.isForFrontDesk())
             <a href="${base}/studio/resources" aria-current="${page.current("/studio/resources")}">${page.text("nav.resources")}</a>
             <a href="${base}/studio/mails" aria-current="${page.current("/studio/mails")}">${page.text("nav.texts")}</a>
+            @endif
             <a href="${base}/console" aria-current="${page.current("/console")}">${page.text("nav.console")}</a>
+            <a href="${base}/studio/notifications" aria-current="${page.current("/studio/notifications")}">${page.text("notifications")}</a>
           @else
           <a class="opt" href="${base}/" aria-current="${page.path().equals("/") ? "page" : page.current("/resources")}">${page.text("nav.book")}</a>
           @if(page.isForStaff())
@@ -58,13 +64,12 @@
           @endif
           @if(page.member().isPresent())
             <a href="${base}/bookings" aria-current="${page.current("/bookings")}">${page.text("nav.bookings")}</a>
-            <a aria-label="${page.member().get().name()}" href="${base}/account" aria-current="${page.current("/account")}">@template.icon(name = "user")<span class="opt">${page.member().get().name()}</span></a>
           @else
             <a href="${base}/sign-in" aria-current="${page.current("/sign-in")}">${page.text("nav.sign-in")}</a>
           @endif
-          <a class="opt" href="${page.inOtherLanguage()}" lang="${page.text("other.language.code")}" hreflang="${page.text("other.language.code")}">${page.text("other.language")}</a>
           @endif
         </nav>
+        @template.usermenu(page = page)
     </div></header>
     <main id="main" class="${width}">
       ${content}

@@ -11,6 +11,15 @@
 @template.settings(settings = settings, shown = ResourceForm.of(resource), title = title, closures = page.text("settings.closures"), head = @`
   <a class="back" href="${page.base()}/studio/resources">@template.icon(name = "left")${page.text("nav.resources")}</a>
   <div class="line"><h1>${title}</h1>@if(!isNew)<a class="end" href="${page.base()}/resources/${resource.id().toString()}">${page.text("settings.member")}</a>@endif</div>
+  @if(!settings.stranded().isEmpty())
+    <div class="panel wait stack tight" role="status">
+      <strong>${page.text("settings.stranded", settings.stranded().size())}</strong>
+      @for(var visit : settings.stranded())
+        !{var when = page.times(resource.rules().zone()).dayAndSpan(visit.booking().slot());}
+        <a href="${page.base()}/bookings/${visit.booking().id().toString()}">${page.join(when, visit.member().name())}</a>
+      @endfor
+    </div>
+  @endif
 `, above = @`
   @if(isNew)
     <input type="hidden" name="key" value="${form.key()}" autocomplete="off">
@@ -54,6 +63,17 @@
       @template.setting(form = form, id = "freeCancelHours")
       @template.setting(form = form, id = "reminderLead", type = "text")
     </div></section>
+  <section class="split">
+    <div class="stack tight"><h2>${page.text("settings.needs")}</h2><p class="soft small">${page.text("settings.needs.text")}</p></div>
+    <div class="stack mid">
+      @template.suggested(form = form, id = "teacher", options = settings.known(needs -> needs.teacher()))
+      @template.suggested(form = form, id = "room", options = settings.known(needs -> needs.room()))
+      <label class="check">
+        <input type="checkbox" name="requiresPass" value="true" checked="${form.typed("requiresPass").equals("true")}">
+        ${page.text("setting.requiresPass")}
+      </label>
+    </div>
+  </section>
   <section class="split"><h2>${page.text("setting.approval")}</h2>
     <div class="stack mid"><fieldset class="stack" id="approval"><legend class="hide">${page.text("setting.approval")}</legend>
         @for(var approval : List.of("automatic", "manual"))

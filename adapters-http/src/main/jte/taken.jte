@@ -21,6 +21,9 @@
             @endfor
           </div>
         @endif
+        @if(choice.offersWaitlist())
+          <p><a class="btn" href="?start=${choice.wish().slot().start().toString()}&minutes=${choice.wish().slot().length().toMinutes()}">${page.text("waitlist.join")}</a></p>
+        @endif
         <p><a href="${page.base()}/resources/${resource.id().toString()}?day=${choice.wish().slot().start().atZone(times.zone()).toLocalDate().toString()}${choice.moving() != null ? "&move=" + choice.moving().booking().id() : ""}">${page.text("taken.week")}</a></p>
       </div>
       <div class="stack loose">

@@ -6,6 +6,7 @@ import dev.bookpost.http.api.BookingApi;
 import dev.bookpost.http.api.MemberApi;
 import dev.bookpost.http.api.OutboxApi;
 import dev.bookpost.http.api.ResourceApi;
+import dev.bookpost.http.api.StudioApi;
 import dev.bookpost.http.pages.AccountPages;
 import dev.bookpost.http.pages.BookingPages;
 import dev.bookpost.http.pages.BrandPages;
@@ -22,6 +23,7 @@ import dev.bookpost.http.pages.ResourcePages;
 import dev.bookpost.http.pages.SettingsPages;
 import dev.bookpost.http.pages.SetupPages;
 import dev.bookpost.http.pages.SignInPages;
+import dev.bookpost.http.pages.StudioPages;
 import io.javalin.Javalin;
 import io.javalin.config.JavalinConfig;
 import io.javalin.config.SizeUnit;
@@ -30,6 +32,7 @@ import io.javalin.http.staticfiles.Location;
 import io.javalin.json.JavalinJackson;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.YearMonth;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -68,6 +71,7 @@ public final class HttpServer implements AutoCloseable {
             config.routes.before(pages::refuseOtherSites);
             new MemberApi(useCases.members(), useCases.accounts(), members).addTo(config.routes);
             new ResourceApi(useCases.resources(), useCases.members()).addTo(config.routes);
+            new StudioApi(useCases, limits, settings.publicUrl()).addTo(config.routes);
             new BookingApi(useCases, limits).addTo(config.routes);
             // The first matching route wins, so these go after /api/members/me and before /api/outbox/{id}.
             extensions.forEach(extension -> extension.addTo(config, limits));
@@ -77,6 +81,7 @@ public final class HttpServer implements AutoCloseable {
             new ChoicePages(pages, signIn, limits).addTo(config.routes);
             new BookingPages(pages).addTo(config.routes);
             new DayPages(pages).addTo(config.routes);
+            new StudioPages(pages, limits).addTo(config.routes);
             new EndTimePage(pages).addTo(config.routes);
             signIn.addTo(config.routes);
             new AccountPages(pages, members).addTo(config.routes);
@@ -116,6 +121,7 @@ public final class HttpServer implements AutoCloseable {
         config.validation.register(UUID.class, UUID::fromString);
         config.validation.register(Instant.class, Typed::instant);
         config.validation.register(LocalDate.class, Typed::day);
+        config.validation.register(YearMonth.class, text -> YearMonth.from(Typed.day(text + "-01")));
         config.jsonMapper(new JavalinJackson(Json.MAPPER, true));
     }
 

@@ -5,7 +5,6 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.member.Role;
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.ConsumptionProbe;
 import io.javalin.http.Context;
@@ -77,7 +76,7 @@ public final class Limits {
         if (unproved) {
             count(ctx, Limit.MAILS, LimitedMembers.mailbox(member.email().value()));
         }
-        if (member.role() != Role.OPERATOR) { // a teacher may be ill
+        if (!member.role().runsDesk()) { // a teacher may be ill
             count(ctx, Limit.BOOKINGS, member.id().toString());
         }
     }

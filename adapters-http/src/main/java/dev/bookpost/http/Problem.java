@@ -18,7 +18,7 @@ public record Problem(
 
     record Fault(String field, String message) {}
 
-    static Problem of(Refusal refusal) {
+    public static Problem of(Refusal refusal) {
         String code = refusal.code().text();
         List<Fault> errors = refusal.faults().entrySet().stream()
                 .map(fault -> new Fault(fault.getKey(), TEXTS.fault(fault.getValue())))
@@ -36,7 +36,7 @@ public record Problem(
             case NOT_FOUND -> 404;
             case METHOD_NOT_ALLOWED -> 405;
             case EMAIL_TAKEN, WRONG_STATE, IDEMPOTENCY_CONFLICT, SLOT_TAKEN, OUTSIDE_HOURS, OFF_GRID, TOO_SOON,
-                    TOO_FAR_AHEAD, TOO_MANY_BOOKINGS, SUPPRESSED -> 409;
+                    TOO_FAR_AHEAD, TOO_MANY_BOOKINGS, SUPPRESSED, PASS_REQUIRED, ALREADY_BOOKED -> 409;
             case PRECONDITION_FAILED -> 412;
             case PAYLOAD_TOO_LARGE -> 413;
             case UNSUPPORTED_MEDIA_TYPE -> 415;

@@ -19,7 +19,7 @@ paths:
       tags: [Members]
       summary: Sign up
       description: Sends a confirmation email. Operators can omit the password to invite someone, who then chooses
-        a password through the emailed link.
+        a password through the emailed link. They can also omit the address, which responses then show as an empty string.
       security: [{}, { bearer: [] }]
       requestBody:
         content:
@@ -41,6 +41,20 @@ paths:
         '200': { $ref: '#/components/responses/Members' }
         default: { $ref: '#/components/responses/Refused' }
   /api/members/{id}:
+    patch:
+      tags: [Running a studio]
+      summary: Edit a member (operators, front desk)
+      description: An empty email removes the address. The address of staff, or of an account with a password, cannot be changed.
+      parameters:
+        - { $ref: '#/components/parameters/Id' }
+      requestBody:
+        content: { application/json: { schema: { $ref: '#/components/schemas/MemberChanges' } } }
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { $ref: '#/components/schemas/Member' } } }
+        '409': { $ref: '#/components/responses/Conflict' }
+        default: { $ref: '#/components/responses/Refused' }
     get:
       tags: [Compatibility]
       summary: Get a member (staff, or that member)
@@ -474,6 +488,303 @@ paths:
       responses:
         '204': { description: Removed }
         default: { $ref: '#/components/responses/Refused' }
+  /api/members/{id}/invite:
+    post:
+      tags: [Running a studio]
+      summary: Invite a member who has no password (operators, front desk)
+      parameters:
+        - { $ref: '#/components/parameters/Id' }
+      responses:
+        '202':
+          description: Queued
+        '409': { $ref: '#/components/responses/Conflict' }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/members/import:
+    post:
+      tags: [Running a studio]
+      summary: Import members (operators, front desk)
+      description: All or nothing, up to 50,000 rows and 10 MB. Errors name the line and column.
+      parameters:
+        - { name: dryRun, in: query, schema: { type: boolean } }
+        - { name: invite, in: query, schema: { type: boolean } }
+      requestBody:
+        content: { text/csv: { schema: { type: string } } }
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { $ref: '#/components/schemas/Imported' } } }
+        '409': { $ref: '#/components/responses/Conflict' }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/members/export:
+    get:
+      tags: [Running a studio]
+      summary: Export members (staff)
+      responses:
+        '200':
+          description: OK
+          content: { text/csv: { schema: { type: string } } }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/bookings/export:
+    get:
+      tags: [Running a studio]
+      summary: Export bookings (staff)
+      parameters:
+        - { name: from, in: query, schema: { $ref: '#/components/schemas/Time' } }
+        - { name: to, in: query, schema: { $ref: '#/components/schemas/Time' } }
+      responses:
+        '200':
+          description: OK
+          content: { text/csv: { schema: { type: string } } }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/staff:
+    get:
+      tags: [Running a studio]
+      summary: List staff (operators)
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { type: object, required: [items], properties: {
+            items: { type: array, items: { $ref: '#/components/schemas/Member' } } } } } }
+        default: { $ref: '#/components/responses/Refused' }
+    post:
+      tags: [Running a studio]
+      summary: Grant or remove a role (operators)
+      description: A new or unconfirmed address gets an invitation to choose a password.
+      requestBody:
+        content: { application/json: { schema: { $ref: '#/components/schemas/RoleAssignment' } } }
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { $ref: '#/components/schemas/Member' } } }
+        '409': { $ref: '#/components/responses/Conflict' }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/waitlist:
+    post:
+      tags: [Running a studio]
+      summary: Join the waitlist of a full time
+      description: Joining again returns the same entry.
+      requestBody:
+        content: { application/json: { schema: { $ref: '#/components/schemas/NewWaitlistEntry' } } }
+      responses:
+        '201':
+          description: Created
+          content: { application/json: { schema: { $ref: '#/components/schemas/WaitlistEntry' } } }
+        '409': { $ref: '#/components/responses/Conflict' }
+        default: { $ref: '#/components/responses/Refused' }
+    get:
+      tags: [Running a studio]
+      summary: List waitlist entries (members see their own)
+      parameters:
+        - { name: resourceId, in: query, schema: { $ref: '#/components/schemas/Id' } }
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { type: object, required: [items], properties: {
+            items: { type: array, items: { $ref: '#/components/schemas/WaitlistEntry' } } } } } }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/waitlist/{id}:
+    delete:
+      tags: [Running a studio]
+      summary: Leave a waitlist
+      parameters:
+        - { $ref: '#/components/parameters/Id' }
+      responses:
+        '204':
+          description: Done
+        default: { $ref: '#/components/responses/Refused' }
+  /api/bookings/{id}/accept:
+    post:
+      tags: [Running a studio]
+      summary: Accept a seat offered from the waitlist
+      description: Cancel the booking to decline.
+      parameters:
+        - { $ref: '#/components/parameters/Id' }
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { $ref: '#/components/schemas/Booking' } } }
+        '409': { $ref: '#/components/responses/Conflict' }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/series:
+    post:
+      tags: [Running a studio]
+      summary: Book the same time for 1 to 52 weeks
+      description: Answers 409 with `conflicts` if a date is unavailable and not skipped, or if all are.
+      requestBody:
+        content: { application/json: { schema: { $ref: '#/components/schemas/NewSeries' } } }
+      responses:
+        '201':
+          description: Created
+          content: { application/json: { schema: { $ref: '#/components/schemas/Series' } } }
+        '409': { $ref: '#/components/responses/Conflict' }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/bookings/{id}/cancel-following:
+    post:
+      tags: [Running a studio]
+      summary: Cancel this date of a series and all later ones
+      parameters:
+        - { $ref: '#/components/parameters/Id' }
+      requestBody:
+        content: { application/json: { schema: { $ref: '#/components/schemas/Reason' } } }
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { type: object, required: [items], properties: {
+            items: { type: array, items: { $ref: '#/components/schemas/Booking' } } } } } }
+        '409': { $ref: '#/components/responses/Conflict' }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/bookings/{id}/attendance:
+    put:
+      tags: [Running a studio]
+      summary: Record attendance (operators, front desk)
+      description: An empty object clears it.
+      parameters:
+        - { $ref: '#/components/parameters/Id' }
+      requestBody:
+        content: { application/json: { schema: { $ref: '#/components/schemas/AttendanceMark' } } }
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { $ref: '#/components/schemas/Booking' } } }
+        '409': { $ref: '#/components/responses/Conflict' }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/bookings/{id}/waive:
+    post:
+      tags: [Running a studio]
+      summary: Excuse a no-show or late cancellation (operators, front desk)
+      description: Returns the visit to its pass. This cannot be undone.
+      parameters:
+        - { $ref: '#/components/parameters/Id' }
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { $ref: '#/components/schemas/Booking' } } }
+        '409': { $ref: '#/components/responses/Conflict' }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/members/{id}/passes:
+    get:
+      tags: [Running a studio]
+      summary: List passes (staff, or that member)
+      parameters:
+        - { $ref: '#/components/parameters/Id' }
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { type: object, required: [items], properties: {
+            items: { type: array, items: { $ref: '#/components/schemas/Pass' } } } } } }
+        default: { $ref: '#/components/responses/Refused' }
+    post:
+      tags: [Running a studio]
+      summary: Issue a pass (operators, front desk)
+      description: Both dates are inclusive. Without resourceIds it covers all resources. Supports Idempotency-Key.
+      parameters:
+        - { $ref: '#/components/parameters/Id' }
+      requestBody:
+        content: { application/json: { schema: { $ref: '#/components/schemas/NewPass' } } }
+      responses:
+        '201':
+          description: Created
+          content: { application/json: { schema: { $ref: '#/components/schemas/Pass' } } }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/members/{id}/passes/{passId}:
+    delete:
+      tags: [Running a studio]
+      summary: Revoke a pass (operators, front desk)
+      parameters:
+        - { $ref: '#/components/parameters/Id' }
+        - { name: passId, in: path, required: true, schema: { type: string } }
+      responses:
+        '204':
+          description: Done
+        default: { $ref: '#/components/responses/Refused' }
+  /api/timetable:
+    get:
+      tags: [Running a studio]
+      summary: List seven days of classes
+      security: []
+      parameters:
+        - { name: from, in: query, schema: { type: string, format: date } }
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { type: object, required: [items], properties: {
+            items: { type: array, items: { $ref: '#/components/schemas/Lesson' } } } } } }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/resources/{id}/substitute:
+    put:
+      tags: [Running a studio]
+      summary: Set the teacher of one date (operators, front desk)
+      description: Omit the teacher to restore the regular one.
+      parameters:
+        - { $ref: '#/components/parameters/Id' }
+      requestBody:
+        content: { application/json: { schema: { $ref: '#/components/schemas/Substitute' } } }
+      responses:
+        '204':
+          description: Done
+        '409': { $ref: '#/components/responses/Conflict' }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/notifications:
+    get:
+      tags: [Running a studio]
+      summary: Get your notification topics (staff)
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { $ref: '#/components/schemas/Topics' } } }
+        default: { $ref: '#/components/responses/Refused' }
+    put:
+      tags: [Running a studio]
+      summary: Set your notification topics (staff)
+      requestBody:
+        content: { application/json: { schema: { $ref: '#/components/schemas/Topics' } } }
+      responses:
+        '204':
+          description: Done
+        default: { $ref: '#/components/responses/Refused' }
+  /api/feeds:
+    get:
+      tags: [Running a studio]
+      summary: List your calendar feeds
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { type: object, required: [items], properties: {
+            items: { type: array, items: { $ref: '#/components/schemas/Feed' } } } } } }
+        default: { $ref: '#/components/responses/Refused' }
+    post:
+      tags: [Running a studio]
+      summary: Create a calendar feed
+      description: The URL is returned only once and replaces your previous one. Teacher and studio feeds are for staff.
+      requestBody:
+        content: { application/json: { schema: { $ref: '#/components/schemas/NewFeed' } } }
+      responses:
+        '201':
+          description: Created
+          content: { application/json: { schema: { $ref: '#/components/schemas/Feed' } } }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/feeds/{id}:
+    delete:
+      tags: [Running a studio]
+      summary: Revoke a calendar feed
+      parameters:
+        - { $ref: '#/components/parameters/Id' }
+      responses:
+        '204':
+          description: Done
+        default: { $ref: '#/components/responses/Refused' }
+  /api/reports/{month}:
+    get:
+      tags: [Running a studio]
+      summary: Get the figures of a month, such as 2027-03 (staff)
+      description: Occupancy is a percentage.
+      parameters:
+        - { name: month, in: path, required: true, schema: { type: string } }
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { $ref: '#/components/schemas/MonthlyReport' } } }
+        default: { $ref: '#/components/responses/Refused' }
 
 components:
   securitySchemes:
@@ -553,7 +864,7 @@ components:
             not-found, method-not-allowed, payload-too-large, unsupported-media-type, too-many-requests, unavailable,
             internal-error, precondition-failed.
             Status 409 uses email-taken, slot-taken, outside-hours, off-grid, too-soon, too-far-ahead, too-many-bookings,
-            wrong-state, idempotency-conflict, suppressed.
+            wrong-state, idempotency-conflict, suppressed, pass-required, already-booked.
         title: { type: string }
         status: { type: integer }
         detail: { type: string, description: A human-readable explanation }
@@ -564,6 +875,7 @@ components:
           type: array
           items: { $ref: '#/components/schemas/Slot' }
           description: Up to five available times, nearest first
+        conflicts: { type: array, items: { $ref: '#/components/schemas/SeriesConflict' } }
     Next: { type: [string, 'null'], description: The `cursor` for the next page; null on the last page }
     Id: { type: string, format: uuid }
     Time: { type: string, format: date-time }
@@ -574,7 +886,7 @@ components:
     Text: { type: object, properties: { en: { type: string }, ko: { type: string } } }
     SignUp:
       type: object
-      required: [email, name]
+      required: [name]
       properties:
         email: { $ref: '#/components/schemas/Email' }
         name: { type: string, maxLength: 100 }
@@ -631,7 +943,7 @@ components:
         phone: { type: string, description: For operators and viewers }
         locale: { $ref: '#/components/schemas/Locale' }
         timeZone: { $ref: '#/components/schemas/TimeZone' }
-        role: { type: string, enum: [member, viewer, operator] }
+        role: { type: string, enum: [member, viewer, operator, front_desk] }
         emailConfirmed: { type: boolean }
         reminders: { type: boolean }
     Studio:
@@ -679,8 +991,11 @@ components:
         breakMinutes: { type: integer, description: Buffer after each booking }
         noticeHours: { type: integer, description: 'Minimum notice. Does not apply to operators.' }
         horizonDays: { type: integer, description: How far in advance bookings can be made }
-        freeCancelHours: { type: integer, description: 'Free cancellation deadline. Displayed but not enforced.' }
+        freeCancelHours: { type: integer, description: 'Free cancellation deadline. Later cancellations are recorded as late.' }
         maxPerMember: { type: integer, description: Maximum upcoming bookings per member; 0 means no limit }
+        requiresPass: { type: boolean }
+        teacher: { type: string }
+        room: { type: string }
     Resource: { $ref: '#/components/schemas/ResourceForm', required: [id, name, timeZone, capacity, approval, lengths] }
     Slot:
       type: object
@@ -712,7 +1027,16 @@ components:
         revision: { type: integer, readOnly: true, description: Increases with every change }
         statusFixedAt: { $ref: '#/components/schemas/Time', readOnly: true, description: When the status or time last changed }
         createdAt: { $ref: '#/components/schemas/Time', readOnly: true }
-    Reason: { type: object, properties: { reason: { type: string, maxLength: 500 } } }
+        seriesId: { $ref: '#/components/schemas/Id' }
+        passId: { $ref: '#/components/schemas/Id' }
+        offered: { type: boolean }
+        attendance: { type: string, enum: [PRESENT, NO_SHOW] }
+        movedLate: { type: boolean }
+        cancelledLate: { type: boolean }
+        waived: { type: boolean }
+    Reason: { type: object, properties: {
+      memberAsked: { type: boolean, description: Staff cancel for the member and the deadline applies },
+      reason: { type: string, maxLength: 500 } } }
     MailState: { type: string, enum: [PENDING, SENDING, PUBLISHED, DEAD, SENT, WITHDRAWN, EXPIRED, DISCARDED] }
     MailReason:
       type: string
@@ -810,3 +1134,154 @@ components:
         mailId: { $ref: '#/components/schemas/Id' }
         suppressedAt: { $ref: '#/components/schemas/Time' }
         since: { $ref: '#/components/schemas/Time', deprecated: true, description: Alias of `suppressedAt` }
+    MemberChanges:
+      type: object
+      properties:
+        name: { type: string }
+        email: { type: string }
+        phone: { type: string }
+        locale: { $ref: '#/components/schemas/Locale' }
+    Imported:
+      type: object
+      required: [created, updated, unchanged]
+      properties:
+        created: { type: integer }
+        updated: { type: integer }
+        unchanged: { type: integer }
+    RoleAssignment:
+      type: object
+      required: [email, role]
+      properties:
+        email: { $ref: '#/components/schemas/Email' }
+        name: { type: string }
+        role: { type: string, enum: [member, front_desk, viewer, operator] }
+    NewWaitlistEntry:
+      type: object
+      required: [resourceId, start, end]
+      properties:
+        resourceId: { $ref: '#/components/schemas/Id' }
+        start: { $ref: '#/components/schemas/Time' }
+        end: { $ref: '#/components/schemas/Time' }
+        memberId: { $ref: '#/components/schemas/Id' }
+        note: { type: string }
+    WaitlistEntry:
+      type: object
+      required: [id, position, resourceId, memberId, start, end]
+      properties:
+        id: { $ref: '#/components/schemas/Id' }
+        position: { type: integer }
+        resourceId: { $ref: '#/components/schemas/Id' }
+        memberId: { $ref: '#/components/schemas/Id' }
+        start: { $ref: '#/components/schemas/Time' }
+        end: { $ref: '#/components/schemas/Time' }
+    NewSeries:
+      type: object
+      required: [resourceId, start, end, weeks]
+      properties:
+        resourceId: { $ref: '#/components/schemas/Id' }
+        start: { $ref: '#/components/schemas/Time' }
+        end: { $ref: '#/components/schemas/Time' }
+        weeks: { type: integer }
+        skipConflicts: { type: boolean }
+        memberId: { $ref: '#/components/schemas/Id' }
+        override: { type: boolean }
+    SeriesConflict:
+      type: object
+      required: [date, start, end, code]
+      properties:
+        date: { type: string, format: date }
+        start: { $ref: '#/components/schemas/Time' }
+        end: { $ref: '#/components/schemas/Time' }
+        code: { type: string }
+    Series:
+      type: object
+      required: [id, bookings, skipped]
+      properties:
+        id: { $ref: '#/components/schemas/Id' }
+        bookings: { type: array, items: { $ref: '#/components/schemas/Booking' } }
+        skipped: { type: array, items: { $ref: '#/components/schemas/SeriesConflict' } }
+    AttendanceMark:
+      type: object
+      properties:
+        attendance: { type: string, enum: [PRESENT, NO_SHOW] }
+    NewPass:
+      type: object
+      required: [visits]
+      properties:
+        visits: { type: integer }
+        validFrom: { type: string, format: date }
+        validUntil: { type: string, format: date }
+        resourceIds: { type: array, items: { $ref: '#/components/schemas/Id' } }
+    Pass:
+      type: object
+      required: [id, memberId, remaining, visits]
+      properties:
+        id: { $ref: '#/components/schemas/Id' }
+        memberId: { $ref: '#/components/schemas/Id' }
+        remaining: { type: integer }
+        visits: { type: integer }
+        validFrom: { type: string, format: date }
+        validUntil: { type: string, format: date }
+        resourceIds: { type: array, items: { $ref: '#/components/schemas/Id' } }
+        revoked: { type: boolean }
+    Lesson:
+      type: object
+      required: [resourceId, start, end, free, waiting, bookable]
+      properties:
+        resourceId: { $ref: '#/components/schemas/Id' }
+        start: { $ref: '#/components/schemas/Time' }
+        end: { $ref: '#/components/schemas/Time' }
+        teacher: { type: string }
+        room: { type: string }
+        free: { type: integer }
+        waiting: { type: integer }
+        bookable: { type: boolean }
+    Substitute:
+      type: object
+      required: [start, end]
+      properties:
+        start: { $ref: '#/components/schemas/Time' }
+        end: { $ref: '#/components/schemas/Time' }
+        teacher: { type: string }
+    Topics:
+      type: object
+      properties:
+        topics: { type: array, items: { type: string, enum: [BOOKINGS, LATE_CANCELLATIONS, APPROVAL_REQUESTS] } }
+    NewFeed:
+      type: object
+      properties:
+        scope: { type: string, enum: [MEMBER, TEACHER, STUDIO] }
+        teacher: { type: string }
+    Feed:
+      type: object
+      required: [id]
+      properties:
+        id: { $ref: '#/components/schemas/Id' }
+        scope: { type: string, enum: [MEMBER, TEACHER, STUDIO] }
+        teacher: { type: string }
+        url: { type: string }
+    Figures:
+      type: object
+      properties:
+        bookings: { type: integer }
+        occupancy: { type: integer }
+        noShows: { type: integer }
+        lateCancellations: { type: integer }
+    ResourceFigures:
+      type: object
+      properties:
+        resourceId: { $ref: '#/components/schemas/Id' }
+        name: { type: string }
+        figures: { $ref: '#/components/schemas/Figures' }
+    DayFigures:
+      type: object
+      properties:
+        date: { type: string, format: date }
+        bookings: { type: integer }
+        noShows: { type: integer }
+    MonthlyReport:
+      type: object
+      properties:
+        total: { $ref: '#/components/schemas/Figures' }
+        resources: { type: array, items: { $ref: '#/components/schemas/ResourceFigures' } }
+        days: { type: array, items: { $ref: '#/components/schemas/DayFigures' } }

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import dev.bookpost.domain.booking.BookingMails;
 import dev.bookpost.domain.booking.CalendarEntry;
 import dev.bookpost.domain.member.MemberMails;
+import dev.bookpost.domain.notice.Notice;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MessageContent;
@@ -76,6 +77,10 @@ public record BookpostComposer(
             case BookingMails.RECEIVED, BookingMails.CONFIRMED, BookingMails.FAILED, BookingMails.CHANGED,
                     BookingMails.CANCELLED, BookingMails.REMINDER, BookingMails.TO_APPROVE ->
                 aboutBooking(mail, texts, JSON.readValue(mail.contents(), BookingMails.Contents.class));
+            case Notice.WAITLIST_OFFER, Notice.WAITLIST_ENDED, Notice.SERIES_BOOKED, Notice.SERIES_REQUESTED,
+                    Notice.SERIES_CANCELLED, Notice.TEACHER_CHANGED, Notice.STAFF_BOOKING,
+                    Notice.STAFF_LATE_CANCELLATION, Notice.STAFF_LATE_MOVE -> message(
+                    mail, texts.notice(mail.kind(), JSON.readValue(mail.contents(), Notice.class), mail.locale()));
             default -> throw new IOException("There is no text for mails of kind " + mail.kind());
         };
         return message.buildEmail();

@@ -8,6 +8,7 @@ import dev.bookpost.domain.booking.BookingState.Status;
 import dev.bookpost.domain.booking.MailWords;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.MemberMails;
+import dev.bookpost.domain.notice.Notice;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.domain.text.Times;
 import dev.bookpost.smtp.MailText.Look;
@@ -17,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.simplejavamail.api.email.CalendarMethod;
 
 /**
@@ -119,5 +121,27 @@ record MailTexts(String publicUrl) {
             case BookingMails.CANCELLED -> booking.neverInCalendar() ? null : CalendarMethod.CANCEL;
             default -> null;
         };
+    }
+
+    MailText notice(String kind, Notice notice, Locale locale) {
+        Texts texts = new Texts(locale);
+        Times times = new Times(texts, notice.zone());
+        Slot first = notice.slots().getFirst();
+        Look look = switch (kind) {
+            case Notice.WAITLIST_OFFER, Notice.SERIES_REQUESTED -> Look.WAIT;
+            case Notice.TEACHER_CHANGED, Notice.STAFF_LATE_MOVE -> Look.NEW;
+            case Notice.WAITLIST_ENDED, Notice.SERIES_CANCELLED, Notice.STAFF_LATE_CANCELLATION -> Look.GONE;
+            default -> Look.DONE;
+        };
+        String title = texts.get(kind + ".title");
+        MailWords words = new MailWords(
+                title + ": " + times.dayAndClock(first.start()), texts.get(kind + ".text", notice.detail()), "");
+        String dates = notice.slots().stream().map(times::dayAndSpan).collect(Collectors.joining("\n"));
+        return new MailText(
+                texts, notice.studio(), look, words, notice.resource(), title,
+                List.of(times.format("day.headline", first.start().atZone(notice.zone())), times.span(first)),
+                notice.resource(), texts.get(kind + ".button"), publicUrl + notice.path(),
+                Map.of(texts.get("mail.when"), dates + "\n" + texts.get("zone", times.place())),
+                texts.get(BookingMails.isForStaff(kind) ? "mail.why.subscribed" : "mail.why.booking"), null);
     }
 }

@@ -13,6 +13,7 @@ import dev.bookpost.application.desk.Mails;
 import dev.bookpost.application.member.Accounts;
 import dev.bookpost.application.member.Members;
 import dev.bookpost.application.member.Staff;
+import dev.bookpost.application.studio.StudioLifecycle;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.member.Passwords;
 import dev.bookpost.domain.outbox.MailPreview;
@@ -51,15 +52,15 @@ final class BookingService {
         Passwords passwords = new Argon2Passwords();
         Reminders reminders = new Reminders(clock);
         boolean confirmedEmailOnly = requireNonNullElse(settings.requireConfirmedEmail, true);
-        BookingLifecycle lifecycle = new BookingLifecycle(
-                List.of(new BookingNotifications(settings.operatorsMail, confirmedEmailOnly, clock), reminders), clock);
+        BookingLifecycle lifecycle = StudioLifecycle.create(
+                new BookingNotifications(settings.operatorsMail, confirmedEmailOnly, clock), reminders, clock);
         Approvals approvals =
                 new Approvals(transactions, reminders, settings.operatorsMail, confirmedEmailOnly, clock, lifecycle);
         Branding branding = new Branding(transactions, preview);
         useCases = new UseCases(
                 new Members(transactions, approvals, passwords, clock),
                 new Accounts(transactions, reminders, passwords, clock, lifecycle),
-                new Resources(transactions, reminders, clock),
+                new Resources(transactions, reminders, clock, lifecycle),
                 new Bookings(transactions, approvals, reminders, clock),
                 approvals,
                 new Mails(transactions, preview, settings.relayCheck()),
@@ -68,6 +69,7 @@ final class BookingService {
         addFirstOperator(settings, new Staff(transactions, passwords));
         running.every(Duration.ofSeconds(5), () -> transactions.run(approvals::expireHolds));
         running.every(Duration.ofSeconds(1), () -> reminders.refreshQueued(transactions, REMINDER_BATCH));
+        running.every(Duration.ofSeconds(5), useCases.waitlists()::review);
         running.every(Duration.ofHours(1), useCases.accounts()::forget);
     }
 

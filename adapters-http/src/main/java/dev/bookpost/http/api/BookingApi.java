@@ -4,10 +4,13 @@ import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.bookpost.application.booking.Bookings.Wish;
 import dev.bookpost.domain.Faults;
+import dev.bookpost.domain.booking.Attendance;
 import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingDetails;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.booking.BookingState.Status;
@@ -33,18 +36,35 @@ public record BookingApi(UseCases useCases, Limits limits) {
             UUID resourceId, UUID memberId, Instant start, Instant end, @JsonAlias("title") String note,
             boolean override) {}
 
-    record Explanation(String reason) {}
+    /** @param memberAsked staff cancel at the member's request, so the deadline applies */
+    record Explanation(String reason, boolean memberAsked) {}
+
+    /** A booking that uses no studio feature has none of these fields. */
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+    record DetailsJson(
+            UUID seriesId, UUID passId, boolean offered, Attendance attendance, boolean movedLate,
+            boolean cancelledLate, boolean waived) {
+
+        static DetailsJson of(BookingDetails details) {
+            return new DetailsJson(
+                    details.seriesId(), details.passId(), details.offered(), details.attendance(),
+                    details.movedLate(), details.cancelledLate(), details.waived());
+        }
+    }
 
     record NewTime(Instant start, Instant end, boolean override) {}
 
     record BookingJson(
-            @JsonUnwrapped @JsonIgnoreProperties({"slot", "state", "request"}) Booking booking,
+            @JsonUnwrapped @JsonIgnoreProperties({"slot", "state", "request", "details"}) Booking booking,
+            @JsonUnwrapped DetailsJson recorded,
             @JsonUnwrapped Slot slot, @JsonUnwrapped @JsonIgnoreProperties({"fixedAt", "live"}) BookingState state,
             Instant statusFixedAt,
             String title) {
 
         static BookingJson of(Booking booking) {
-            return new BookingJson(booking, booking.slot(), booking.state(), booking.state().fixedAt(), booking.note());
+            return new BookingJson(
+                    booking, DetailsJson.of(booking.details()),
+                    booking.slot(), booking.state(), booking.state().fixedAt(), booking.note());
         }
     }
 
@@ -57,8 +77,7 @@ public record BookingApi(UseCases useCases, Limits limits) {
                 ctx.json(BookingJson.of(useCases.approvals().approve(member(ctx), Request.id(ctx), seen(ctx)))));
         routes.post("/api/bookings/{id}/reject", ctx -> ctx.json(BookingJson.of(
                 useCases.approvals().reject(member(ctx), Request.id(ctx), seen(ctx), reason(ctx)))));
-        routes.post("/api/bookings/{id}/cancel", ctx -> ctx.json(BookingJson.of(
-                useCases.bookings().cancel(member(ctx), Request.id(ctx), reason(ctx), seen(ctx)))));
+        routes.post("/api/bookings/{id}/cancel", this::cancel);
         routes.post("/api/bookings/{id}/reschedule", this::reschedule);
         routes.get("/api/bookings/{id}/mails", ctx -> {
             Member reader = member(ctx);
@@ -93,7 +112,20 @@ public record BookingApi(UseCases useCases, Limits limits) {
     }
 
     private static String reason(Context ctx) {
-        return ctx.bodyAsBytes().length == 0 ? null : new Request(ctx).body(Explanation.class).reason();
+        return explanation(ctx).reason();
+    }
+
+    static Explanation explanation(Context ctx) {
+        return ctx.bodyAsBytes().length == 0 ? new Explanation(null, false) : new Request(ctx).body(Explanation.class);
+    }
+
+    private void cancel(Context ctx) {
+        Member actor = member(ctx);
+        UUID id = Request.id(ctx);
+        Explanation body = explanation(ctx);
+        ctx.json(BookingJson.of(body.memberAsked()
+                ? useCases.bookings().cancelForMember(actor, id, body.reason(), seen(ctx))
+                : useCases.bookings().cancel(actor, id, body.reason(), seen(ctx))));
     }
 
     private void reschedule(Context ctx) {
@@ -105,11 +137,11 @@ public record BookingApi(UseCases useCases, Limits limits) {
                 useCases.bookings().reschedule(member, Request.id(ctx), slot, window(body.override()), seen(ctx))));
     }
 
-    private static BookingWindow window(boolean override) {
+    static BookingWindow window(boolean override) {
         return override ? BookingWindow.OVERRIDDEN : BookingWindow.ENFORCED;
     }
 
-    private Member writer(Context ctx) {
+    Member writer(Context ctx) {
         Member member = member(ctx);
         limits.countBooking(ctx, member, useCases.approvals().waitsForAddress(member));
         return member;
@@ -119,7 +151,7 @@ public record BookingApi(UseCases useCases, Limits limits) {
         return new Request(ctx).member(useCases.members());
     }
 
-    private static Faults faultsOf(Instant start, Instant end) {
+    static Faults faultsOf(Instant start, Instant end) {
         return new Faults()
                 .unless(start != null, "start", "fault.missing")
                 .unless(end != null, "end", "fault.missing")

@@ -2,6 +2,7 @@ package dev.bookpost.http.api;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.bookpost.application.directory.MemberDirectory;
 import dev.bookpost.application.member.Accounts;
 import dev.bookpost.application.member.Members;
 import dev.bookpost.application.member.Members.Session;
@@ -37,7 +38,7 @@ public record MemberApi(Members members, Accounts accounts, LimitedMembers limit
 
         public static MemberJson of(Member member, String phone) {
             return new MemberJson(
-                    member.id(), member.email().value(), member.name(), phone, member.locale().toLanguageTag(),
+                    member.id(), member.emailText(), member.name(), phone, member.locale().toLanguageTag(),
                     member.zone().getId(), member.role().name().toLowerCase(Locale.ROOT),
                     member.emailConfirmed(), member.reminders());
         }
@@ -95,9 +96,17 @@ public record MemberApi(Members members, Accounts accounts, LimitedMembers limit
         Profile profile = new Profile(body.name(), body.phone(), body.locale(), body.timeZone(), null);
         String email = requireNonNullElse(body.email(), "");
         Member member = body.password() == null && !request.token().isEmpty()
-                ? members.invite(caller(ctx), email, profile)
+                ? addByStaff(request, email, profile)
                 : limited.signUp(ctx, email, requireNonNullElse(body.password(), ""), profile);
         ctx.status(201).json(MemberJson.of(member, null));
+    }
+
+    private Member addByStaff(Request request, String email, Profile profile) {
+        Member actor = request.member(members);
+        MemberDirectory directory = new MemberDirectory(members.transactions(), accounts.reminders(), members.clock());
+        return email.isBlank()
+                ? directory.add(actor, email, profile, request.key())
+                : members.invite(actor, email, profile);
     }
 
     private void signIn(Context ctx) {

@@ -12,6 +12,7 @@ import dev.bookpost.domain.text.Texts;
 import dev.bookpost.http.Json;
 import io.javalin.http.Context;
 import java.util.Locale;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
 
@@ -63,5 +64,20 @@ public record Request(Context ctx) {
         }
         // As bytes: JSON is UTF-8, whatever charset a client names.
         return Json.read(ctx.bodyAsBytes(), type);
+    }
+
+    /** Reads a switch such as {@code ?dryRun}. An unknown value is refused rather than read as false. */
+    boolean flag(String name) {
+        return switch (requireNonNullElse(ctx.queryParam(name), "false")) {
+            case "", "true", "1" -> true;
+            case "false", "0" -> false;
+            default -> throw new Refusal(Map.of(name, "fault.unreadable"));
+        };
+    }
+
+    /** Returns the idempotency key, or a new one if the request has none. */
+    String key() {
+        String key = ctx.header("Idempotency-Key");
+        return key == null || key.isEmpty() ? UUID.randomUUID().toString() : key;
     }
 }

@@ -3,8 +3,10 @@ package dev.bookpost.http.pages;
 import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.booking.Bookings.Visit;
 import dev.bookpost.application.booking.Resources.Offer;
+import dev.bookpost.application.waitlist.Waitlists;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingRepository;
 import dev.bookpost.domain.booking.CalendarEntry;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.member.Member;
@@ -35,7 +37,9 @@ public record BookingPages(Pages pages) {
             Booked.change(pages, ctx, booked, "cancel.jte", booked);
         });
         routes.post("/bookings/{id}/cancel", ctx -> change(ctx, "cancel.jte", (member, id) ->
-                pages.useCases().bookings().cancel(member, id, ctx.formParam("reason"))));
+                cancel(ctx, member, id)));
+        routes.post("/bookings", this::leaveWaitlist);
+        routes.post("/bookings/{id}", this::acceptOrMark);
         routes.post("/bookings/{id}/decide", this::decide);
         routes.get("/bookings/{id}/decide", ctx -> pages.go(ctx, "/bookings/" + ctx.pathParam("id")));
     }
@@ -90,16 +94,38 @@ public record BookingPages(Pages pages) {
 
         boolean canBeChanged() {
             return isAhead()
-                    && (page().isForOperator() || isOwn() && booking.slot().start().isAfter(form.page().now()));
+                    && (page().runsDesk() || isOwn() && booking.slot().start().isAfter(form.page().now()));
+        }
+
+        boolean canBeMoved() {
+            return look != Look.OFFERED && (page().runsDesk() || !unproved);
+        }
+
+        boolean isLate() {
+            return resource.isLateToChange(booking, page().now());
+        }
+
+        /** Returns the attendance and late changes in words, or an empty string. */
+        String record() {
+            return booking.details().describe(page().texts());
+        }
+
+        String moveLink() {
+            LocalDate day = LocalDate.ofInstant(booking.slot().start(), resource.rules().zone());
+            return page().base() + "/resources/" + resource.id() + "?move=" + booking.id() + "&day=" + day;
+        }
+
+        String classLink() {
+            return page().base() + ClassListPage.path(resource.id(), booking.slot());
         }
 
         boolean canChangeEnd() {
-            return page().isForOperator() && booking.isRunning(page().now());
+            return page().runsDesk() && booking.isRunning(page().now());
         }
 
         /** By who looks at it. */
         boolean canBeApproved() {
-            return look == Look.WAITING && page().isForOperator();
+            return (look == Look.WAITING || look == Look.OFFERED && !isOwn()) && page().runsDesk();
         }
     }
 
@@ -117,7 +143,9 @@ public record BookingPages(Pages pages) {
     }
 
     /** @param next what can be had first, for those who have nothing yet */
-    record MyBookings(Page page, List<Booked> ahead, List<Booked> past, int pastInAll, Optional<Offer> next) {}
+    record MyBookings(
+            Page page, List<Booked> ahead, List<Booked> past, int pastInAll, Optional<Offer> next,
+            List<Waitlists.WaitingMember> waiting, List<PassRow> passes) {}
 
     private void list(Context ctx) {
         Page page = pages.page(ctx);
@@ -131,8 +159,11 @@ public record BookingPages(Pages pages) {
         Optional<Offer> next = hasAny ? Optional.empty() : pages.useCases().resources().offers().stream()
                 .filter(offer -> offer.next().isPresent())
                 .min(Comparator.comparing(offer -> offer.next().get().slot().start()));
+        Member member = pages.member(page);
+        BookingRepository.Filter own = new BookingRepository.Filter(null, null, member.id(), null, null);
         pages.render(ctx, "bookings.jte", new MyBookings(
-                page, toRows.apply(ahead), toRows.apply(past.latest()), past.total(), next));
+                page, toRows.apply(ahead), toRows.apply(past.latest()), past.total(), next,
+                pages.useCases().waitlists().list(member, own), PassRow.of(pages, page, member)));
     }
 
     private void calendar(Context ctx) {
@@ -146,6 +177,34 @@ public record BookingPages(Pages pages) {
                 CalendarEntry.place(
                         booked.page().text(booked.resource().location()), booked.page().letterhead().address()),
                 pages.settings().publicUrl() + "/bookings/" + booking.id()).text());
+    }
+
+    private void cancel(Context ctx, Member actor, UUID id) {
+        String reason = ctx.formParam("reason");
+        boolean memberAsked = ctx.formParam("memberAsked") != null;
+        if (ctx.formParam("following") != null) {
+            pages.useCases().series().cancelFrom(actor, id, reason, memberAsked);
+        } else if (memberAsked) {
+            pages.useCases().bookings().cancelForMember(actor, id, reason, null);
+        } else {
+            pages.useCases().bookings().cancel(actor, id, reason);
+        }
+    }
+
+    private void leaveWaitlist(Context ctx) {
+        Form form = Form.of(pages.page(ctx), ctx);
+        pages.useCases().waitlists().leave(pages.member(form.page()), form.id("entry"));
+        pages.go(ctx, "/bookings");
+    }
+
+    private void acceptOrMark(Context ctx) {
+        change(ctx, "booking.jte", (actor, id) -> {
+            if (ctx.formParam("accept") != null) {
+                pages.useCases().waitlists().accept(actor, id);
+            } else {
+                ClassListPage.recordAttendance(pages, Form.of(pages.page(ctx), ctx), id);
+            }
+        });
     }
 
     private void decide(Context ctx) {

@@ -28,7 +28,20 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
      * @param moving the booking that gets this time; null: a new one is made
      * @param held what the member has at this time already
      */
-    record Choice(Form form, Resource resource, Wish wish, Booked moving, Optional<Booking> held) {}
+    record Choice(Form form, Resource resource, Wish wish, Booked moving, Optional<Booking> held, boolean full) {
+
+        boolean offersWaitlist() {
+            return full && moving == null && held.isEmpty();
+        }
+
+        boolean isLateMove() {
+            return moving != null && moving.isLate() && !form.page().runsDesk();
+        }
+
+        String weeklyLink() {
+            return form.page().base() + SeriesPage.path(resource.id(), wish.slot());
+        }
+    }
 
     private void ask(Context ctx) {
         Choice choice = choice(ctx, Form.of(pages.page(ctx), ctx));
@@ -47,7 +60,10 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
                 .flatMap(member -> moving == null
                         ? pages.useCases().bookings().atSameTime(member, wish)
                         : pages.useCases().bookings().atSameTime(member, moving.booking(), wish.slot()));
-        return new Choice(form, resource, wish, moving, held);
+        boolean willBeShown = form.fields().isEmpty() || form.refusal() != null;
+        Slot needed = resource.rules().withBreak(wish.slot());
+        boolean full = willBeShown && !pages.useCases().resources().occupancy(resource.id(), needed).fits(wish.slot());
+        return new Choice(form, resource, wish, moving, held, full);
     }
 
     /** The buttons for other times are part of a form. */
@@ -72,6 +88,12 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
                 return;
             }
             limits.countBooking(ctx, member, pages.useCases().approvals().waitsForAddress(member));
+            if (form.has("waitlist")) {
+                Wish wish = choice.wish();
+                pages.useCases().waitlists().join(member, member.id(), wish.resourceId(), wish.slot(), wish.note());
+                pages.go(ctx, "/bookings");
+                return;
+            }
             pages.go(ctx, choice.moving() == null
                     ? pages.useCases().bookings().book(member, choice.wish())
                     : pages.useCases().bookings().reschedule(

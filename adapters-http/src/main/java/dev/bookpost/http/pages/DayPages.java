@@ -9,6 +9,7 @@ import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.BookingState.Status;
 import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.SharedSchedule;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.http.pages.BookingPages.Booked;
@@ -21,6 +22,7 @@ import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -34,9 +36,7 @@ public record DayPages(Pages pages) {
         routes.get("/studio/day", ctx -> pages.render(
                 ctx, "day.jte", day(ctx, new Form(pages.page(ctx), ctx.queryParamMap(), null))));
         routes.post("/studio/day", this::book);
-        routes.get("/studio/bookings", ctx -> pages.render(
-                ctx, "group.jte", group(ctx, new Form(pages.page(ctx), ctx.queryParamMap(), null))));
-        routes.post("/studio/bookings", this::cancel);
+        new ClassListPage(pages).addTo(routes);
     }
 
     /**
@@ -47,7 +47,24 @@ public record DayPages(Pages pages) {
      */
     record Day(
             Form form, LocalDate date, List<Instant> hours, List<Agenda> agendas, List<Booked> requests,
-            List<Member> callers) {
+            List<Member> callers,
+            Optional<Member> chosen) {
+
+        boolean offersWaitlist() {
+            return form.refusal() != null && form.refusal().code() == Refusal.Code.SLOT_TAKEN;
+        }
+
+        boolean isFull(Resource resource, Agenda.Piece piece) {
+            return resource.capacity() > 1 && piece.peak() >= resource.capacity();
+        }
+
+        boolean isClosed(Agenda agenda, Agenda.Piece piece) {
+            return agenda.hours().stream().noneMatch(new Slot(piece.from(), piece.to())::overlaps);
+        }
+
+        String classLink(Resource resource, Agenda.Piece piece) {
+            return form.page().base() + ClassListPage.path(resource.id(), new Slot(piece.from(), piece.to()));
+        }
 
         String startValue(Slot slot) {
             return new LocalTimeField("start", form.page().studio().zone()).write(slot.start());
@@ -75,10 +92,11 @@ public record DayPages(Pages pages) {
                         pages.useCases().resources().list(ALL).items().stream(),
                         visits.stream().map(Visit::resource)) // archived ones too
                 .collect(toMap(Resource::id, resource -> resource, (one, same) -> one, LinkedHashMap::new));
+        SharedSchedule shared = pages.useCases().timetable().sharedSchedule(day);
         List<Agenda> agendas = resources.values().stream()
                 .map(resource -> new Agenda(resource.atFrontDesk(), visits.stream()
                         .filter(visit -> visit.resource().id().equals(resource.id()))
-                        .toList(), day, page.now()))
+                        .toList(), day, page.now(), shared))
                 .toList();
         List<Slot> busy = agendas.stream().flatMap(agenda -> agenda.hours().stream()).toList();
         List<Instant> hours = Stream.iterate(day.start(), day.end()::isAfter, hour -> hour.plus(HOUR))
@@ -86,10 +104,10 @@ public record DayPages(Pages pages) {
                 .takeWhile(hour -> busy.stream().anyMatch(slot -> slot.end().isAfter(hour)))
                 .toList();
         List<Booked> requests = booked(form, reader, new Filter(Status.PENDING, null, null, page.now(), null)).stream()
-                .filter(booked -> booked.look() == Look.WAITING)
+                .filter(booked -> booked.look() == Look.WAITING || booked.look() == Look.OFFERED)
                 .toList();
-        List<Member> callers = new DeskForm(pages.useCases(), reader, form).suggestions();
-        return new Day(form, date, hours, agendas, requests, callers);
+        DeskForm desk = new DeskForm(pages.useCases(), reader, form);
+        return new Day(form, date, hours, agendas, requests, desk.suggestions(), desk.chosen());
     }
 
     private List<Booked> booked(Form form, Member reader, Filter filter) {
@@ -103,36 +121,9 @@ public record DayPages(Pages pages) {
         Member operator = pages.member(form.page());
         try {
             UUID resourceId = ctx.formParamAsClass("resource", UUID.class).get();
-            pages.go(ctx, new DeskForm(pages.useCases(), operator, form).book(resourceId));
+            pages.go(ctx, new DeskForm(pages.useCases(), operator, form).submit(resourceId));
         } catch (Refusal refusal) {
             pages.render(ctx, "day.jte", day(ctx, form.refused(ctx, refusal)));
-        }
-    }
-
-    /** @param resource null: all */
-    record Group(Form form, Resource resource, Slot span, List<Booked> bookings) {}
-
-    private Group group(Context ctx, Form form) {
-        UUID id = ctx.queryParamAsClass("resource", UUID.class).getOrNull();
-        Resource resource = id == null ? null : pages.useCases().resources().get(id);
-        Instant from = ctx.queryParamAsClass("from", Instant.class).get();
-        Instant to = ctx.queryParamAsClass("to", Instant.class)
-                .check(end -> Duration.between(from, end).toSeconds() > 0, "fault.end")
-                .get();
-        List<Booked> bookings = booked(form, pages.member(form.page()), new Filter(null, id, null, from, to));
-        return new Group(form, resource, new Slot(from, to), bookings);
-    }
-
-    private void cancel(Context ctx) {
-        Form form = Form.of(pages.page(ctx), ctx);
-        Group group = group(ctx, form);
-        try {
-            int cancelled = pages.useCases().bookings().cancelAll(
-                    pages.member(form.page()), group.resource() == null ? null : group.resource().id(), group.span(),
-                    form.typed("reason"));
-            pages.go(ctx, "/studio/bookings?cancelled=" + cancelled + "&" + ctx.queryString());
-        } catch (Refusal refusal) {
-            pages.render(ctx, "group.jte", group(ctx, form.refused(ctx, refusal)));
         }
     }
 }

@@ -2,7 +2,6 @@ package dev.bookpost.http.pages;
 
 import dev.bookpost.application.booking.Bookings.Wish;
 import dev.bookpost.application.member.Access;
-import dev.bookpost.application.member.Profile;
 import dev.bookpost.domain.Page.Request;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
@@ -17,6 +16,7 @@ import dev.bookpost.http.UseCases;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 
@@ -25,9 +25,31 @@ import org.jspecify.annotations.NullMarked;
 record DeskForm(UseCases useCases, Member operator, Form form) {
     private static final Request SUGGESTIONS = new Request(null, 10);
 
-    Booking book(UUID resourceId) {
-        Access.toChange(operator);
+    /** Books, joins the waitlist or starts a series, and returns the path to go to. */
+    String submit(UUID resourceId) {
+        Access.toRunDesk(operator);
         Slot slot = slot(useCases.resources().get(resourceId));
+        if (form.has("weekly")) {
+            return SeriesPage.path(resourceId, slot) + "&member=" + member().id();
+        }
+        if (form.has("waitlist")) {
+            useCases.waitlists().join(operator, member().id(), resourceId, slot, "");
+            return ClassListPage.path(resourceId, slot);
+        }
+        Booking booking = book(resourceId, slot);
+        if (!booking.state().isLive()) { // an old form was sent again after its booking was cancelled
+            throw new Refusal(Code.IDEMPOTENCY_CONFLICT);
+        }
+        return form.has("classList") ? ClassListPage.path(resourceId, slot) : "/bookings/" + booking.id();
+    }
+    /** Returns the member who was picked by a link or button instead of being searched for. */
+    Optional<Member> chosen() {
+        return form.has("member")
+                ? Optional.of(useCases.accounts().get(operator, form.id("member")))
+                : Optional.empty();
+    }
+
+    private Booking book(UUID resourceId, Slot slot) {
         boolean sendConfirmation = !form.typed("confirm").isEmpty();
         Wish request = new Wish(resourceId, member().id(), slot, "", form.key(), sendConfirmation);
         if (form.typed("again").isEmpty()
@@ -56,6 +78,13 @@ record DeskForm(UseCases useCases, Member operator, Form form) {
     }
 
     private Member member() {
+        if (form.has("walkIn") && !form.has("email")) {
+            return useCases.directory().add(operator, "", form.profile(), form.key());
+        }
+        return chosen().orElseGet(this::findOrInvite);
+    }
+
+    private Member findOrInvite() {
         String who = form.typed("who");
         List<Member> found = search(who);
         boolean exact = found.size() == 1 && new MemberQuery(who).matchesExactly(found.getFirst());
@@ -83,10 +112,9 @@ record DeskForm(UseCases useCases, Member operator, Form form) {
 
     private Member invite() {
         String name = form.typed("name");
-        String locale = form.typedOr("locale", form.page().texts().locale().toLanguageTag());
+
         try {
-            return useCases.members()
-                    .invite(operator, form.typed("email"), new Profile(name, form.typed("phone"), locale, null, null));
+            return useCases.members().invite(operator, form.typed("email"), form.profile());
         } catch (Refusal refusal) {
             if (refusal.code() != Code.EMAIL_TAKEN) {
                 throw refusal;

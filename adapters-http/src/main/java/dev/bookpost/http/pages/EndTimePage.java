@@ -29,7 +29,7 @@ public record EndTimePage(Pages pages) {
     private View view(Context ctx) {
         Page page = pages.page(ctx);
         Member operator = pages.member(page);
-        Access.toChange(operator);
+        Access.toRunDesk(operator);
         return new View(
                 page.ofStudio(),
                 Form.of(page, ctx),

@@ -1,6 +1,7 @@
 package dev.bookpost.http.pages;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.bookpost.application.member.Profile;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.http.Json;
@@ -93,5 +94,30 @@ record Form(Page page, Map<String, List<String>> fields, Refusal refusal) {
             case IDEMPOTENCY_CONFLICT -> Map.of("key", "fault.key");
             default -> refusal.faults();
         };
+    }
+
+    boolean has(String field) {
+        return !typed(field).isBlank();
+    }
+
+    UUID id(String field) {
+        return Faults.readOne(field, typed(field), null, "fault.unreadable", UUID::fromString);
+    }
+
+    /** Returns zero for anything but a whole number, which the use case then refuses with its own message. */
+    int count(String field) {
+        return typed(field).matches("\\d{1,6}") ? Integer.parseInt(typed(field)) : 0;
+    }
+
+    /** Reads the fields with which staff describe a member. */
+    Profile profile() {
+        String locale = typedOr("locale", page.texts().locale().toLanguageTag());
+        return new Profile(typed("name"), typed("phone"), locale, null, null);
+    }
+
+    /** Returns the confirmation that a redirect asked for, or null. */
+    String done() {
+        String key = "done." + typed("done");
+        return page.texts().has(key) ? page.text(key) : null;
     }
 }

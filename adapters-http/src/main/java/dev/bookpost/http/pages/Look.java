@@ -10,6 +10,7 @@ import java.util.Set;
 /** How people see the state of a booking or mail: a colour and an icon, and words that the catalogue has. */
 enum Look {
     CONFIRMED("ok", "ok"), PAST("off", "clock"), WAITING("wait", "clock"), UNPROVED("wait", "mail"),
+    OFFERED("wait", "clock"),
     FAILED("bad", "x"), CANCELLED("off", "x"),
 
     SENT("ok", "ok"), ON_ITS_WAY("off", "mail"), LATER("off", "clock"), REFUSED("bad", "alert"), NOT_SENT("off", "x");
@@ -27,6 +28,9 @@ enum Look {
 
     /** @param waitsForAddress if it waits: for the member, not for the studio */
     static Look of(Booking booking, Instant now, boolean waitsForAddress) {
+        if (booking.details().offered() && booking.state().holdUntil() != null) {
+            return OFFERED;
+        }
         return switch (booking.state().status()) {
             case CONFIRMED -> booking.isAhead(now) ? CONFIRMED : PAST;
             case PENDING -> waitsForAddress ? UNPROVED : WAITING;

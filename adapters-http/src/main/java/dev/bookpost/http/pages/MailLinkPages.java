@@ -1,5 +1,6 @@
 package dev.bookpost.http.pages;
 
+import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.MemberRepository.Proof;
@@ -63,10 +64,12 @@ public record MailLinkPages(Pages pages) {
 
     private void act(Context ctx, Link link) {
         String token = ctx.queryParamAsClass("token", String.class).get();
+        String password = link == Link.CONFIRM ? ctx.formParam("password") : null;
+        Optional<Bookings.Visit> held = link == Link.CONFIRM ? heldBooking(token) : Optional.empty();
         try {
             switch (link) {
                 case CONFIRM -> pages.limited().confirm(
-                        ctx, token, pages.session(ctx), ctx.formParam("password"), ctx.formParam("currentPassword"));
+                        ctx, token, pages.session(ctx), password, ctx.formParam("currentPassword"));
                 case RESET -> pages.useCases().members()
                         .resetPassword(token, ctx.formParamAsClass("password", String.class).get());
                 case UNSUBSCRIBE -> pages.useCases().accounts().unsubscribe(token);
@@ -78,7 +81,23 @@ public record MailLinkPages(Pages pages) {
             open(ctx.status(400), link, refusal);
             return;
         }
-        thank(ctx, link);
+        held.ifPresentOrElse(visit -> showBooking(ctx, visit), () -> thank(ctx, link));
+    }
+
+    /** Finds the booking that is waiting for this confirmation. */
+    private Optional<Bookings.Visit> heldBooking(String token) {
+        Member member = pages.useCases().members().read(Purpose.CONFIRM, token).member();
+        return pages.useCases().bookings().upcoming(member).stream()
+                .filter(visit -> !member.emailConfirmed() && visit.booking().state().holdUntil() != null)
+                .findFirst();
+    }
+
+    record Confirmed(Page page, Bookings.Visit visit, Look look) {}
+
+    private void showBooking(Context ctx, Bookings.Visit held) {
+        Page page = pages.page(ctx);
+        Bookings.Visit visit = pages.useCases().bookings().visit(held.member(), held.booking().id());
+        pages.render(ctx, "confirmed.jte", new Confirmed(page, visit, Look.of(visit.booking(), page.now(), false)));
     }
 
     private void thank(Context ctx, Link link) {

@@ -11,9 +11,12 @@ import dev.bookpost.domain.text.Localized;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.domain.text.Times;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What every page knows: whose studio it is, who looks at it, in which language, and when.
@@ -120,5 +123,28 @@ record Page(
                 .filter(id -> id.matches("(?!Etc)[A-Z][a-z]+/.*"))
                 .sorted()
                 .toList();
+    }
+
+    /** Operators and the front desk can change members and bookings. */
+    boolean runsDesk() {
+        return member.filter(visitor -> visitor.role().runsDesk()).isPresent();
+    }
+
+    boolean isForFrontDesk() {
+        return runsDesk() && !isForOperator();
+    }
+
+    LocalDate today() {
+        return LocalDate.ofInstant(now, studio.zone());
+    }
+
+    /** Erased members have no page. */
+    String link(Member other) {
+        return other.name().isEmpty() ? null : base + "/studio/members/" + other.id();
+    }
+
+    /** Joins the parts that are not empty with a middle dot. */
+    String join(String... parts) {
+        return Stream.of(parts).filter(part -> !part.isEmpty()).collect(Collectors.joining(" · "));
     }
 }

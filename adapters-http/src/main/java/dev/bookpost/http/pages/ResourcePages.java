@@ -28,7 +28,12 @@ public record ResourcePages(Pages pages) {
     }
 
     /** @param ahead the next booking of the member who looks at it */
-    record Home(Page page, Optional<Booked> ahead, Map<String, List<Offer>> sections, boolean needsSetup) {}
+    record Home(Page page, Optional<Booked> ahead, Map<String, List<Offer>> sections, boolean needsSetup) {
+
+        boolean hasClasses() {
+            return sections.values().stream().flatMap(List::stream).anyMatch(offer -> offer.resource().isClass());
+        }
+    }
 
     private void home(Context ctx) {
         Page page = pages.page(ctx);
@@ -53,14 +58,21 @@ public record ResourcePages(Pages pages) {
     /**
      * @param moving the booking that gets a new time; null: a new one is made
      * @param shown the one day that fits on a phone
+     * @param direct choosing a time moves the booking without a confirmation page
      */
     record Week(
             Page page, Resource resource, Booked moving, int minutes, LocalDate first, LocalDate shown,
-            List<FreeSlot> free) {
+            List<FreeSlot> free,
+            boolean direct) {
 
         /** Address of a week, of which another length or day can be asked for. */
         String link(int length, LocalDate week) {
-            return "?minutes=" + length + "&week=" + week + (moving == null ? "" : "&move=" + moving.booking().id());
+            return "?minutes=" + length + "&week=" + week + (moving == null ? "" : "&move=" + moving.booking().id())
+                    + (direct ? "&direct=1" : "");
+        }
+
+        String seats(FreeSlot time) {
+            return time.places() > 0 ? page.text("seats.left", time.places()) : page.text("full");
         }
 
         ZoneId zone() {
@@ -104,14 +116,19 @@ public record ResourcePages(Pages pages) {
                 .getOrDefault(moving == null
                         ? resource.rules().shortestLength()
                         : resource.rules().nearestLength(moving.booking().slot().length()));
-        List<FreeSlot> free = pages.useCases().resources().freeOn(
-                resource, first, first.plusDays(7), minutes, moving == null ? null : moving.booking().id());
+        boolean showsFull = resource.capacity() > 1 && moving == null;
+        LocalDate end = first.plusDays(7);
+        List<FreeSlot> free = showsFull
+                ? pages.useCases().resources().timesOn(resource, first, end, minutes)
+                : pages.useCases().resources().freeOn(
+                        resource, first, end, minutes, moving == null ? null : moving.booking().id());
         LocalDate firstFree = free.stream()
                 .findFirst()
                 .map(slot -> LocalDate.ofInstant(slot.slot().start(), resource.rules().zone()))
                 .orElse(first);
         Booked.change(pages, ctx, moving, "resource.jte", new Week(
-                page, resource, moving, minutes, first, day == null ? firstFree : day, free));
+                page, resource, moving, minutes, first, day == null ? firstFree : day, free,
+                moving != null && page.runsDesk() && ctx.queryParam("direct") != null));
     }
 
     /** @param minutes null: nobody asks for a length */

@@ -4,6 +4,7 @@ import static dev.bookpost.domain.text.Localized.NONE;
 import static java.util.Objects.requireNonNullElse;
 import static java.util.stream.Collectors.toMap;
 
+import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.booking.ResourceForm;
 import dev.bookpost.application.booking.Resources;
 import dev.bookpost.application.booking.Resources.Closed;
@@ -12,6 +13,7 @@ import dev.bookpost.application.booking.StudioForm.ClosureForm;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.booking.OpeningHours;
+import dev.bookpost.domain.booking.Requirements;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Resource.Approval;
 import dev.bookpost.domain.booking.Studio;
@@ -29,6 +31,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The studio and what can be booked there, as operators set them up. */
@@ -49,7 +52,13 @@ public record SettingsPages(Pages pages) {
      * @param saved which part was saved just now; null: none
      * @param resources all of the studio; before them the one that is set up, without an id if it is new
      */
-    record Settings(Form form, String saved, List<Closed> closures, List<Resource> resources) {
+    record Settings(
+            Form form, String saved, List<Closed> closures, List<Resource> resources, List<Bookings.Visit> stranded) {
+
+        /** The teachers or rooms that resources already name. */
+        List<String> known(Function<Requirements, String> name) {
+            return resources.stream().map(Resource::requirements).map(name).distinct().toList();
+        }
 
         /** {@code Thursday 31 December 2026, 15:00 – Friday 1 January 2027}, or a single day */
         String text(ClosureForm closure) {
@@ -84,7 +93,7 @@ public record SettingsPages(Pages pages) {
         Studio studio = page.studio();
         pages.render(ctx, "studiosettings.jte", new Settings(
                 requireNonNullElse(refused, Form.showing(page, StudioForm.of(studio))), ctx.queryParam("saved"),
-                resources().closed(reader, null, studio.closures(), studio.zone()), resources().all(reader)));
+                resources().closed(reader, null, studio.closures(), studio.zone()), resources().all(reader), List.of()));
     }
 
     /** @param refused null: nothing was sent */
@@ -96,7 +105,8 @@ public record SettingsPages(Pages pages) {
         pages.render(ctx, "resourcesettings.jte", new Settings(
                 requireNonNullElse(refused, showing(page, resource)), ctx.queryParam("saved"),
                 resources().closed(reader, resource.id(), rules.closures(), rules.zone()),
-                Stream.concat(Stream.of(resource), resources().all(reader).stream()).toList()));
+                Stream.concat(Stream.of(resource), resources().all(reader).stream()).toList(),
+                isNew(ctx) ? List.of() : pages.useCases().timetable().offSchedule(reader, resource)));
     }
 
     /** @param save does it, and returns the address of the result */
@@ -175,7 +185,9 @@ public record SettingsPages(Pages pages) {
                 typedLengths(form).map(SettingsPages::number).distinct().sorted().toList(),
                 number(form.typed("everyMinutes")), number(form.typed("breakMinutes")),
                 number(form.typed("noticeHours")), number(form.typed("horizonDays")),
-                number(form.typed("freeCancelHours")), number(form.typed("maxPerMember")));
+                number(form.typed("freeCancelHours")), number(form.typed("maxPerMember")),
+                form.typed("requiresPass").equals("true"), form.typed("teacher"), form.typed("room"))
+                .withUsableHours(form.page().studio(), form.page().now());
     }
 
     private static Map<String, String> parts(Form form, String field, List<String> parts) {

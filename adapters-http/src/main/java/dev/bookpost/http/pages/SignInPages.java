@@ -12,6 +12,7 @@ import dev.bookpost.http.LimitedMembers;
 import dev.bookpost.http.pages.Pages.Message;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /** Signing up, in and out. */
@@ -23,6 +24,7 @@ public record SignInPages(Pages pages, LimitedMembers limited) {
     public void addTo(RoutesConfig routes) {
         routes.get("/sign-in", ctx -> pages.render(ctx, "signin.jte", Form.of(pages.page(ctx), ctx)));
         routes.post("/sign-in", this::signIn);
+        routes.get("/sign-out", ctx -> pages.render(ctx, "signout.jte", Form.of(pages.page(ctx), ctx)));
         routes.post("/sign-out", ctx -> {
             pages.signOut(ctx);
             pages.go(ctx, "/");
@@ -60,6 +62,10 @@ public record SignInPages(Pages pages, LimitedMembers limited) {
                 if (refusal.code() != Code.EMAIL_TAKEN) {
                     throw refusal;
                 } // who pressed the button twice has an account by now, with this password
+                if (pages.useCases().members().hasNoPassword(email)) {
+                    limited.forgotPassword(ctx, email);
+                    throw new Refusal(Map.of("email", "fault.email.invited"));
+                }
             }
         }
         Session session = limited.signIn(ctx, email, password);

@@ -5,7 +5,9 @@ import static org.jooq.impl.DSL.*;
 
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Page;
+import dev.bookpost.domain.booking.Attendance;
 import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingDetails;
 import dev.bookpost.domain.booking.BookingRepository;
 import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.booking.BookingState.Actor;
@@ -15,11 +17,14 @@ import dev.bookpost.domain.booking.Occupancy;
 import dev.bookpost.domain.booking.Occupancy.Taken;
 import dev.bookpost.domain.booking.ReminderRefreshQueue;
 import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.SharedSchedule;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.text.Typed;
+import dev.bookpost.domain.timetable.SubstitutionRepository;
 import dev.bookpost.persistence.generated.tables.records.BookingRecord;
 import dev.bookpost.persistence.member.JooqMemberRepository;
+import dev.bookpost.persistence.studio.FeatureRepositories;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -206,20 +211,42 @@ public record JooqBookingRepository(DSLContext db) implements BookingRepository 
                 .and(BOOKING.STARTS_AT.lt(span.end()))
                 .fetchGroups(BOOKING.RESOURCE_ID,
                         row -> new Taken(row.value1(), row.value2(), new Slot(row.value3(), row.value4())));
+        boolean anyShared = resources.stream().anyMatch(resource -> resource.requirements().isShared());
+        SharedSchedule shared = anyShared ? sharedSchedule(span) : SharedSchedule.EMPTY;
         return resources.stream()
-                .map(resource -> new Occupancy(resource, taken.getOrDefault(resource.id(), List.of())))
+                .map(resource -> new Occupancy(resource, taken.getOrDefault(resource.id(), List.of()), shared))
                 .toList();
+    }
+
+    @Override
+    public SharedSchedule sharedSchedule(Slot period) {
+        List<Resource> resources = new JooqResourceRepository(db).shared();
+        if (resources.isEmpty()) {
+            return SharedSchedule.EMPTY;
+        }
+        Map<UUID, List<Slot>> booked = db.selectDistinct(BOOKING.STARTS_AT, BOOKING.FREE_AGAIN_AT, BOOKING.RESOURCE_ID)
+                .from(BOOKING)
+                .where(BOOKING.RESOURCE_ID.in(resources.stream().map(Resource::id).toList()))
+                .and(IS_LIVE)
+                .and(BOOKING.FREE_AGAIN_AT.gt(period.start()))
+                .and(BOOKING.STARTS_AT.lt(period.end()))
+                .fetchGroups(BOOKING.RESOURCE_ID, row -> new Slot(row.value1(), row.value2()));
+        return new SharedSchedule(
+                resources, booked, FeatureRepositories.open(SubstitutionRepository.class, db).during(period));
     }
 
     /** @param freeAgainAt null: stays as it is */
     private static BookingRecord toRow(Booking booking, Instant freeAgainAt) {
         BookingState state = booking.state();
+        BookingDetails details = booking.details();
         return new BookingRecord(
                 booking.id(), booking.resourceId(), booking.unit(), booking.memberId(), booking.note(),
                 booking.slot().start(), booking.slot().end(), freeAgainAt,
                 state.status().name(), Objects.toString(state.failure(), null),
                 Objects.toString(state.cancelledBy(), null), state.reason(), state.holdUntil(), booking.request(),
-                booking.revision(), state.fixedAt(), booking.createdAt());
+                booking.revision(), state.fixedAt(), booking.createdAt(),
+                details.seriesId(), details.passId(), details.offered(), Objects.toString(details.attendance(), null),
+                details.movedLate(), details.cancelledLate(), details.waived());
     }
 
     private static Booking toBooking(BookingRecord row) {
@@ -230,6 +257,10 @@ public record JooqBookingRepository(DSLContext db) implements BookingRepository 
         return new Booking(
                 row.getId(), row.getResourceId(), row.getUnit(), row.getMemberId(), row.getNote(),
                 new Slot(row.getStartsAt(), row.getEndsAt()), state, row.getRequest(), row.getRevision(),
-                row.getCreatedAt());
+                row.getCreatedAt(),
+                new BookingDetails(
+                        row.getSeriesId(), row.getPassId(), row.getOffered(),
+                        row.get(BOOKING.ATTENDANCE, Attendance.class), row.getMovedLate(), row.getCancelledLate(),
+                        row.getWaived()));
     }
 }

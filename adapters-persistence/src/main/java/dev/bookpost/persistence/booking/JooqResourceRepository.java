@@ -11,6 +11,7 @@ import dev.bookpost.domain.booking.Closure;
 import dev.bookpost.domain.booking.Colour;
 import dev.bookpost.domain.booking.MailWords;
 import dev.bookpost.domain.booking.OpeningHours;
+import dev.bookpost.domain.booking.Requirements;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Resource.Approval;
 import dev.bookpost.domain.booking.ResourceRepository;
@@ -22,8 +23,10 @@ import dev.bookpost.persistence.Json;
 import dev.bookpost.persistence.generated.tables.records.ResourceRecord;
 import dev.bookpost.persistence.generated.tables.records.StudioLogoRecord;
 import dev.bookpost.persistence.generated.tables.records.StudioRecord;
+import dev.bookpost.persistence.studio.FeatureRepositories;
 import java.time.Duration;
 import java.time.ZoneId;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,12 +38,14 @@ import org.jooq.JSONB;
 import org.jooq.Record;
 import org.jooq.ResultQuery;
 import org.jooq.SelectConditionStep;
+import org.jooq.impl.DSL;
 
 public record JooqResourceRepository(DSLContext db) implements ResourceRepository {
 
     private static final TypeReference<Map<String, String>> TEXTS = new TypeReference<>() {};
     private static final TypeReference<List<Closure>> CLOSURES = new TypeReference<>() {};
     private static final TypeReference<Map<String, MailWords>> WORDS = new TypeReference<>() {};
+    private static final Condition IS_SHARED = RESOURCE.TEACHER.ne(DSL.inline("")).or(RESOURCE.ROOM.ne(DSL.inline("")));
 
     @Override
     public Studio studio() {
@@ -96,6 +101,25 @@ public record JooqResourceRepository(DSLContext db) implements ResourceRepositor
         return one(resources(RESOURCE.ID.eq(id)).forNoKeyUpdate().of(RESOURCE));
     }
 
+    /** A substitute can connect any two resources, so all that name a teacher or room are locked together. */
+    @Override
+    public List<Resource> lockWithShared(Collection<UUID> ids) {
+        Condition wanted = RESOURCE.ID.in(ids);
+        return resources(wanted.or(IS_SHARED.andExists(DSL.selectOne().from(RESOURCE).where(wanted, IS_SHARED))))
+                .orderBy(RESOURCE.ID)
+                .forNoKeyUpdate().of(RESOURCE)
+                .fetch(JooqResourceRepository::toResource);
+    }
+
+    List<Resource> shared() {
+        return resources(IS_SHARED).fetch(JooqResourceRepository::toResource);
+    }
+
+    @Override
+    public <T> T featureRepository(Class<T> port) {
+        return FeatureRepositories.open(port, db);
+    }
+
     private static Resource one(ResultQuery<Record> resource) {
         return resource.fetchOptional(JooqResourceRepository::toResource).orElseThrow(Refusal::notFound);
     }
@@ -113,7 +137,8 @@ public record JooqResourceRepository(DSLContext db) implements ResourceRepositor
                 resource.holdTime().toSeconds(), resource.reminderLead().toSeconds(), resource.archived(),
                 rules.zone().getId(), Json.write(rules.hours().text()), Json.write(rules.closures()),
                 rules.lengths().toArray(Integer[]::new), rules.everyMinutes(), rules.breakMinutes(),
-                rules.noticeHours(), rules.horizonDays(), resource.freeCancelHours(), resource.maxPerMember());
+                rules.noticeHours(), rules.horizonDays(), resource.freeCancelHours(), resource.maxPerMember(),
+                resource.requirements().pass(), resource.requirements().teacher(), resource.requirements().room());
         db.insertInto(RESOURCE).set(row).onConflict(RESOURCE.ID).doUpdate().set(row).execute();
     }
 
@@ -135,7 +160,8 @@ public record JooqResourceRepository(DSLContext db) implements ResourceRepositor
                 row.getId(), toStudio(resourceAndStudio.into(STUDIO)), text(row.getNames()), text(row.getSection()),
                 text(row.getDescriptions()), text(row.getLocations()), row.getCapacity(), row.getFreeCancelHours(),
                 Approval.valueOf(row.getApproval()), Duration.ofSeconds(row.getHoldTime()),
-                Duration.ofSeconds(row.getReminderLead()), row.getArchived(), row.getMaxPerMember(), rules);
+                Duration.ofSeconds(row.getReminderLead()), row.getArchived(), row.getMaxPerMember(), rules,
+                new Requirements(row.getRequiresPass(), row.getTeacher(), row.getRoom()));
     }
 
     private static JSONB json(Localized text) {

@@ -56,6 +56,8 @@ public record JooqMemberRepository(DSLContext db) implements MemberRepository {
     @Override
     public void setPassword(Member member, String passwordHash) {
         db.update(MEMBER).set(MEMBER.PASSWORD_HASH, passwordHash).where(MEMBER.ID.eq(member.id())).execute();
+        // Whoever knew the old password may have created a feed.
+        db.deleteFrom(CALENDAR_FEED).where(CALENDAR_FEED.OWNER_ID.eq(member.id())).execute();
     }
 
     @Override
@@ -106,6 +108,8 @@ public record JooqMemberRepository(DSLContext db) implements MemberRepository {
         return db.selectFrom(MEMBER)
                 .where(MEMBER.CREATED_AT.lt(before))
                 .and(not(MEMBER.EMAIL_CONFIRMED))
+                .andNotExists(selectOne().from(MEMBER_PASS).where(MEMBER_PASS.MEMBER_ID.eq(MEMBER.ID)))
+                .andNotExists(selectOne().from(WAITLIST_ENTRY).where(WAITLIST_ENTRY.MEMBER_ID.eq(MEMBER.ID)))
                 .and(MEMBER.PASSWORD_HASH.isNotNull()) // else erased, or known to the studio by telephone
                 .and(notExists(selectOne()
                         .from(BOOKING)
@@ -124,6 +128,9 @@ public record JooqMemberRepository(DSLContext db) implements MemberRepository {
         Member nobody = new Member(
                 member.id(), nowhere, false, "", "", member.locale(), member.zone(), Role.MEMBER, false);
         db.executeUpdate(toRow(nobody, null));
+        db.deleteFrom(CALENDAR_FEED).where(CALENDAR_FEED.OWNER_ID.eq(member.id())).execute();
+        db.deleteFrom(MEMBER_PASS).where(MEMBER_PASS.MEMBER_ID.eq(member.id())).execute();
+        db.deleteFrom(STAFF_SUBSCRIPTION).where(STAFF_SUBSCRIPTION.MEMBER_ID.eq(member.id())).execute();
         db.deleteFrom(MEMBER_TOKEN).where(MEMBER_TOKEN.MEMBER_ID.eq(member.id())).execute();
     }
 

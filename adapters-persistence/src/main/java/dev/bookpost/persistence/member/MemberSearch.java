@@ -2,6 +2,7 @@ package dev.bookpost.persistence.member;
 
 import static dev.bookpost.persistence.generated.Tables.MEMBER;
 
+import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.MemberQuery;
 import java.util.List;
 import org.jooq.Condition;
@@ -22,6 +23,7 @@ final class MemberSearch {
     static Condition matches(MemberQuery query) {
         return MEMBER.EMAIL
                 .containsIgnoreCase(query.text())
+                .andNot(MEMBER.EMAIL.endsWith("@" + Member.NO_EMAIL_DOMAIN))
                 .or(byName(query.words()))
                 .or(byPhone(query.phoneDigits()));
     }

@@ -6,6 +6,7 @@ import static java.util.Comparator.naturalOrder;
 import dev.bookpost.application.booking.Bookings.Visit;
 import dev.bookpost.domain.booking.Overlaps;
 import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.SharedSchedule;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.TimeRules;
 import java.time.Duration;
@@ -20,7 +21,11 @@ import java.util.stream.Stream;
  *
  * @param visits those that take their place
  */
-public record Agenda(Resource resource, List<Visit> visits, Slot day, Instant now) {
+public record Agenda(Resource resource, List<Visit> visits, Slot day, Instant now, SharedSchedule shared) {
+
+    public Agenda(Resource resource, List<Visit> visits, Slot day, Instant now) {
+        this(resource, visits, day, now, SharedSchedule.EMPTY);
+    }
 
     public enum Kind { BOOKED, CLOSED, FREE, NOTHING }
 
@@ -51,7 +56,7 @@ public record Agenda(Resource resource, List<Visit> visits, Slot day, Instant no
 
     /** Without gaps and overlaps, so that it can be drawn piece by piece. */
     public List<Piece> pieces(Instant from, Instant to) {
-        List<Piece> known = Stream.of(booked(), closed(), free()).flatMap(pieces -> pieces).toList();
+        List<Piece> known = Stream.of(booked(), closed(), free(), open()).flatMap(pieces -> pieces).toList();
         List<Piece> pieces = new ArrayList<>();
         for (Instant start = from; start.isBefore(to); start = pieces.getLast().to()) {
             pieces.add(pieceAt(start, to, known));
@@ -79,6 +84,12 @@ public record Agenda(Resource resource, List<Visit> visits, Slot day, Instant no
                         .toList(), null));
     }
 
+    /** Separates open time that cannot be booked from closed time. */
+    private Stream<Piece> open() {
+        return merge(hours().stream(), Duration.ZERO).stream()
+                .map(span -> new Piece(Kind.NOTHING, span.start(), span.end(), List.of(), null));
+    }
+
     private Stream<Piece> closed() {
         return rules().closures().stream().map(closure -> new Piece(
                 Kind.CLOSED, closure.from().atZone(rules().zone()).toInstant(),
@@ -93,8 +104,9 @@ public record Agenda(Resource resource, List<Visit> visits, Slot day, Instant no
         Stream<Slot> free = days()
                 .flatMap(date -> rules.slotsOn(date, minutes, now).stream())
                 .filter(slot -> !resource.archived() && !slot.end().isAfter(day.end()))
+                .filter(slot -> !shared.blocks(resource, slot))
                 .filter(slot -> taken.stream().noneMatch(rules.withBreak(slot)::overlaps));
-        return merge(free, Duration.ofMinutes(minutes)).stream()
+        return merge(free, resource.isClass() ? Duration.ZERO : Duration.ofMinutes(minutes)).stream()
                 .map(span -> new Piece(Kind.FREE, span.start(), span.end(), List.of(), null));
     }
 

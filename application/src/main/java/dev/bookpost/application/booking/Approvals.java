@@ -14,7 +14,6 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Resource.Approval;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
@@ -47,12 +46,11 @@ public record Approvals(
 
     BookingState stateOfNew(Transaction tx, Resource resource, Slot slot, Member member, Member actor) {
         Instant now = clock.instant();
-        if (actor.role() == Role.OPERATOR) {
+        if (actor.role().runsDesk()) {
             return BookingState.confirmed(now);
         }
         List<Booking> ahead = tx.bookings().findAhead(member.id(), now);
-        long ofResource = ahead.stream().filter(booking -> booking.resourceId().equals(resource.id())).count();
-        if (ahead.size() >= MOST_AHEAD || resource.maxPerMember() > 0 && ofResource >= resource.maxPerMember()) {
+        if (isAtLimit(ahead, resource)) {
             throw new Refusal(Code.TOO_MANY_BOOKINGS);
         }
         if (waitsForAddress(member)) {
@@ -66,26 +64,31 @@ public record Approvals(
 
     /** Whether a booking that this member makes waits for nothing else at first. */
     public boolean waitsForAddress(Member member) {
-        return confirmedEmailOnly && !member.emailConfirmed();
+        return confirmedEmailOnly && member.hasEmail() && !member.emailConfirmed();
     }
 
     /** What a member moves has to be approved as if it were new. */
     BookingState stateOfMoved(Booking booking, Resource resource, Slot slot, Member member, Member actor) {
-        if (actor.role() != Role.OPERATOR && waitsForAddress(member)) {
+        if (!actor.role().runsDesk() && waitsForAddress(member)) {
             // or a stranger could fill the mailbox with news of changes
             throw new Refusal(Code.EMAIL_UNCONFIRMED);
         }
         Instant now = clock.instant();
-        if (actor.role() == Role.OPERATOR && !slot.start().isAfter(now)) { // too late to wait for approval
+        if (actor.role().runsDesk() && !slot.start().isAfter(now)) { // too late to wait for approval
             return BookingState.confirmed(now);
         }
         if (booking.state().status() == Status.PENDING) { // not anew, or a time could be held for ever
             return held(Duration.between(now, booking.state().holdUntil()), slot, now);
         }
-        return actor.role() == Role.OPERATOR ? BookingState.confirmed(now) : stateFor(resource, slot, now);
+        return actor.role().runsDesk() ? BookingState.confirmed(now) : stateFor(resource, slot, now);
     }
 
-    private static BookingState stateFor(Resource resource, Slot slot, Instant now) {
+    static boolean isAtLimit(List<Booking> ahead, Resource resource) {
+        long ofResource = ahead.stream().filter(booking -> booking.resourceId().equals(resource.id())).count();
+        return ahead.size() >= MOST_AHEAD || resource.maxPerMember() > 0 && ofResource >= resource.maxPerMember();
+    }
+
+    static BookingState stateFor(Resource resource, Slot slot, Instant now) {
         return resource.approval() == Approval.MANUAL
                 ? held(resource.holdTime(), slot, now)
                 : BookingState.confirmed(now);
@@ -115,7 +118,7 @@ public record Approvals(
             BookingLocks locks = lifecycle.lockMember(tx, member.id());
             Instant now = clock.instant();
             tx.bookings().lockAhead(member, now).stream()
-                    .filter(booking -> booking.state().status() == Status.PENDING)
+                    .filter(booking -> booking.state().status() == Status.PENDING && !booking.details().offered())
                     .forEach(booking -> {
                         Resource resource = locks.resource(booking.resourceId());
                         lifecycle.changeStatus(locks, booking, stateFor(resource, booking.slot(), now));
@@ -138,7 +141,7 @@ public record Approvals(
     }
 
     private Booking decide(Member operator, UUID id, Integer seen, BookingState wanted) {
-        Access.toChange(operator);
+        Access.toRunDesk(operator);
         return transactions.call(tx -> {
             Booking found = tx.bookings().find(id).orElseThrow(Refusal::notFound);
             BookingLocks locks = lifecycle.lockFor(tx, List.of(found));

@@ -1,6 +1,7 @@
 package dev.bookpost.application.booking;
 
 import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingDetails;
 import org.jspecify.annotations.NullMarked;
 
 /** A change that {@link BookingLifecycle} has written in a transaction that is still open. */
@@ -16,8 +17,19 @@ public sealed interface BookingEvent {
     record Moved(Booking before, Booking booking) implements BookingEvent {}
 
     /** A booking was confirmed, passed on for approval, declined, cancelled or left to expire. */
-    record StatusChanged(Booking before, Booking booking) implements BookingEvent {}
+    record StatusChanged(Booking before, Booking booking, boolean notifyMember) implements BookingEvent {}
 
     /** A booking was cancelled because its member is being erased. The member must not be contacted. */
     record Erased(Booking booking) implements BookingEvent {}
+
+    /** Returns the same event with other details on its booking. */
+    default BookingEvent withDetails(BookingDetails details) {
+        Booking changed = booking().withDetails(details);
+        return switch (this) {
+            case Created created -> new Created(changed, created.notifyMember());
+            case Moved moved -> new Moved(moved.before(), changed);
+            case StatusChanged status -> new StatusChanged(status.before(), changed, status.notifyMember());
+            case Erased ignored -> new Erased(changed);
+        };
+    }
 }

@@ -1,7 +1,9 @@
 package dev.bookpost.application.booking;
 
+import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingDetails;
 import dev.bookpost.domain.booking.BookingRepository;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.BookingState;
@@ -16,6 +18,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.UUID;
@@ -49,28 +52,51 @@ public final class BookingLifecycle {
     }
 
     /** Locks the resources and members of existing bookings. */
-    BookingLocks lockFor(Transaction tx, Collection<Booking> bookings) {
-        BookingLocks locks = new BookingLocks(tx);
+    public BookingLocks lockFor(Transaction tx, Collection<Booking> bookings) {
+        BookingLocks locks = new BookingLocks(tx, this);
         locks.lockResources(bookings.stream().map(Booking::resourceId));
-        locks.lockMembers(bookings.stream().map(Booking::memberId));
+        lockWithWaiting(locks, bookings.stream().map(Booking::memberId));
+        lockWithWaiting(locks, Stream.empty());
         return locks;
     }
 
     /** Locks a resource and members in order to take a seat, and frees the seats whose hold has expired. */
-    BookingLocks lockToBook(Transaction tx, UUID resourceId, List<UUID> memberIds) {
-        BookingLocks locks = new BookingLocks(tx);
+    public BookingLocks lockToBook(Transaction tx, UUID resourceId, List<UUID> memberIds) {
+        return lock(tx, resourceId, memberIds, false);
+    }
+    /** Like {@link #lockToBook}, for a change that can also free a seat. */
+    public BookingLocks lockToChange(Transaction tx, UUID resourceId, List<UUID> memberIds) {
+        return lock(tx, resourceId, memberIds, true);
+    }
+
+    private BookingLocks lock(Transaction tx, UUID resourceId, List<UUID> memberIds, boolean freesSeats) {
+        BookingLocks locks = new BookingLocks(tx, this);
         locks.lockResources(Stream.of(resourceId));
         List<Booking> overdue = tx.bookings().findOverdue(resourceId, clock.instant(), MAX_EXPIRED_AT_ONCE);
-        locks.lockMembers(Stream.concat(memberIds.stream(), overdue.stream().map(Booking::memberId)));
+        Stream<UUID> members =
+                Stream.concat(memberIds.stream(), overdue.stream().map(Booking::memberId));
+        if (freesSeats || !overdue.isEmpty()) {
+            lockWithWaiting(locks, members);
+        } else {
+            locks.lockMembers(members);
+        }
         expire(locks, overdue);
         return locks;
+    }
+    /** Locks the given members together with those who might get a seat that this transaction frees. */
+    private void lockWithWaiting(BookingLocks locks, Stream<UUID> memberIds) {
+        Stream<UUID> waiting = locks.resourceIds().isEmpty()
+                ? Stream.empty()
+                : listeners.stream()
+                        .flatMap(listener -> listener.membersToLock(locks.tx(), locks.resourceIds()).stream());
+        locks.lockMembers(Stream.concat(memberIds, waiting));
     }
 
     /** Locks a member and the resources of their upcoming bookings. Call it before any other lock on the member. */
     public BookingLocks lockMember(Transaction tx, UUID memberId) {
-        BookingLocks locks = new BookingLocks(tx);
+        BookingLocks locks = new BookingLocks(tx, this);
         locks.lockResources(bookedResources(tx, memberId));
-        locks.lockMembers(Stream.of(memberId));
+        lockWithWaiting(locks, Stream.of(memberId));
         // The member may have booked another resource while we waited. That rare lock is out of order; if it
         // deadlocks, the transaction is retried.
         locks.lockResources(bookedResources(tx, memberId));
@@ -87,6 +113,9 @@ public final class BookingLifecycle {
         Resource resource = locks.resource(resourceId);
         Slot needed = resource.rules().withBreak(slot);
         Occupancy occupancy = bookings.occupancy(resource, needed).without(bookingId);
+        if (occupancy.isBlocked(slot)) {
+            return OptionalInt.empty();
+        }
         OptionalInt free = occupancy.freeUnit(slot);
         if (free.isPresent() || !occupancy.fits(slot)) {
             return free;
@@ -107,9 +136,10 @@ public final class BookingLifecycle {
     }
 
     /** Writes a change and runs the listeners. */
-    Booking apply(BookingLocks locks, BookingEvent event) {
+    Booking apply(BookingLocks locks, BookingEvent requested) {
+        locks.requireLocksFor(requested.booking());
+        BookingEvent event = prepare(locks, requested);
         Booking booking = event.booking();
-        locks.requireLocksFor(booking);
         BookingRepository bookings = locks.tx().bookings();
         switch (event) {
             case BookingEvent.Created created -> bookings.add(created.booking(), locks.resource(booking.resourceId()));
@@ -121,28 +151,60 @@ public final class BookingLifecycle {
         return booking;
     }
 
+    private BookingEvent prepare(BookingLocks locks, BookingEvent requested) {
+        BookingEvent event = requested;
+        for (BookingListener listener : listeners) {
+            event = event.withDetails(listener.beforeWrite(event, locks));
+        }
+        return event;
+    }
+    /** Writes details that affect no seat and no email, such as attendance. */
+    public Booking annotate(BookingLocks locks, Booking booking, BookingDetails details) {
+        locks.requireLocksFor(booking);
+        Booking changed = booking.withDetails(details);
+        locks.tx().bookings().save(changed);
+        return changed;
+    }
+    /** Tells the listeners that seats may have become free. The locks must come from {@link #lockToChange}. */
+    public void availabilityChanged(BookingLocks locks) {
+        listeners.forEach(listener -> listener.onAvailabilityChanged(locks));
+    }
+
+    Optional<Refusal.Code> objectionTo(Transaction tx, UUID memberId, Resource resource, Slot slot) {
+        return listeners.stream()
+                .flatMap(listener -> listener.objectionTo(tx, memberId, resource, slot).stream())
+                .findFirst();
+    }
+
+    Instant now() {
+        return clock.instant();
+    }
+
     Booking changeStatus(BookingLocks locks, Booking booking, BookingState next) {
         Booking changed = booking.with(next);
         return apply(
                 locks,
                 locks.isErased(booking.memberId())
                         ? new BookingEvent.Erased(changed)
-                        : new BookingEvent.StatusChanged(booking, changed));
+                        : new BookingEvent.StatusChanged(booking, changed, true));
     }
 
     /** Closes the resources for a period and cancels their bookings in it. Returns how many were cancelled. */
     int cancelAndClose(
             Transaction tx, Set<UUID> resourceIds, Slot period, Function<Booking, BookingState> cancellation) {
-        BookingLocks locks = new BookingLocks(tx);
+        BookingLocks locks = new BookingLocks(tx, this);
         locks.lockResources(resourceIds.stream());
         List<Booking> affected = new ArrayList<>();
         for (UUID id : resourceIds) {
-            tx.resources().save(locks.resource(id).closedDuring(period, clock.instant()));
+            locks.save(locks.resource(id).closedDuring(period, clock.instant()));
             affected.addAll(tx.bookings()
                     .withMembers(new Filter(null, id, null, period.start(), period.end()))
                     .keySet());
         }
-        locks.lockMembers(affected.stream().map(Booking::memberId));
+        lockWithWaiting(locks, affected.stream().map(Booking::memberId));
+        for (UUID id : resourceIds) {
+            listeners.forEach(listener -> listener.beforeClosing(id, period, locks));
+        }
         List<Booking> live = affected.stream()
                 .map(locks::lock)
                 .filter(booking -> booking.isAhead(clock.instant()))
@@ -167,6 +229,7 @@ public final class BookingLifecycle {
 
     /** Cancels a member's upcoming bookings without emailing them, and removes the notes from all their bookings. */
     public void erase(BookingLocks locks, Member member) {
+        listeners.forEach(listener -> listener.beforeErasing(member.id(), locks));
         Instant now = clock.instant();
         BookingState cancelled = BookingState.cancelled(BookingState.Actor.MEMBER, null, now);
         for (Booking booking : locks.tx().bookings().lockAhead(member, now)) {

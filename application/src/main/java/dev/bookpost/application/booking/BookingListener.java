@@ -1,11 +1,38 @@
 package dev.bookpost.application.booking;
 
+import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.booking.BookingDetails;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 
 /** Reacts to a booking change inside its transaction. Throwing rolls the change back. */
-@FunctionalInterface
 @NullMarked
 public interface BookingListener {
     /** Must change nothing but the database, because the transaction can be rolled back or retried. */
-    void on(BookingEvent event, BookingLocks locks);
+    default void on(BookingEvent event, BookingLocks locks) {}
+
+    /** Returns the details to store with a change that is about to be written, or throws a refusal. */
+    default BookingDetails beforeWrite(BookingEvent event, BookingLocks locks) {
+        return event.booking().details();
+    }
+    /** Returns the reason why {@link #beforeWrite} would refuse a new booking. */
+    default Optional<Refusal.Code> objectionTo(Transaction tx, UUID memberId, Resource resource, Slot slot) {
+        return Optional.empty();
+    }
+    /** Returns the members who must also be locked before seats of these resources are freed. */
+    default List<UUID> membersToLock(Transaction tx, Set<UUID> resourceIds) {
+        return List.of();
+    }
+    /** Is called when a period is closed, before its bookings are cancelled. */
+    default void beforeClosing(UUID resourceId, Slot period, BookingLocks locks) {}
+    /** Is called before the bookings of a member who is being erased are cancelled. */
+    default void beforeErasing(UUID memberId, BookingLocks locks) {}
+    /** Is called when something other than a booking may have freed seats, such as a higher capacity. */
+    default void onAvailabilityChanged(BookingLocks locks) {}
 }

@@ -10,7 +10,9 @@ import dev.bookpost.domain.member.Member;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -21,15 +23,23 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class BookingLocks {
     private final Transaction tx;
+    private final BookingLifecycle lifecycle;
     private final Map<UUID, Resource> resources = new HashMap<>();
     private final Map<UUID, Optional<Member>> members = new HashMap<>();
 
-    BookingLocks(Transaction tx) {
+    BookingLocks(Transaction tx, BookingLifecycle lifecycle) {
+        this.lifecycle = lifecycle;
         this.tx = tx;
     }
 
     void lockResources(Stream<UUID> ids) {
-        ids.sorted().forEachOrdered(id -> resources.computeIfAbsent(id, tx.resources()::lock));
+        Set<UUID> missing = ids.filter(id -> !resources.containsKey(id)).collect(Collectors.toSet());
+        if (!missing.isEmpty()) {
+            tx.resources().lockWithShared(missing).forEach(resource -> resources.put(resource.id(), resource));
+        }
+        if (!resources.keySet().containsAll(missing)) {
+            throw Refusal.notFound();
+        }
     }
 
     void lockMembers(Stream<UUID> ids) {
@@ -37,7 +47,7 @@ public final class BookingLocks {
     }
 
     /** Locks a booking and returns its current state. */
-    Booking lock(Booking booking) {
+    public Booking lock(Booking booking) {
         requireLocksFor(booking);
         return tx.bookings().lock(booking.id()).orElseThrow(Refusal::notFound);
     }
@@ -67,7 +77,22 @@ public final class BookingLocks {
         return requireNonNull(members.get(id), "The member is not locked").orElseThrow(Refusal::notFound);
     }
 
-    boolean isErased(UUID memberId) {
-        return members.getOrDefault(memberId, Optional.empty()).isEmpty();
+    /** Whether a member whom this transaction tried to lock no longer exists. */
+    public boolean isErased(UUID memberId) {
+        return requireNonNull(members.get(memberId), "The member is not locked").isEmpty();
+    }
+
+    /** Returns the ids of all locked resources, including those locked because of a teacher or room. */
+    public Set<UUID> resourceIds() {
+        return Set.copyOf(resources.keySet());
+    }
+    /** Returns the operations that features can perform under these locks. */
+    public Seats seats() {
+        return new Seats(this, lifecycle);
+    }
+    /** Saves a locked resource, so that later steps of the transaction see the change. */
+    void save(Resource resource) {
+        tx.resources().save(resource);
+        resources.put(resource.id(), resource);
     }
 }

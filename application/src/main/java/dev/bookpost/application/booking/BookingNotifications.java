@@ -31,6 +31,9 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
             case BookingEvent.Created created -> {
                 if (created.notifyMember()) {
                     announce(locks, created.booking(), null);
+                } else if (isPending(created.booking())
+                        && !created.booking().details().offered()) {
+                    requestApproval(locks, created.booking());
                 }
             }
             case BookingEvent.Moved moved -> {
@@ -44,10 +47,15 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
             case BookingEvent.StatusChanged changed -> {
                 withdrawApprovalRequest(locks.tx(), changed.before());
                 Booking booking = changed.booking();
+                if (!changed.notifyMember()) {
+                    return;
+                }
                 if (isPending(changed.before()) && booking.state().status() == BookingState.Status.CANCELLED) {
                     Resource resource = locks.resource(booking.resourceId());
                     Member member = locks.member(booking.memberId());
-                    locks.tx().outbox().add(BookingMails.requestCancelled(booking, resource, member));
+                    if (member.hasEmail()) {
+                        locks.tx().outbox().add(BookingMails.requestCancelled(booking, resource, member));
+                    }
                 } else {
                     announce(locks, booking, null);
                 }
@@ -63,13 +71,24 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
         Transaction tx = locks.tx();
         Resource resource = locks.resource(booking.resourceId());
         Member member = locks.member(booking.memberId());
-        boolean needsAddress = isPending(booking) && confirmedEmailOnly && !member.emailConfirmed();
+        boolean needsAddress = isPending(booking) && waitsForAddress(member);
         Token confirmation = needsAddress
                 ? tx.members()
                         .issue(member, Token.Purpose.CONFIRM, member.email().value(), clock.instant())
                 : null;
-        tx.outbox().add(BookingMails.about(booking, movedFrom, resource, member, confirmation));
-        if (isPending(booking) && !needsAddress && operators != null) {
+        if (member.hasEmail()) {
+            tx.outbox().add(BookingMails.about(booking, movedFrom, resource, member, confirmation));
+        }
+        if (isPending(booking) && !needsAddress) {
+            requestApproval(locks, booking);
+        }
+    }
+
+    private void requestApproval(BookingLocks locks, Booking booking) {
+        if (operators != null) {
+            Transaction tx = locks.tx();
+            Resource resource = locks.resource(booking.resourceId());
+            Member member = locks.member(booking.memberId());
             Locale locale = tx.members()
                     .find(operators)
                     .map(account -> account.member().locale())
@@ -94,5 +113,10 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
 
     private static boolean isPending(Booking booking) {
         return booking.state().status() == BookingState.Status.PENDING;
+    }
+
+    /** Whether this member's requests reach the studio only after they confirm their address. */
+    public boolean waitsForAddress(Member member) {
+        return confirmedEmailOnly && member.hasEmail() && !member.emailConfirmed();
     }
 }

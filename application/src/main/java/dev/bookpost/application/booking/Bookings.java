@@ -97,11 +97,11 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
 
     private static void checkOverride(Member actor, BookingWindow window) {
         if (window == BookingWindow.OVERRIDDEN) {
-            Access.toChange(actor);
+            Access.toRunDesk(actor);
         }
     }
 
-    private static Resource asOffered(Resource resource, Member actor, BookingWindow window) {
+    static Resource asOffered(Resource resource, Member actor, BookingWindow window) {
         return window == BookingWindow.OVERRIDDEN ? resource.atFrontDesk() : resource.openTo(actor);
     }
 
@@ -157,6 +157,15 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
 
     /** @param seen the revision that the booking must still have, or null for any */
     public Booking cancel(Member actor, UUID id, String reason, Integer seen) {
+        return cancel(actor, id, reason, seen, false);
+    }
+
+    /** Cancels because the member asked for it, for example by phone, so the cancellation deadline applies. */
+    public Booking cancelForMember(Member actor, UUID id, String reason, Integer seen) {
+        return cancel(actor, id, reason, seen, true);
+    }
+
+    private Booking cancel(Member actor, UUID id, String reason, Integer seen, boolean memberAsked) {
         Access.toBook(actor, actor.id());
         String cleanReason = cleanReason(reason);
         return transactions.call(tx -> {
@@ -167,7 +176,9 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
                 return booking;
             }
             refuseUnlessAhead(actor, booking);
-            return lifecycle().changeStatus(locks, booking, cancellation(actor, booking, cleanReason));
+            return lifecycle().changeStatus(locks, booking, memberAsked
+                    ? BookingState.cancelled(Actor.MEMBER, cleanReason, clock.instant())
+                    : cancellation(actor, booking, cleanReason));
         });
     }
 
@@ -183,7 +194,7 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
      * @return how many
      */
     public int cancelAll(Member operator, UUID resourceId, Slot span, String reason) {
-        Access.toChange(operator);
+        Access.toRunDesk(operator);
         String cleanReason = Optional.ofNullable(cleanReason(reason))
                 .orElseThrow(() -> new Refusal(Map.of("reason", "fault.missing")));
         return transactions.call(tx -> {
@@ -194,7 +205,8 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
                             .map(Booking::resourceId)
                             .collect(Collectors.toSet());
             return lifecycle()
-                    .cancelAndClose(tx, resourceIds, span, booking -> cancellation(operator, booking, cleanReason));
+                    .cancelAndClose(tx, resourceIds, span, booking ->
+                            BookingState.cancelled(Actor.OPERATOR, cleanReason, clock.instant()));
         });
     }
 
@@ -212,12 +224,15 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
         checkOverride(actor, window);
         return takeTime(slot, tx -> {
             Booking found = visible(tx, actor, id);
-            BookingLocks locks = lifecycle().lockToBook(tx, found.resourceId(), List.of(found.memberId()));
+            BookingLocks locks = lifecycle().lockToChange(tx, found.resourceId(), List.of(found.memberId()));
             Resource resource = asOffered(locks.resource(found.resourceId()), actor, window);
             Booking booking = lock(locks, found, seen);
             refuseUnlessAhead(actor, booking);
             if (booking.slot().equals(slot)) {
                 return booking;
+            }
+            if (booking.details().offered()) {
+                throw Refusal.because(Code.WRONG_STATE, "fault.offer.move");
             }
             if (booking.isRunning(clock.instant()) && slot.start().equals(booking.slot().start())) {
                 resource.rules().objectionToNewEnd(booking.slot(), slot.end(), clock.instant()).ifPresent(code -> {
@@ -229,6 +244,9 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
             Member member = locks.member(booking.memberId());
             int unit = unitFor(locks, resource, slot, id);
             Booking moved = booking.movedTo(unit, slot, approvals.stateOfMoved(booking, resource, slot, member, actor));
+            if (!actor.role().runsDesk() && resource.isLateToChange(booking, clock.instant())) {
+                moved = moved.withDetails(moved.details().asMovedLate());
+            }
             return lifecycle().apply(locks, new BookingEvent.Moved(booking, moved));
         });
     }
@@ -294,11 +312,12 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
 
     public List<TrackedMail> mails(Member reader, UUID id) {
         return transactions.call(tx -> tx.outbox().about(List.of(visible(tx, reader, id).id())).stream()
-                .filter(mail -> reader.role() != Role.MEMBER || !mail.kind().equals(BookingMails.TO_APPROVE))
+                .filter(mail -> reader.role() != Role.MEMBER || !BookingMails.isForStaff(mail.kind()))
                 .toList());
     }
 
-    private static Booking visible(Transaction tx, Member reader, UUID id) {
+    /** Finds a booking that the reader may see, or refuses with "not found". */
+    public static Booking visible(Transaction tx, Member reader, UUID id) {
         return tx.bookings().find(id).filter(found -> isOpenTo(reader, found)).orElseThrow(Refusal::notFound);
     }
 
@@ -317,13 +336,13 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
 
     private void refuseUnlessAhead(Member actor, Booking booking) {
         boolean begun = !booking.slot().start().isAfter(clock.instant());
-        if (!booking.isAhead(clock.instant()) || begun && actor.role() != Role.OPERATOR) {
+        if (!booking.isAhead(clock.instant()) || begun && !actor.role().runsDesk()) {
             throw new Refusal(Code.WRONG_STATE);
         }
     }
 
     /** @param reason null: nobody gives one */
-    static String cleanReason(String reason) {
+    public static String cleanReason(String reason) {
         return reason == null || reason.isBlank() ? null : clean(reason, LONGEST_REASON, "reason");
     }
 

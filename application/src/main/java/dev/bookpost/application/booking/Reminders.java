@@ -101,7 +101,7 @@ public record Reminders(Clock clock) implements BookingListener {
     }
 
     private static boolean isWanted(Resource resource, Member member) {
-        return member.reminders() && !resource.reminderLead().isZero();
+        return member.hasEmail() && member.reminders() && !resource.reminderLead().isZero();
     }
 
     private boolean isDueLater(Booking booking, Resource resource) {

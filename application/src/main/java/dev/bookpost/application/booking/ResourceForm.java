@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.bookpost.application.booking.StudioForm.ClosureForm;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.booking.OpeningHours;
+import dev.bookpost.domain.booking.Requirements;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Resource.Approval;
 import dev.bookpost.domain.booking.Studio;
@@ -27,7 +28,10 @@ public record ResourceForm(
         Map<String, String> locations, String timeZone, Integer capacity, String approval, String holdTime,
         String reminderLead, Boolean archived, Map<String, String> hours, List<ClosureForm> closures,
         List<Integer> lengths, Integer everyMinutes, Integer breakMinutes, Integer noticeHours, Integer horizonDays,
-        Integer freeCancelHours, Integer maxPerMember) {
+        Integer freeCancelHours, Integer maxPerMember,
+        Boolean requiresPass,
+        String teacher,
+        String room) {
 
     private static final int MOST_PLACES = 1_000;
     private static final int MOST_LENGTHS = 20;
@@ -35,6 +39,17 @@ public record ResourceForm(
     private static final int LEAST_STEP = 5; // or what is free would be a list of every minute
     private static final Duration ONE_DAY = Duration.ofDays(1);
     private static final Duration LONGEST_WAIT = Duration.ofDays(31);
+
+    public ResourceForm(
+            Map<String, String> names, Map<String, String> section, Map<String, String> descriptions,
+            Map<String, String> locations, String timeZone, Integer capacity, String approval, String holdTime,
+            String reminderLead, Boolean archived, Map<String, String> hours, List<ClosureForm> closures,
+            List<Integer> lengths, Integer everyMinutes, Integer breakMinutes, Integer noticeHours, Integer horizonDays,
+            Integer freeCancelHours, Integer maxPerMember) {
+        this(names, section, descriptions, locations, timeZone, capacity, approval, holdTime, reminderLead, archived,
+                hours, closures, lengths, everyMinutes, breakMinutes, noticeHours, horizonDays, freeCancelHours,
+                maxPerMember, null, null, null);
+    }
 
     public static ResourceForm of(Resource resource) {
         TimeRules rules = resource.ownRules();
@@ -46,7 +61,8 @@ public record ResourceForm(
                 resource.reminderLead().toString(), resource.archived(), hours.isEmpty() ? null : hours,
                 rules.closures().stream().map(ClosureForm::of).toList(),
                 rules.lengths(), rules.everyMinutes(), rules.breakMinutes(),
-                rules.noticeHours(), rules.horizonDays(), resource.freeCancelHours(), resource.maxPerMember());
+                rules.noticeHours(), rules.horizonDays(), resource.freeCancelHours(), resource.maxPerMember(),
+                resource.requirements().pass(), resource.requirements().teacher(), resource.requirements().room());
     }
 
     Resource toResource(UUID id, Studio studio, Instant now) {
@@ -70,7 +86,11 @@ public record ResourceForm(
                         text -> Approval.valueOf(text.toUpperCase(Locale.ROOT))),
                 faults.read("holdTime", holdTime, ONE_DAY, "fault.duration", ResourceForm::readDuration),
                 faults.read("reminderLead", reminderLead, ONE_DAY, "fault.duration", ResourceForm::readDuration),
-                requireNonNullElse(archived, false), number(faults, "maxPerMember", maxPerMember, 0), rules);
+                requireNonNullElse(archived, false), number(faults, "maxPerMember", maxPerMember, 0), rules,
+                new Requirements(
+                        requireNonNullElse(requiresPass, false),
+                        faults.read("teacher", teacher, "", "fault.name", Requirements::name),
+                        faults.read("room", room, "", "fault.name", Requirements::name)));
         faults.unless(resource.capacity() > 0 && resource.capacity() <= MOST_PLACES, "capacity", "fault.capacity")
                 .unless(!resource.holdTime().isZero(), "holdTime", "fault.duration")
                 .unless(rules.everyMinutes() == 0 || rules.everyMinutes() >= LEAST_STEP, "everyMinutes", "fault.every")
@@ -105,5 +125,16 @@ public record ResourceForm(
 
     private static int number(Faults faults, String field, Integer typed, int standard) {
         return faults.read(field, typed, standard, "fault.number", any -> Objects.checkIndex(any, MOST + 1));
+    }
+
+    /** Refuses opening hours that fit no booking. Only pages ask for this, because the API has always accepted them. */
+    public ResourceForm withUsableHours(Studio studio, Instant now) {
+        TimeRules rules = toResource(null, studio, now).ownRules();
+        Faults faults = new Faults();
+        for (String day : rules.hours().daysTooShortFor(Duration.ofMinutes(rules.shortestLength()))) {
+            faults.unless(rules.lengths().isEmpty(), "hours." + day, "fault.hours.short|" + rules.shortestLength());
+        }
+        faults.refuse();
+        return this;
     }
 }

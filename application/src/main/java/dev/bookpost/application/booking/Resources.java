@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.booking.StudioForm.ClosureForm;
 import dev.bookpost.application.member.Access;
+import dev.bookpost.application.member.Profile;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.Refusal;
@@ -36,13 +37,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The studio, what can be booked there, and when it is free. No change touches what is booked. */
-public record Resources(Transactions transactions, Reminders reminders, Clock clock) {
+public record Resources(Transactions transactions, Reminders reminders, Clock clock, BookingLifecycle lifecycle) {
 
     private static final Logger log = LoggerFactory.getLogger(Resources.class);
     private static final Duration A_WEEK = Duration.ofDays(7);
     private static final Page.Request EVERYTHING = new Page.Request(null, 500);
     private static final int MOST_DAYS = 62;
     private static final int REMINDERS_REFRESHED_AT_ONCE = 20;
+
+    /** Uses a lifecycle without a waitlist. */
+    public Resources(Transactions transactions, Reminders reminders, Clock clock) {
+        this(transactions, reminders, clock, new Approvals(transactions, reminders, null, false, clock).lifecycle());
+    }
 
     public Studio studio() {
         return transactions.call(tx -> tx.resources().studio());
@@ -55,11 +61,23 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
             Studio present = tx.resources().lockStudio();
             Studio studio = change.apply(StudioForm.of(present)).toStudio(present.brand(), clock.instant());
             tx.resources().save(studio);
+            if (present.zone().getId().equals("UTC") && !studio.zone().equals(present.zone())) {
+                adoptFirstZone(tx, present.zone(), studio.zone());
+            }
             if (!told(studio).equals(told(present))) {
                 reminders.refreshLater(tx, null);
             }
             return studio;
         });
+    }
+
+    /** Operators created before the studio had a time zone got the default one. */
+    private static void adoptFirstZone(Transaction tx, ZoneId before, ZoneId chosen) {
+        Profile inChosenZone = new Profile(null, null, null, chosen.getId(), null);
+        tx.members().operators().stream()
+                .flatMap(operator -> tx.members().lock(operator.id()).stream())
+                .filter(operator -> operator.zone().equals(before))
+                .forEach(operator -> tx.members().save(inChosenZone.applyTo(operator)));
     }
 
     /** Commits an edit and rewrites the first reminders that it affects. A scheduled job rewrites the rest. */
@@ -158,10 +176,12 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
     public Resource change(Member operator, UUID id, UnaryOperator<ResourceForm> change) {
         Access.toChange(operator);
         return edit(tx -> {
-            Resource present = tx.resources().lock(id);
+            BookingLocks locks = lifecycle.lockToChange(tx, id, List.of());
+            Resource present = locks.resource(id);
             Resource changed = change.apply(ResourceForm.of(present))
                     .toResource(id, present.studio(), clock.instant());
-            tx.resources().save(changed);
+            locks.save(changed);
+            lifecycle.availabilityChanged(locks);
             if (!told(changed).equals(told(present))) {
                 reminders.refreshLater(tx, id);
             }
@@ -218,6 +238,12 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
         return transactions.call(tx -> tx.bookings().occupancy(resource, resource.rules().days(from, to)))
                 .without(moving)
                 .freeOn(from, to, minutes, clock.instant());
+    }
+
+    /** Like {@link #freeOn}, but includes the times that are full. */
+    public List<FreeSlot> timesOn(Resource resource, LocalDate from, LocalDate to, int minutes) {
+        return transactions.call(tx -> tx.bookings().occupancy(resource, resource.rules().days(from, to)))
+                .timesOn(from, to, minutes, clock.instant());
     }
 
     /** Returns the booked times of a resource that overlap a period. */

@@ -31,4 +31,18 @@ public final class Access {
             throw new Refusal(Code.FORBIDDEN);
         }
     }
+
+    /** To members and their bookings, which the front desk can change too. */
+    public static void toRunDesk(Member actor) {
+        if (!actor.role().runsDesk()) {
+            throw new Refusal(Code.FORBIDDEN);
+        }
+    }
+
+    /** Members can read their own records, and staff can read everyone's. */
+    public static void toReadAbout(Member actor, UUID memberId) {
+        if (!actor.id().equals(memberId)) {
+            toRead(actor);
+        }
+    }
 }

@@ -108,7 +108,7 @@ public record Accounts(
 
     public List<TrackedMail> mails(Member member) {
         return transactions.call(tx -> tx.outbox().about(references(tx, member)).stream()
-                .filter(mail -> !mail.kind().equals(BookingMails.TO_APPROVE))
+                .filter(mail -> !BookingMails.isForStaff(mail.kind()))
                 .toList());
     }
 

@@ -33,7 +33,7 @@ public record Members(Transactions transactions, Approvals approvals, Passwords 
 
     /** For people who book by telephone. A mail asks them to confirm their address and to choose a password. */
     public Member invite(Member operator, String email, Profile profile) {
-        Access.toChange(operator);
+        Access.toRunDesk(operator);
         Optional<EmailAddress> address = Member.parseAddress(email);
         faultsOf(profile, address).refuse();
         return add(address.orElseThrow(), profile, null);
@@ -178,13 +178,21 @@ public record Members(Transactions transactions, Approvals approvals, Passwords 
         return read(tx, purpose, token);
     }
 
+    /** Whether the studio added this address and its owner has not chosen a password yet. */
+    public boolean hasNoPassword(String email) {
+        return Member.parseAddress(email)
+                .flatMap(address -> transactions.call(tx -> tx.members().find(address)))
+                .filter(account -> account.passwordHash() == null)
+                .isPresent();
+    }
+
     /** Does not tell whether anybody has this address. */
     public void forgotPassword(String email) {
         EmailAddress address = EmailAddress.parse(email)
                 .orElseThrow(() -> new Refusal(Map.of("email", "fault.email")));
         transactions.run(tx -> tx.members().find(address)
                 .flatMap(account -> tx.members().lock(account.member().id()))
-                .filter(member -> member.email().equals(address))
+                .filter(member -> member.hasEmail() && member.email().equals(address))
                 .ifPresent(member -> askForPassword(tx, member)));
     }
 

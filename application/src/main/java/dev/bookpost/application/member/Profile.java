@@ -14,7 +14,7 @@ public record Profile(String name, String phone, String locale, String timeZone,
 
     private static final int LONGEST_LINE = 100;
 
-    Faults check() {
+    public Faults check() {
         return new Faults()
                 .unless(name == null || Typed.line(name, LONGEST_LINE).isPresent(), "name", "fault.name")
                 .unless(phone == null || Typed.lines(phone, LONGEST_LINE).isPresent(), "phone", "fault.phone")
@@ -24,7 +24,7 @@ public record Profile(String name, String phone, String locale, String timeZone,
     }
 
     /** To be called after {@link #check}. */
-    Member applyTo(Member member) {
+    public Member applyTo(Member member) {
         return new Member(
                 member.id(), member.email(), member.emailConfirmed(),
                 name == null ? member.name() : Typed.line(name, LONGEST_LINE).orElseThrow(),

@@ -11,7 +11,7 @@ import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.EmailAddress;
 import java.util.Optional;
 
-/** Who may do more than members. Only somebody at the command line decides that. */
+/** Manages staff accounts from the command line. */
 public record Staff(Transactions transactions, Passwords passwords) {
 
     /** If the address is already registered, that account gets the role and the password, and its sessions end. */
@@ -57,6 +57,6 @@ public record Staff(Transactions transactions, Passwords passwords) {
             add(email, Role.OPERATOR, password);
             return true;
         }
-        return passwords.match(password, known.get().passwordHash());
+        return known.get().passwordHash() != null && passwords.match(password, known.get().passwordHash());
     }
 }

@@ -1,5 +1,6 @@
 package dev.bookpost.domain.booking;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
 
@@ -12,7 +13,14 @@ import java.util.UUID;
  */
 public record Booking(
         UUID id, UUID resourceId, int unit, UUID memberId, String note, Slot slot, BookingState state,
-        int request, int revision, Instant createdAt) {
+        int request, int revision, Instant createdAt,
+        BookingDetails details) {
+
+    public Booking(
+            UUID id, UUID resourceId, int unit, UUID memberId, String note, Slot slot, BookingState state, int request,
+            int revision, Instant createdAt) {
+        this(id, resourceId, unit, memberId, note, slot, state, request, revision, createdAt, BookingDetails.NONE);
+    }
 
     /** Whether it takes its place, now or later. */
     public boolean isAhead(Instant now) {
@@ -20,16 +28,18 @@ public record Booking(
     }
 
     public Booking with(BookingState next) {
-        return new Booking(id, resourceId, unit, memberId, note, slot, next, request, revision + 1, createdAt);
+        return new Booking(id, resourceId, unit, memberId, note, slot, next, request, revision + 1, createdAt,
+                details.withoutOffer());
     }
 
     public Booking movedTo(int newUnit, Slot newSlot, BookingState next) {
-        return new Booking(id, resourceId, newUnit, memberId, note, newSlot, next, request, revision + 1, createdAt);
+        return new Booking(id, resourceId, newUnit, memberId, note, newSlot, next, request, revision + 1, createdAt,
+                newSlot.start().equals(slot.start()) ? details : details.withAttendance(null));
     }
 
     /** Units are internal, so this is not a new revision. */
     public Booking onUnit(int newUnit) {
-        return new Booking(id, resourceId, newUnit, memberId, note, slot, state, request, revision, createdAt);
+        return new Booking(id, resourceId, newUnit, memberId, note, slot, state, request, revision, createdAt, details);
     }
 
     /** Whether it has started, has not ended and still takes its place. */
@@ -40,5 +50,15 @@ public record Booking(
     /** Whether it is a request that was not confirmed in time. */
     public boolean isOverdue(Instant now) {
         return state.holdUntil() != null && !state.holdUntil().isAfter(now);
+    }
+
+    /** Details do not appear in calendars, so this is not a new revision. */
+    public Booking withDetails(BookingDetails changed) {
+        return new Booking(id, resourceId, unit, memberId, note, slot, state, request, revision, createdAt, changed);
+    }
+
+    /** Attendance can be recorded from one hour before the start. */
+    public boolean takesAttendance(Instant now) {
+        return state.status() == BookingState.Status.CONFIRMED && !now.plus(Duration.ofHours(1)).isBefore(slot.start());
     }
 }

@@ -146,6 +146,11 @@ public final class BookingMails {
                 resource.studio().letterhead(locale), named ? words : words.nameless(new Texts(locale)),
                 booking.id(), booking.revision(), state, named ? member.name() : null, resource.name().in(locale),
                 resource.location().in(locale), resource.rules().zone(), member.zone(), booking.slot(), before,
-                resource.freeCancelUntil(booking.slot()), token == null ? null : token.text());
+                resource.freeCancelUntil(booking), token == null ? null : token.text());
+    }
+
+    /** Whether emails of this kind go to staff, so that members must not see them listed. */
+    public static boolean isForStaff(String kind) {
+        return kind.equals(TO_APPROVE) || kind.startsWith("staff-");
     }
 }

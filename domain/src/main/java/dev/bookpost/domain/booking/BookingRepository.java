@@ -92,4 +92,9 @@ public interface BookingRepository {
     default List<Occupancy> occupancies(List<Resource> resources, Slot span) {
         return resources.stream().map(resource -> occupancy(resource, span)).toList();
     }
+
+    /** Returns when teachers and rooms are in use during a period. */
+    default SharedSchedule sharedSchedule(Slot period) {
+        return SharedSchedule.EMPTY;
+    }
 }

@@ -33,8 +33,7 @@ public record CalendarEntry(
 
     /** For a file that the member opens. */
     public String text() {
-        return write(state.status() == Status.PENDING ? "TENTATIVE" : state.isLive() ? "CONFIRMED" : "CANCELLED",
-                List.of(), List.of());
+        return write(status(), List.of(), List.of());
     }
 
     /**
@@ -48,7 +47,22 @@ public record CalendarEntry(
                 "ATTENDEE;PARTSTAT=ACCEPTED;RSVP=FALSE:" + mailto(member)));
     }
 
+    /** Writes a calendar to subscribe to. Its events have the same UIDs as those in emails. */
+    public static String feed(String name, List<CalendarEntry> entries) {
+        return calendar(
+                List.of("X-WR-CALNAME:" + escape(name), "REFRESH-INTERVAL;VALUE=DURATION:PT1H"),
+                entries.stream().flatMap(entry -> entry.event(entry.status(), List.of())));
+    }
+
+    private String status() {
+        return state.status() == Status.PENDING ? "TENTATIVE" : state.isLive() ? "CONFIRMED" : "CANCELLED";
+    }
+
     private String write(String status, List<String> ofCalendar, List<String> ofEvent) {
+        return calendar(ofCalendar, event(status, ofEvent));
+    }
+
+    private Stream<String> event(String status, List<String> ofEvent) {
         Stream<String> event = Stream.of(
                 "BEGIN:VEVENT",
                 "UID:" + bookingId,
@@ -60,9 +74,12 @@ public record CalendarEntry(
                 location.isEmpty() ? "" : "LOCATION:" + escape(location),
                 "URL:" + link,
                 "STATUS:" + status);
-        return Stream.of(
-                        Stream.of("BEGIN:VCALENDAR", "VERSION:2.0", "PRODID:-//Bookpost//EN"), ofCalendar.stream(),
-                        event, ofEvent.stream(), Stream.of("END:VEVENT", "END:VCALENDAR"))
+        return Stream.of(event, ofEvent.stream(), Stream.of("END:VEVENT")).flatMap(lines -> lines);
+    }
+
+    private static String calendar(List<String> properties, Stream<String> events) {
+        Stream<String> start = Stream.of("BEGIN:VCALENDAR", "VERSION:2.0", "PRODID:-//Bookpost//EN");
+        return Stream.of(start, properties.stream(), events, Stream.of("END:VCALENDAR"))
                 .flatMap(lines -> lines)
                 .filter(line -> !line.isEmpty())
                 .map(line -> fold(line) + "\r\n")

@@ -12,7 +12,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** What of a resource is taken, and so what is free. */
-public record Occupancy(Resource resource, List<Taken> taken) {
+public record Occupancy(Resource resource, List<Taken> taken, SharedSchedule shared) {
+
+    public Occupancy(Resource resource, List<Taken> taken) {
+        this(resource, taken, SharedSchedule.EMPTY);
+    }
 
     /** @param during with the break after it */
     public record Taken(UUID bookingId, int unit, Slot during) {}
@@ -23,11 +27,16 @@ public record Occupancy(Resource resource, List<Taken> taken) {
     /** As if this booking did not exist, for it may move to where it overlaps itself. */
     public Occupancy without(UUID bookingId) {
         return new Occupancy(
-                resource, taken.stream().filter(other -> !other.bookingId().equals(bookingId)).toList());
+                resource, taken.stream().filter(other -> !other.bookingId().equals(bookingId)).toList(), shared);
     }
 
     /** What can be booked on these days, of which the last is not one. */
     public List<FreeSlot> freeOn(LocalDate from, LocalDate to, int minutes, Instant now) {
+        return timesOn(from, to, minutes, now).stream().filter(free -> free.places() > 0).toList();
+    }
+
+    /** Like {@link #freeOn}, but includes the times that are full. */
+    public List<FreeSlot> timesOn(LocalDate from, LocalDate to, int minutes, Instant now) {
         if (resource.archived()) {
             return List.of();
         }
@@ -35,9 +44,9 @@ public record Occupancy(Resource resource, List<Taken> taken) {
         Overlaps overlaps = overlaps();
         return from.datesUntil(to)
                 .flatMap(day -> rules.slotsOn(day, minutes, now).stream())
+                .filter(slot -> !isBlocked(slot))
                 .sorted(Comparator.comparing(Slot::start))
                 .map(slot -> new FreeSlot(slot, resource.capacity() - overlaps.peak(rules.withBreak(slot))))
-                .filter(free -> free.places() > 0)
                 .toList();
     }
 
@@ -71,5 +80,10 @@ public record Occupancy(Resource resource, List<Taken> taken) {
                 .filter(unit -> !busy.contains(unit))
                 .limit(Math.max(0, resource.capacity() - busy.size())) // it may have been larger when they were booked
                 .findFirst();
+    }
+
+    /** Whether another resource is using the teacher or room. */
+    public boolean isBlocked(Slot slot) {
+        return shared.blocks(resource, slot);
     }
 }

@@ -4,11 +4,13 @@ import static java.util.stream.Collectors.joining;
 
 import dev.bookpost.domain.Refusal;
 import java.time.DayOfWeek;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.zone.ZoneOffsetTransition;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -96,5 +98,20 @@ public final class OpeningHours {
                 .map(Slot::end)
                 .filter(end -> !end.isBefore(slot.end()) || cover(new Slot(end, slot.end()), zone))
                 .isPresent();
+    }
+
+    boolean isAlwaysOpen() {
+        return spans.isEmpty();
+    }
+
+    /** Returns the days, such as {@code mon}, that have an opening too short for a booking of this length. */
+    public List<String> daysTooShortFor(Duration length) {
+        ZoneId zone = ZoneOffset.UTC;
+        return LocalDate.EPOCH.datesUntil(LocalDate.EPOCH.plusWeeks(1))
+                .filter(day -> on(day, zone).stream()
+                        .filter(opening -> at(opening.start().minusSeconds(1), zone).isEmpty())
+                        .anyMatch(opening -> !cover(Slot.of(opening.start(), length), zone)))
+                .map(day -> DAYS.get(day.getDayOfWeek().ordinal()))
+                .toList();
     }
 }

@@ -5,6 +5,7 @@ import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.text.Localized;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
 
@@ -13,7 +14,7 @@ import java.util.UUID;
  *
  * @param section the heading under which it is listed
  * @param capacity bookings at the same time
- * @param freeCancelHours shown, not enforced
+ * @param freeCancelHours later cancellations are allowed, but recorded as late
  * @param holdTime how long a booking waits for its approval
  * @param reminderLead how long before a booking its reminder leaves; zero: there is none
  * @param archived nothing new can be booked
@@ -23,7 +24,16 @@ import java.util.UUID;
 public record Resource(
         UUID id, Studio studio, Localized name, Localized section, Localized description, Localized location,
         int capacity, int freeCancelHours, Approval approval, Duration holdTime, Duration reminderLead,
-        boolean archived, int maxPerMember, TimeRules ownRules) {
+        boolean archived, int maxPerMember, TimeRules ownRules,
+        Requirements requirements) {
+
+    public Resource(
+            UUID id, Studio studio, Localized name, Localized section, Localized description, Localized location,
+            int capacity, int freeCancelHours, Approval approval, Duration holdTime, Duration reminderLead,
+            boolean archived, int maxPerMember, TimeRules ownRules) {
+        this(id, studio, name, section, description, location, capacity, freeCancelHours, approval, holdTime,
+                reminderLead, archived, maxPerMember, ownRules, Requirements.NONE);
+    }
 
     /** Whether a booking is confirmed at once, or waits for an operator. */
     public enum Approval { AUTOMATIC, MANUAL }
@@ -55,10 +65,33 @@ public record Resource(
     private Resource with(TimeRules rules) {
         return new Resource(
                 id, studio, name, section, description, location, capacity, freeCancelHours, approval, holdTime,
-                reminderLead, archived, maxPerMember, rules);
+                reminderLead, archived, maxPerMember, rules, requirements);
     }
 
     public Instant freeCancelUntil(Slot slot) {
         return slot.start().minus(Duration.ofHours(freeCancelHours));
+    }
+
+    /** A booking that was moved late does not get a new deadline. */
+    public Instant freeCancelUntil(Booking booking) {
+        return booking.details().movedLate() ? booking.createdAt() : freeCancelUntil(booking.slot());
+    }
+
+    /** Whether it counts as late if the member cancels or moves this booking now. */
+    public boolean isLateToChange(Booking booking, Instant now) {
+        boolean confirmed = booking.state().status() == BookingState.Status.CONFIRMED;
+        return booking.details().movedLate() || confirmed && now.isAfter(freeCancelUntil(booking.slot()));
+    }
+
+    /** A class has several seats, opening hours and a single length. */
+    public boolean isClass() {
+        return capacity > 1 && ownRules.lengths().size() == 1 && !ownRules.hours().isAlwaysOpen();
+    }
+
+    /** Returns the times of the shortest length on a day, whether or not they can still be booked. */
+    public List<Slot> scheduledOn(LocalDate day) {
+        TimeRules rules = rules().withoutWindow();
+        Instant midnight = day.atStartOfDay(rules.zone()).toInstant();
+        return archived ? List.of() : rules.slotsOn(day, rules.shortestLength(), midnight);
     }
 }

@@ -2,8 +2,11 @@ package dev.bookpost.domain.booking;
 
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.Refusal;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** The studio, and what can be booked there. */
 public interface ResourceRepository {
@@ -40,4 +43,20 @@ public interface ResourceRepository {
 
     /** Adds it, or writes what changed in one that was locked. */
     void save(Resource resource);
+
+    /** Locks the resources in a fixed order, together with all that might share a teacher or room with them. */
+    default List<Resource> lockWithShared(Collection<UUID> ids) {
+        return ids.stream().sorted().map(this::lock).toList();
+    }
+
+    /** Returns every resource, with the archived ones last. */
+    default List<Resource> all() {
+        Page.Request everything = new Page.Request(null, Integer.MAX_VALUE - 1);
+        return Stream.of(false, true).flatMap(archived -> list(archived, everything).items().stream()).toList();
+    }
+
+    /** Returns this storage's implementation of an optional feature's port, in the same transaction. */
+    default <T> T featureRepository(Class<T> port) {
+        throw new UnsupportedOperationException("This storage does not implement " + port.getName());
+    }
 }

@@ -115,7 +115,7 @@ public record TimeRules(
         return withOnlyClosures(Stream.concat(closures.stream(), more.stream()).toList());
     }
 
-    TimeRules withOnlyClosures(List<Closure> all) {
+    public TimeRules withOnlyClosures(List<Closure> all) {
         return new TimeRules(zone, hours, all, lengths, everyMinutes, breakMinutes, noticeHours, horizonDays);
     }
 

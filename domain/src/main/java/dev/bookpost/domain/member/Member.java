@@ -2,6 +2,7 @@ package dev.bookpost.domain.member;
 
 import dev.bookpost.domain.outbox.EmailAddress;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
@@ -19,9 +20,13 @@ public record Member(
     /** Erased members keep a placeholder address in this domain, so nobody can register one. */
     public static final String ERASED_DOMAIN = "erased.invalid";
 
+    /** Walk-ins and children have a placeholder address in this domain. Nothing is ever sent to it. */
+    public static final String NO_EMAIL_DOMAIN = "no-email.invalid";
+
     /** Parses an address for an account. The result is empty if it is invalid or reserved. */
     public static Optional<EmailAddress> parseAddress(String typed) {
-        return EmailAddress.parse(typed).filter(address -> !address.domain().equals(ERASED_DOMAIN));
+        return EmailAddress.parse(typed)
+                .filter(address -> !List.of(ERASED_DOMAIN, NO_EMAIL_DOMAIN).contains(address.domain()));
     }
 
     /** A new one, of whom nothing else is known. */
@@ -44,5 +49,23 @@ public record Member(
 
     public Member withLocale(Locale chosen) {
         return new Member(id, email, emailConfirmed, name, phone, chosen, zone, role, reminders);
+    }
+
+    /** Returns the placeholder for a member who has no email address. */
+    public static EmailAddress noEmail(UUID unique) {
+        return new EmailAddress(unique + "@" + NO_EMAIL_DOMAIN);
+    }
+
+    public boolean hasEmail() {
+        return !email.domain().equals(NO_EMAIL_DOMAIN) && !email.domain().equals(ERASED_DOMAIN);
+    }
+
+    /** Returns the address for display, or an empty string if the member has none. */
+    public String emailText() {
+        return hasEmail() ? email.value() : "";
+    }
+
+    public Member withUnconfirmed(EmailAddress address) {
+        return new Member(id, address, false, name, phone, locale, zone, role, reminders);
     }
 }

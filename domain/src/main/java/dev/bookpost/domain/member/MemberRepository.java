@@ -1,6 +1,7 @@
 package dev.bookpost.domain.member;
 
 import dev.bookpost.domain.Page;
+import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.member.Token.Purpose;
 import dev.bookpost.domain.outbox.EmailAddress;
 import java.time.Instant;
@@ -29,6 +30,11 @@ public interface MemberRepository {
      * @return empty if the member has been erased
      */
     Optional<Member> lock(UUID id);
+
+    /** Like {@link #lock}, but refuses with "not found" if the member has been erased. */
+    default Member lockExisting(UUID id) {
+        return lock(id).orElseThrow(Refusal::notFound);
+    }
 
     /** @param passwordHash null: the member has not chosen a password yet */
     record Account(Member member, String passwordHash) {}

@@ -27,10 +27,14 @@ public record Token(String text, Instant expiresAt) {
     private static final SecureRandom RANDOM = new SecureRandom();
 
     public static Token of(Purpose purpose, Instant now) {
+        return new Token(randomText(), now.plus(purpose.lifetime));
+    }
+
+    /** Returns 256 random bits that are safe to put in a URL. */
+    public static String randomText() {
         byte[] secret = new byte[32];
         RANDOM.nextBytes(secret);
-        String text = Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
-        return new Token(text, now.plus(purpose.lifetime));
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
     }
 
     public static byte[] digest(String text) {

@@ -42,6 +42,14 @@ class BackupTest {
                 update email_outbox set lease = gen_random_uuid(), next_attempt_at = now() + '1h' where seq = 18;
                 update email_outbox set published_at = now(), next_attempt_at = now() + '1h' where seq = 20;
                 update email_outbox set failing_since = now() - interval '7 days' where seq = 18;
+                insert into member_pass select id, id, 10, null, current_date, array[id] from member;
+                update booking set pass_id = member_id, series_id = member_id, attendance = 'NO_SHOW', waived = true;
+                update resource set requires_pass = true, teacher = '김서연', room = 'A';
+                insert into waitlist_entry (id, resource_id, member_id, starts_at, ends_at)
+                    select id, resource_id, member_id, starts_at, ends_at from booking limit 1;
+                insert into teacher_substitution select resource_id, starts_at, ends_at, 'Park' from booking limit 1;
+                insert into staff_subscription select 'BOOKINGS', id from member;
+                insert into calendar_feed select id, sha256(email::bytea), id, 'MEMBER', '' from member;
                 create table "Their notes" as select 'not ours' as note
                 """);
         backup = directory.resolve("backup.gz");

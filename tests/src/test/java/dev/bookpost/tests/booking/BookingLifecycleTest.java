@@ -9,8 +9,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bookpost.application.booking.Approvals;
+import dev.bookpost.application.booking.BookingEvent;
 import dev.bookpost.application.booking.BookingLifecycle;
 import dev.bookpost.application.booking.BookingListener;
+import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.BookingNotifications;
 import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.booking.Bookings.Wish;
@@ -95,8 +97,11 @@ class BookingLifecycleTest {
     @Test
     void a_failing_listener_rolls_back_the_booking_and_its_email() {
         Clock clock = STUDIO.useCases.clock();
-        BookingListener failing = (event, locks) -> {
-            throw new IllegalStateException("listener failed");
+        BookingListener failing = new BookingListener() {
+            @Override
+            public void on(BookingEvent event, BookingLocks locks) {
+                throw new IllegalStateException("listener failed");
+            }
         };
         BookingLifecycle lifecycle =
                 new BookingLifecycle(List.of(new BookingNotifications(null, false, clock), failing), clock);

@@ -2,6 +2,8 @@ package dev.bookpost.tests.booking;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.application.booking.Approvals;
+import dev.bookpost.application.booking.BookingLifecycle;
+import dev.bookpost.application.booking.BookingNotifications;
 import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.booking.Branding;
 import dev.bookpost.application.booking.Reminders;
@@ -10,6 +12,7 @@ import dev.bookpost.application.desk.Mails;
 import dev.bookpost.application.member.Accounts;
 import dev.bookpost.application.member.Members;
 import dev.bookpost.application.member.Profile;
+import dev.bookpost.application.studio.StudioLifecycle;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Passwords;
@@ -94,13 +97,15 @@ public final class TestStudio implements AutoCloseable {
         Clock clock = Clock.fixed(NOW, ZoneOffset.UTC);
         Passwords passwords = new PlainPasswords();
         Reminders reminders = new Reminders(clock);
-        Approvals approvals =
-                new Approvals(transactions, reminders, new EmailAddress("desk@studio.example"), false, clock);
+        EmailAddress desk = new EmailAddress("desk@studio.example");
+        BookingLifecycle lifecycle =
+                StudioLifecycle.create(new BookingNotifications(desk, false, clock), reminders, clock);
+        Approvals approvals = new Approvals(transactions, reminders, desk, false, clock, lifecycle);
         MailPreview noPreview = (mail, part) -> Optional.empty();
         useCases = new UseCases(
                 new Members(transactions, approvals, passwords, clock),
                 new Accounts(transactions, reminders, passwords, clock, approvals.lifecycle()),
-                new Resources(transactions, reminders, clock),
+                new Resources(transactions, reminders, clock, lifecycle),
                 new Bookings(transactions, approvals, reminders, clock),
                 approvals,
                 new Mails(transactions, noPreview, null),

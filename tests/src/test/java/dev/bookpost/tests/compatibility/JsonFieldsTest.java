@@ -30,7 +30,7 @@ class JsonFieldsTest {
     @Test
     void released_requests_need_nothing_new() {
         assertThat(CURRENT.demands)
-                .contains(new Demand("post /api/members request", "email"))
+                .contains(new Demand("post /api/members request", "name"))
                 .filteredOn(demand -> RELEASED.offers.contains(demand.place()) && !RELEASED.demands.contains(demand))
                 .as("newly required")
                 .isEmpty();

@@ -70,7 +70,20 @@ class UpgradeTest {
                                 .as("%s of %s", field.getKey(), answer.getKey())
                                 .isEqualTo(field.getValue()));
             }
+            assertStudioFeaturesWork(operator, database);
         }
+    }
+
+    private static void assertStudioFeaturesWork(Client operator, Sql database) {
+        assertThat(database.count("resource where requires_pass or teacher || room <> ''"))
+                .isZero();
+        assertThat(database.count("booking where offered or moved_late or cancelled_late"))
+                .isZero();
+        String member = database.value("select id from member where email = 'ann@example.test'");
+        operator.post("/api/members/" + member + "/passes", "{'visits': 5}").expect(201);
+        assertThat(operator.get("/studio/members/" + member).response().body()).contains("5 of 5 visits left");
+        operator.post("/api/staff", "{'email': 'ann@example.test', 'role': 'front_desk'}")
+                .expect(200);
     }
 
     private static void assertLinksWork(TestService service, Sql database) {

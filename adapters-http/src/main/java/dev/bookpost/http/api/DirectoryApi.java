@@ -1,0 +1,101 @@
+package dev.bookpost.http.api;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.bookpost.application.directory.MemberImport;
+import dev.bookpost.application.member.Access;
+import dev.bookpost.application.member.Profile;
+import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.Refusal.Code;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.text.Texts;
+import dev.bookpost.http.UseCases;
+import dev.bookpost.http.api.MemberApi.MemberJson;
+import dev.bookpost.http.csv.CsvExport;
+import dev.bookpost.http.csv.MemberCsv;
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Editing, importing and exporting members, and managing staff. */
+@NullMarked
+record DirectoryApi(UseCases useCases) {
+    record Changes(
+            @Nullable String email,
+            @Nullable String name,
+            @Nullable String phone,
+            @Nullable String locale) {}
+
+    record Assignment(
+            @Nullable String email,
+            @Nullable String name,
+            @Nullable String role) {}
+
+    record Imported(int created, int updated, int unchanged) {}
+
+    void addTo(RoutesConfig routes) {
+        routes.post("/api/members/import", this::importMembers);
+        routes.get("/api/members/export", ctx -> export(ctx).members(ctx));
+        routes.get("/api/bookings/export", ctx -> export(ctx).bookings(ctx));
+        routes.patch("/api/members/{id}", this::edit);
+        routes.post("/api/members/{id}/invite", ctx -> {
+            useCases.directory().invite(caller(ctx), Request.id(ctx));
+            ctx.status(202);
+        });
+        routes.get("/api/staff", this::listStaff);
+        routes.post("/api/staff", this::assignRole);
+    }
+
+    private void importMembers(Context ctx) throws IOException {
+        Member actor = caller(ctx);
+        Access.toRunDesk(actor);
+        Request request = new Request(ctx);
+        var saving = request.flag("invite") ? MemberImport.Mode.SAVE_AND_INVITE : MemberImport.Mode.SAVE;
+        var mode = request.flag("dryRun") ? MemberImport.Mode.PREVIEW : saving;
+        if (requireNonNullElse(ctx.contentType(), "").matches("(?i)(application/json|multipart/).*")) {
+            throw Refusal.because(Code.UNSUPPORTED_MEDIA_TYPE, "fault.csv.type");
+        }
+        MemberCsv file = new MemberCsv(MemberCsv.readLimited(ctx.req().getInputStream()));
+        MemberImport.Outcome outcome = useCases.memberImport().run(actor, file.sheet(), mode);
+        ctx.json(new Imported(outcome.created().size(), outcome.updated().size(), outcome.unchanged()));
+    }
+
+    private void edit(Context ctx) {
+        Member actor = caller(ctx);
+        Changes body = new Request(ctx).body(Changes.class);
+        Profile profile = new Profile(body.name(), body.phone(), body.locale(), null, null);
+        ctx.json(json(useCases.directory().edit(actor, Request.id(ctx), body.email(), profile)));
+    }
+
+    private void listStaff(Context ctx) {
+        List<Member> staff = useCases.staff().list(caller(ctx));
+        ctx.json(Map.of("items", staff.stream().map(DirectoryApi::json).toList()));
+    }
+
+    private void assignRole(Context ctx) {
+        Member operator = caller(ctx);
+        Assignment body = new Request(ctx).body(Assignment.class);
+        ctx.json(json(useCases.staff()
+                .assign(
+                        operator,
+                        requireNonNullElse(body.email(), ""),
+                        requireNonNullElse(body.name(), ""),
+                        requireNonNullElse(body.role(), ""))));
+    }
+
+    private CsvExport export(Context ctx) {
+        return new CsvExport(useCases.exports(), caller(ctx), new Texts(new Request(ctx).locale()));
+    }
+
+    private static MemberJson json(Member member) {
+        return MemberJson.of(member, member.phone());
+    }
+
+    private Member caller(Context ctx) {
+        return new Request(ctx).member(useCases.members());
+    }
+}

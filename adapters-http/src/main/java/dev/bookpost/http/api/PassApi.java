@@ -1,0 +1,56 @@
+package dev.bookpost.http.api;
+
+import dev.bookpost.application.pass.Passes;
+import dev.bookpost.domain.booking.Attendance;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.pass.Pass;
+import dev.bookpost.http.UseCases;
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Passes, and the attendance records that decide whether a visit is charged. */
+@NullMarked
+record PassApi(UseCases useCases) {
+    record Mark(@Nullable Attendance attendance) {}
+
+    void addTo(RoutesConfig routes) {
+        routes.get("/api/members/{id}/passes", this::list);
+        routes.post("/api/members/{id}/passes", this::issue);
+        routes.delete("/api/members/{id}/passes/{passId}", ctx -> {
+            UUID passId = ctx.pathParamAsClass("passId", UUID.class).get();
+            useCases.passes().revoke(caller(ctx), Request.id(ctx), passId);
+            ctx.status(204);
+        });
+        routes.put("/api/bookings/{id}/attendance", this::mark);
+        routes.post(
+                "/api/bookings/{id}/waive",
+                ctx -> ctx.json(BookingApi.BookingJson.of(useCases.attendance().waive(caller(ctx), Request.id(ctx)))));
+    }
+
+    private void list(Context ctx) {
+        Member reader = caller(ctx);
+        UUID memberId = ctx.pathParam("id").equals("me") ? reader.id() : Request.id(ctx);
+        ctx.json(Map.of("items", useCases.passes().of(reader, memberId)));
+    }
+
+    private void issue(Context ctx) {
+        Request request = new Request(ctx);
+        Pass pass = useCases.passes()
+                .issue(caller(ctx), Request.id(ctx), request.body(Passes.NewPass.class), request.key());
+        ctx.status(201).json(pass);
+    }
+
+    private void mark(Context ctx) {
+        Member actor = caller(ctx);
+        Mark body = new Request(ctx).body(Mark.class);
+        ctx.json(BookingApi.BookingJson.of(useCases.attendance().mark(actor, Request.id(ctx), body.attendance())));
+    }
+
+    private Member caller(Context ctx) {
+        return new Request(ctx).member(useCases.members());
+    }
+}

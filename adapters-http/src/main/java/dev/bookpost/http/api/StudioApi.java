@@ -1,0 +1,23 @@
+package dev.bookpost.http.api;
+
+import dev.bookpost.http.Limits;
+import dev.bookpost.http.UseCases;
+import io.javalin.config.RoutesConfig;
+import org.jspecify.annotations.NullMarked;
+
+/** The API routes of the optional studio features. */
+@NullMarked
+public record StudioApi(UseCases useCases, Limits limits, String publicUrl) {
+    /**
+     * Call this after adding /api/members/me and before /api/bookings/{id}, because the first matching route wins.
+     */
+    public void addTo(RoutesConfig routes) {
+        BookingApi bookings = new BookingApi(useCases, limits);
+        new DirectoryApi(useCases).addTo(routes);
+        new WaitlistApi(useCases, bookings).addTo(routes);
+        new SeriesApi(useCases, bookings).addTo(routes);
+        new PassApi(useCases).addTo(routes);
+        new TimetableApi(useCases).addTo(routes);
+        new UpdatesApi(useCases, publicUrl).addTo(routes);
+    }
+}

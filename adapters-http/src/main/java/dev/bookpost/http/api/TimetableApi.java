@@ -1,0 +1,70 @@
+package dev.bookpost.http.api;
+
+import static java.util.Objects.requireNonNullElse;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.bookpost.application.timetable.Timetable;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.http.UseCases;
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+@NullMarked
+record TimetableApi(UseCases useCases) {
+    record LessonJson(
+            UUID resourceId,
+            @JsonUnwrapped Slot slot,
+            String teacher,
+            String room,
+            int free,
+            int waiting,
+            boolean bookable) {
+        static LessonJson of(Timetable.Lesson lesson) {
+            return new LessonJson(
+                    lesson.resource().id(),
+                    lesson.slot(),
+                    lesson.teacher(),
+                    lesson.resource().requirements().room(),
+                    lesson.free(),
+                    lesson.waiting(),
+                    lesson.bookable());
+        }
+    }
+
+    record Substitute(Instant start, Instant end, @Nullable String teacher) {}
+
+    void addTo(RoutesConfig routes) {
+        routes.get("/api/timetable", this::week);
+        routes.put("/api/resources/{id}/substitute", this::substitute);
+    }
+
+    private void week(Context ctx) {
+        LocalDate today = LocalDate.ofInstant(
+                useCases.clock().instant(), useCases.resources().studio().zone());
+        List<Timetable.Lesson> lessons = useCases.timetable()
+                .week(ctx.queryParamAsClass("from", LocalDate.class).getOrDefault(today));
+        ctx.json(Map.of("items", lessons.stream().map(LessonJson::of).toList()));
+    }
+
+    private void substitute(Context ctx) {
+        Request request = new Request(ctx);
+        Member actor = request.member(useCases.members());
+        Substitute body = request.body(Substitute.class);
+        BookingApi.faultsOf(body.start(), body.end()).refuse();
+        useCases.timetable()
+                .substitute(
+                        actor,
+                        Request.id(ctx),
+                        new Slot(body.start(), body.end()),
+                        requireNonNullElse(body.teacher(), ""));
+        ctx.status(204);
+    }
+}

@@ -1,0 +1,98 @@
+package dev.bookpost.http.csv;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.bookpost.application.booking.Bookings.Visit;
+import dev.bookpost.application.directory.Exports;
+import dev.bookpost.domain.Page;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingRepository.Filter;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.text.Texts;
+import io.javalin.http.Context;
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.io.OutputStreamWriter;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.CSVPrinter;
+import org.jspecify.annotations.NullMarked;
+
+/** Answers a request with a CSV download. The byte order mark makes Excel read it as UTF-8. */
+@NullMarked
+public record CsvExport(Exports exports, Member reader, Texts texts) {
+    private static final DateTimeFormatter LOCAL_TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT);
+
+    public void members(Context ctx) throws IOException {
+        List<Member> members = exports.members(reader);
+        CSVPrinter csv = open(ctx, "members.csv", texts.get("export.members.columns"));
+        for (Member member : members) {
+            print(
+                    csv,
+                    member.name(),
+                    member.emailText(),
+                    member.phone(),
+                    member.locale().getLanguage());
+        }
+        csv.flush();
+    }
+    /** Exports the bookings between the optional query parameters {@code from} and {@code to}. */
+    public void bookings(Context ctx) throws IOException {
+        Filter filter = new Filter(
+                null,
+                null,
+                null,
+                ctx.queryParamAsClass("from", Instant.class).getOrNull(),
+                ctx.queryParamAsClass("to", Instant.class).getOrNull());
+        Page<Visit> batch = exports.bookings(reader, filter, null);
+        CSVPrinter csv = open(ctx, "bookings.csv", texts.get("export.bookings.columns"));
+        printBookings(csv, batch);
+        while (batch.next() != null) {
+            batch = exports.bookings(reader, filter, batch.next());
+            printBookings(csv, batch);
+        }
+        csv.flush();
+    }
+
+    private void printBookings(CSVPrinter csv, Page<Visit> batch) throws IOException {
+        for (Visit visit : batch.items()) {
+            Booking booking = visit.booking();
+            Member member = visit.member();
+            ZoneId zone = visit.resource().ownRules().zone();
+            print(
+                    csv,
+                    LOCAL_TIME.format(booking.slot().start().atZone(zone)),
+                    LOCAL_TIME.format(booking.slot().end().atZone(zone)),
+                    zone.getId(),
+                    visit.resource().name().in(texts.locale()),
+                    member.name(),
+                    member.emailText(),
+                    member.phone(),
+                    texts.get("export." + booking.state().status()),
+                    booking.details().describe(texts),
+                    booking.note(),
+                    booking.id().toString());
+        }
+    }
+
+    private static CSVPrinter open(Context ctx, String filename, String headings) throws IOException {
+        ctx.contentType("text/csv; charset=utf-8")
+                .header("Content-Disposition", "attachment; filename=\"" + filename + "\"");
+        var out = new BufferedWriter(new OutputStreamWriter(ctx.res().getOutputStream(), UTF_8));
+        out.write('\ufeff');
+        return CSVFormat.EXCEL
+                .builder()
+                .setHeader(headings.split(",", -1))
+                .get()
+                .print(out);
+    }
+
+    private static void print(CSVPrinter csv, String... cells) throws IOException {
+        csv.printRecord(Stream.of(cells).map(SpreadsheetText::escape).toList());
+    }
+}

@@ -1,0 +1,68 @@
+package dev.bookpost.http.pages;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.bookpost.application.feed.CalendarFeeds;
+import dev.bookpost.domain.feed.Feed;
+import dev.bookpost.domain.member.Member;
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/** Creating and revoking calendar feeds, and the feeds themselves. */
+@NullMarked
+record FeedPages(Pages pages) {
+    record Row(Feed.Scope scope, String teacher) {}
+    /** The link is empty unless it was just created. */
+    record View(Form form, Set<Row> rows, Map<Row, UUID> active, String link) {
+        String subscribeLink() {
+            return link.replaceFirst("^https?", "webcal");
+        }
+    }
+
+    void addTo(RoutesConfig routes) {
+        for (String path : List.of("/calendars", "/studio/calendars")) {
+            routes.get(path, ctx -> show(ctx, ""));
+            routes.post(path, ctx -> submit(ctx, path));
+        }
+        routes.get("/calendar.ics", ctx -> {
+            String token = requireNonNullElse(ctx.queryParam("token"), "");
+            String calendar =
+                    pages.useCases().feeds().read(token, pages.settings().publicUrl());
+            ctx.contentType("text/calendar; charset=utf-8").result(calendar);
+        });
+    }
+
+    private void show(Context ctx, String link) {
+        Page page = pages.page(ctx);
+        Map<Row, UUID> active = pages.useCases().feeds().of(pages.member(page)).stream()
+                .collect(Collectors.toMap(feed -> new Row(feed.scope(), feed.teacher()), Feed::id));
+        Set<Row> rows = new LinkedHashSet<>();
+        if (page.isForStaff()) {
+            rows.add(new Row(Feed.Scope.STUDIO, ""));
+            pages.useCases().timetable().teachers().forEach(name -> rows.add(new Row(Feed.Scope.TEACHER, name)));
+        }
+        rows.add(new Row(Feed.Scope.MEMBER, ""));
+        rows.addAll(active.keySet());
+        pages.render(ctx, "feeds.jte", new View(new Form(page, ctx.queryParamMap(), null), rows, active, link));
+    }
+
+    private void submit(Context ctx, String path) {
+        Form form = Form.of(pages.page(ctx), ctx);
+        Member owner = pages.member(form.page());
+        CalendarFeeds feeds = pages.useCases().feeds();
+        if (form.has("revoke")) {
+            feeds.revoke(owner, form.id("revoke"));
+            pages.go(ctx, path + "?done=revoked");
+        } else {
+            var issued = feeds.create(owner, form.typed("scope"), form.typed("teacher"));
+            show(ctx, issued.url(pages.settings().publicUrl()));
+        }
+    }
+}

@@ -1,0 +1,127 @@
+package dev.bookpost.http.pages;
+
+import dev.bookpost.application.booking.Bookings;
+import dev.bookpost.application.booking.Bookings.Visit;
+import dev.bookpost.application.member.Access;
+import dev.bookpost.application.pass.Passes;
+import dev.bookpost.application.waitlist.Waitlists;
+import dev.bookpost.domain.Faults;
+import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.Refusal.Code;
+import dev.bookpost.domain.booking.BookingRepository.Filter;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.member.Role;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.http.UseCases;
+import dev.bookpost.http.pages.BookingPages.Booked;
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+
+/** One member's details, passes, bookings and emails. */
+@NullMarked
+record MemberPage(Pages pages) {
+    private static final int HISTORY_SHOWN = 20;
+
+    record History(List<Booked> upcoming, List<Booked> past, List<TrackedMail> emails, boolean truncated) {}
+
+    record View(
+            Form form,
+            Member member,
+            boolean ownsAddress,
+            List<PassRow> passes,
+            List<Resource> passResources,
+            List<Waitlists.WaitingMember> waiting,
+            History history) {
+        boolean canEdit() {
+            return member.role() == Role.MEMBER
+                    ? form.page().runsDesk()
+                    : form.page().isForOperator();
+        }
+
+        boolean canInvite() {
+            return member.hasEmail() && !ownsAddress;
+        }
+    }
+
+    void addTo(RoutesConfig routes) {
+        new FormRoute(pages, "memberpage.jte", this::view, this::submit).addTo(routes, "/studio/members/{id}");
+    }
+
+    private View view(Context ctx, Form form) {
+        UseCases useCases = pages.useCases();
+        Member reader = pages.member(form.page());
+        Access.toRead(reader);
+        Member member = useCases.accounts().get(reader, ResourcePages.id(ctx));
+        List<Resource> passResources = useCases.resources().all(reader).stream()
+                .filter(resource -> resource.requirements().pass() && !resource.archived())
+                .toList();
+        return new View(
+                form,
+                member,
+                useCases.directory().ownsAddress(member),
+                PassRow.of(pages, form.page(), member),
+                passResources,
+                useCases.waitlists().list(reader, new Filter(null, null, member.id(), null, null)),
+                history(form, member));
+    }
+
+    private History history(Form form, Member member) {
+        int limit = form.has("all") ? Integer.MAX_VALUE : HISTORY_SHOWN;
+        Bookings bookings = pages.useCases().bookings();
+        Bookings.PastVisits past = bookings.past(member, limit);
+        List<TrackedMail> emails = pages.useCases().accounts().mails(member).reversed().stream()
+                .filter(mail -> mail.state() != MailState.WITHDRAWN
+                        && Look.of(mail, form.page().now()) != Look.LATER)
+                .toList();
+        return new History(
+                rows(form, bookings.upcoming(member)),
+                rows(form, past.latest()),
+                emails.stream().limit(limit).toList(),
+                past.total() > limit || emails.size() > limit);
+    }
+
+    private List<Booked> rows(Form form, List<Visit> visits) {
+        return visits.stream()
+                .map(visit -> Booked.of(pages, form, visit, List.of()))
+                .toList();
+    }
+
+    private String submit(Context ctx, Form form) {
+        UseCases useCases = pages.useCases();
+        Member actor = pages.member(form.page());
+        UUID id = ResourcePages.id(ctx);
+        String action = form.typed("action");
+        switch (action) {
+            case "save" -> useCases.directory().edit(actor, id, ctx.formParam("email"), form.profile());
+            case "invite" -> useCases.directory().invite(actor, id);
+            case "issue" -> useCases.passes().issue(actor, id, newPass(form), form.key());
+            case "revoke" -> useCases.passes().revoke(actor, id, form.id("pass"));
+            case "leave" -> useCases.waitlists().leave(actor, form.id("entry"));
+            case "erase" -> {
+                useCases.accounts().erase(actor, id);
+                return "/studio/members?done=erased";
+            }
+            default -> throw new Refusal(Code.INVALID_REQUEST);
+        }
+        return "/studio/members/" + id + "?done=" + (action.equals("invite") ? "invited" : "saved");
+    }
+
+    private static Passes.NewPass newPass(Form form) {
+        List<UUID> resources = Faults.readOne(
+                "resourceIds",
+                form.all("resourceIds"),
+                List.of(),
+                "fault.unreadable",
+                ids -> ids.stream().map(UUID::fromString).toList());
+        return new Passes.NewPass(
+                form.count("visits"),
+                form.has("validFrom") ? form.typed("validFrom") : null,
+                form.has("validUntil") ? form.typed("validUntil") : null,
+                resources);
+    }
+}

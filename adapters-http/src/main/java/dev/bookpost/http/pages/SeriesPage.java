@@ -1,0 +1,70 @@
+package dev.bookpost.http.pages;
+
+import dev.bookpost.application.booking.Seats;
+import dev.bookpost.application.series.SeriesConflicts;
+import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.booking.BookingWindow;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.http.Limits;
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+
+/** Booking the same time every week, for oneself or for a member. */
+@NullMarked
+record SeriesPage(Pages pages, Limits limits) {
+    record View(Form form, Resource resource, Slot slot, Member member, List<SeriesConflicts.Conflict> conflicts) {
+        View refused(Form answer, List<SeriesConflicts.Conflict> dates) {
+            return new View(answer, resource, slot, member, dates);
+        }
+
+        int available() {
+            return form.count("weeks") - conflicts.size();
+        }
+    }
+
+    static String path(UUID resourceId, Slot slot) {
+        return "/resources/" + resourceId + "/weekly?start=" + slot.start() + "&minutes="
+                + slot.length().toMinutes();
+    }
+
+    void addTo(RoutesConfig routes) {
+        routes.get("/resources/{id}/weekly", ctx -> pages.render(ctx, "series.jte", view(ctx)));
+        routes.post("/resources/{id}/weekly", this::book);
+    }
+
+    private View view(Context ctx) {
+        Page page = pages.page(ctx);
+        Member actor = pages.member(page);
+        Form query = new Form(page, ctx.queryParamMap(), null);
+        Resource resource = pages.useCases().resources().get(ResourcePages.id(ctx));
+        Slot slot = Slot.of(
+                ctx.queryParamAsClass("start", Instant.class).get(),
+                query.minutes(resource.rules().shortestLength()));
+        Member member = query.has("member") ? pages.useCases().accounts().get(actor, query.id("member")) : actor;
+        return new View(Form.of(query.has("member") ? page.ofStudio() : page, ctx), resource, slot, member, List.of());
+    }
+
+    private void book(Context ctx) {
+        View view = view(ctx);
+        Form form = view.form();
+        Member actor = pages.member(form.page());
+        UUID memberId = view.member().id();
+        BookingWindow window = actor.role().runsDesk() ? BookingWindow.OVERRIDDEN : BookingWindow.ENFORCED;
+        var first = new Seats.SeatRequest(actor, memberId, view.resource().id(), view.slot(), window);
+        try {
+            limits.countBooking(ctx, actor, pages.useCases().approvals().waitsForAddress(actor));
+            pages.useCases().series().book(first, form.count("weeks"), form.has("skip"));
+            pages.go(ctx, memberId.equals(actor.id()) ? "/bookings" : "/studio/members/" + memberId + "?done=saved");
+        } catch (SeriesConflicts refused) {
+            pages.render(ctx.status(409), "series.jte", view.refused(form, refused.conflicts()));
+        } catch (Refusal refusal) {
+            pages.render(ctx, "series.jte", view.refused(form.refused(ctx, refusal), List.of()));
+        }
+    }
+}

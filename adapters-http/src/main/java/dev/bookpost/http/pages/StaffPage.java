@@ -1,0 +1,36 @@
+package dev.bookpost.http.pages;
+
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.member.Role;
+import io.javalin.config.RoutesConfig;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** Staff accounts and their roles. */
+@NullMarked
+record StaffPage(Pages pages) {
+    record View(Form form, List<Member> staff) {
+        List<Role> roles() {
+            return List.of(Role.FRONT_DESK, Role.VIEWER, Role.OPERATOR);
+        }
+    }
+
+    void addTo(RoutesConfig routes) {
+        new FormRoute(pages, "staff.jte", (ctx, form) -> view(form), (ctx, form) -> assign(form))
+                .addTo(routes, "/studio/staff");
+    }
+
+    private View view(Form form) {
+        return new View(form, pages.useCases().staff().list(pages.member(form.page())));
+    }
+
+    private String assign(Form form) {
+        Member operator = pages.member(form.page());
+        Member member =
+                pages.useCases().staff().assign(operator, form.typed("email"), form.typed("name"), form.typed("role"));
+        if (member.id().equals(operator.id()) && member.role() != Role.OPERATOR) {
+            return "/";
+        }
+        return "/studio/staff?done=" + (member.emailConfirmed() || member.role() == Role.MEMBER ? "saved" : "invited");
+    }
+}

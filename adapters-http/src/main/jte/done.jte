@@ -1,0 +1,4 @@
+@param Form form
+@if(form.done() != null)
+  <p class="state ok" role="status">@template.icon(name = "ok")${form.done()}</p>
+@endif

@@ -1,0 +1,15 @@
+@import dev.bookpost.domain.notice.NotificationTopic
+@param NotificationsPage.View view
+!{var page = view.form().page();}
+@template.screen(form = view.form(), title = page.text("notifications"), content = @`
+  <form class="stack" method="post">
+    <p>${page.text("notifications.text", view.staff().emailText())}</p>
+    @for(var topic : NotificationTopic.values())
+      <label class="check">
+        <input type="checkbox" name="topics" value="${topic}" checked="${view.topics().contains(topic)}">
+        ${page.text("notifications." + topic)}
+      </label>
+    @endfor
+    <div><button class="go">${page.text("texts.save")}</button></div>
+  </form>
+`)

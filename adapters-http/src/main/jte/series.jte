@@ -1,0 +1,31 @@
+@param SeriesPage.View view
+!{var form = view.form();}
+!{var page = form.page();}
+!{var times = page.times(view.resource().rules().zone());}
+@template.screen(form = form, title = page.text("series"), content = @`
+  <div class="pair">
+    @template.chosen(page = page, resource = view.resource(), slot = view.slot())
+    <div class="stack loose">
+      @if(!view.conflicts().isEmpty())
+        <form class="panel wait stack" method="post">
+          <strong role="alert">${page.text("series.conflicts")}</strong>
+          <dl class="facts">
+            @for(var conflict : view.conflicts())
+              <div><dt>${times.format("day", conflict.date())}</dt><dd>${page.text("refusal." + conflict.code().text())}</dd></div>
+            @endfor
+          </dl>
+          @if(view.available() > 0)
+            <input type="hidden" name="weeks" value="${form.typed("weeks")}">
+            <button class="go" name="skip" value="1">${page.text("series.skip", view.available())}</button>
+          @endif
+        </form>
+      @endif
+      <form class="stack" method="post">
+        <p>${page.text("group.member")}: <strong>${view.member().name()}</strong></p>
+        @template.input(form = form, id = "weeks", label = page.text("series.weeks"), type = "number", value = "4",
+            hint = page.text("series.hint"))
+        <button class="${view.conflicts().isEmpty() ? "go" : null}">${page.text("series.book")}</button>
+      </form>
+    </div>
+  </div>
+`)

@@ -1,0 +1,4 @@
+@param Form form
+@template.screen(form = form, title = form.page().text("sign-out.question"), content = @`
+  <form method="post"><button class="go">${form.page().text("sign-out")}</button></form>
+`)

@@ -1,0 +1,14 @@
+@param Page page
+!{var language = page.text("other.language.code");}
+<div class="user">
+  <a href="${page.inOtherLanguage()}" lang="${language}" hreflang="${language}">${page.text("other.language")}</a>
+  @if(page.member().isPresent())
+    !{var name = page.member().get().name();}
+    @if(!page.consoleOnly())
+      <a aria-label="${name}" href="${page.base()}/account" aria-current="${page.current("/account")}">
+        @template.icon(name = "user")@if(!page.isOfStudio())<span class="opt">${name}</span>@endif
+      </a>
+    @endif
+    <a href="${page.base()}/sign-out">${page.text("sign-out")}</a>
+  @endif
+</div>

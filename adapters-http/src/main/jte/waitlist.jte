@@ -1,0 +1,31 @@
+@import dev.bookpost.application.waitlist.Waitlists.WaitingMember
+@param Page page
+@param java.util.List<WaitingMember> waiting
+@param boolean byName = false
+@if(!waiting.isEmpty())
+  <section class="stack">
+    <h2>${page.text("waitlist")}</h2>
+    <ul class="rows">
+      @for(var row : waiting)
+        !{var entry = row.entry();}
+        !{var when = page.times(row.resource().rules().zone()).near(entry.slot().start(), page.now());}
+        <li>
+          <div>
+            @if(byName)
+              <a class="name" href="${page.link(row.member())}">${page.name(row.member())}</a>
+            @else
+              <strong>${page.text(row.resource().name())}</strong>
+            @endif
+            <p class="soft small">${page.join(when, page.text("waitlist.position", entry.position()))}</p>
+          </div>
+          @if(page.runsDesk() || !page.isForStaff())
+            <form method="post">
+              <input type="hidden" name="entry" value="${entry.id().toString()}">
+              <button class="small-btn" name="action" value="leave">${page.text("waitlist.leave")}</button>
+            </form>
+          @endif
+        </li>
+      @endfor
+    </ul>
+  </section>
+@endif

@@ -1,0 +1,52 @@
+package dev.bookpost.persistence.studio;
+
+import static dev.bookpost.persistence.generated.Tables.MEMBER;
+import static dev.bookpost.persistence.generated.tables.StaffSubscription.STAFF_SUBSCRIPTION;
+
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.member.Role;
+import dev.bookpost.domain.notice.NotificationTopic;
+import dev.bookpost.domain.notice.SubscriptionRepository;
+import dev.bookpost.persistence.member.JooqMemberRepository;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.NullMarked;
+
+@NullMarked
+record JooqSubscriptionRepository(DSLContext db) implements SubscriptionRepository {
+    /** Every booking runs the first query, so it is kept as small as possible. */
+    @Override
+    public List<Member> subscribers(NotificationTopic topic) {
+        List<UUID> ids = db.select(STAFF_SUBSCRIPTION.MEMBER_ID)
+                .from(STAFF_SUBSCRIPTION)
+                .where(STAFF_SUBSCRIPTION.TOPIC.eq(topic.name()))
+                .fetch(STAFF_SUBSCRIPTION.MEMBER_ID);
+        return ids.isEmpty()
+                ? List.of()
+                : db.fetch(MEMBER, MEMBER.ID.in(ids), MEMBER.ROLE.ne(Role.MEMBER.name()))
+                        .map(JooqMemberRepository::toMember);
+    }
+
+    @Override
+    public Set<NotificationTopic> topicsOf(UUID memberId) {
+        return db.selectFrom(STAFF_SUBSCRIPTION)
+                .where(STAFF_SUBSCRIPTION.MEMBER_ID.eq(memberId))
+                .orderBy(STAFF_SUBSCRIPTION.TOPIC)
+                .fetchSet(STAFF_SUBSCRIPTION.TOPIC, NotificationTopic.class);
+    }
+
+    @Override
+    public void replace(UUID memberId, Set<NotificationTopic> topics) {
+        db.deleteFrom(STAFF_SUBSCRIPTION)
+                .where(STAFF_SUBSCRIPTION.MEMBER_ID.eq(memberId))
+                .execute();
+        for (NotificationTopic topic : topics) {
+            db.insertInto(STAFF_SUBSCRIPTION)
+                    .set(STAFF_SUBSCRIPTION.TOPIC, topic.name())
+                    .set(STAFF_SUBSCRIPTION.MEMBER_ID, memberId)
+                    .execute();
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package dev.bookpost.persistence.studio;
+
+import static dev.bookpost.persistence.generated.tables.WaitlistEntry.WAITLIST_ENTRY;
+
+import dev.bookpost.domain.booking.BookingRepository.Filter;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.waitlist.WaitlistEntry;
+import dev.bookpost.domain.waitlist.WaitlistRepository;
+import dev.bookpost.persistence.generated.tables.records.WaitlistEntryRecord;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+@NullMarked
+record JooqWaitlistRepository(DSLContext db) implements WaitlistRepository {
+    @Override
+    public WaitlistEntry add(UUID resourceId, UUID memberId, Slot slot, String note) {
+        db.insertInto(WAITLIST_ENTRY)
+                .set(new WaitlistEntryRecord(
+                        UUID.randomUUID(), null, resourceId, memberId, slot.start(), slot.end(), note))
+                .onConflictDoNothing()
+                .execute();
+        return fetch(
+                        WAITLIST_ENTRY.RESOURCE_ID.eq(resourceId),
+                        WAITLIST_ENTRY.MEMBER_ID.eq(memberId),
+                        WAITLIST_ENTRY.STARTS_AT.eq(slot.start()))
+                .getFirst();
+    }
+
+    @Override
+    public Optional<WaitlistEntry> find(UUID id) {
+        return fetch(WAITLIST_ENTRY.ID.eq(id)).stream().findFirst();
+    }
+
+    @Override
+    public List<WaitlistEntry> ofResources(Collection<UUID> resourceIds) {
+        return fetch(WAITLIST_ENTRY.RESOURCE_ID.in(resourceIds));
+    }
+
+    @Override
+    public List<WaitlistEntry> list(Filter filter) {
+        return fetch(
+                ifGiven(filter.resourceId(), WAITLIST_ENTRY.RESOURCE_ID::eq),
+                ifGiven(filter.memberId(), WAITLIST_ENTRY.MEMBER_ID::eq),
+                ifGiven(filter.from(), WAITLIST_ENTRY.ENDS_AT::gt),
+                ifGiven(filter.to(), WAITLIST_ENTRY.STARTS_AT::lt));
+    }
+
+    @Override
+    public boolean remove(UUID id) {
+        return db.deleteFrom(WAITLIST_ENTRY).where(WAITLIST_ENTRY.ID.eq(id)).execute() > 0;
+    }
+
+    private static <T> Condition ifGiven(@Nullable T value, Function<T, Condition> condition) {
+        return value == null ? DSL.noCondition() : condition.apply(value);
+    }
+
+    private List<WaitlistEntry> fetch(Condition... conditions) {
+        var ahead = WAITLIST_ENTRY.as("ahead");
+        Field<Integer> position = DSL.selectCount()
+                .from(ahead)
+                .where(
+                        ahead.RESOURCE_ID.eq(WAITLIST_ENTRY.RESOURCE_ID),
+                        ahead.STARTS_AT.eq(WAITLIST_ENTRY.STARTS_AT),
+                        ahead.SEQ.le(WAITLIST_ENTRY.SEQ))
+                .asField("position");
+        return db.select(WAITLIST_ENTRY.fields())
+                .select(position)
+                .from(WAITLIST_ENTRY)
+                .where(conditions)
+                .orderBy(WAITLIST_ENTRY.SEQ)
+                .fetch(row -> toEntry(row.into(WAITLIST_ENTRY), row.get(position)));
+    }
+
+    private static WaitlistEntry toEntry(WaitlistEntryRecord row, int position) {
+        return new WaitlistEntry(
+                row.getId(),
+                row.getResourceId(),
+                row.getMemberId(),
+                new Slot(row.getStartsAt(), row.getEndsAt()),
+                row.getNote(),
+                position);
+    }
+}

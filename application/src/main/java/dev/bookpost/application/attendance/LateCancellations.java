@@ -1,0 +1,23 @@
+package dev.bookpost.application.attendance;
+
+import dev.bookpost.application.booking.BookingEvent;
+import dev.bookpost.application.booking.BookingListener;
+import dev.bookpost.application.booking.BookingLocks;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingDetails;
+import dev.bookpost.domain.booking.BookingState;
+import org.jspecify.annotations.NullMarked;
+
+/** Records that a member cancelled after the deadline. */
+@NullMarked
+public record LateCancellations() implements BookingListener {
+    @Override
+    public BookingDetails beforeWrite(BookingEvent event, BookingLocks locks) {
+        Booking booking = event.booking();
+        boolean late = event instanceof BookingEvent.StatusChanged changed
+                && booking.state().cancelledBy() == BookingState.Actor.MEMBER
+                && locks.resource(booking.resourceId())
+                        .isLateToChange(changed.before(), booking.state().fixedAt());
+        return late ? booking.details().asCancelledLate() : booking.details();
+    }
+}

@@ -1,0 +1,96 @@
+package dev.bookpost.application.booking;
+
+import dev.bookpost.domain.Refusal.Code;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingDetails;
+import dev.bookpost.domain.booking.BookingState;
+import dev.bookpost.domain.booking.BookingWindow;
+import dev.bookpost.domain.booking.Occupancy;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.member.Member;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Lets waitlists and series check, take and release seats through the lifecycle, under locks they already hold.
+ */
+@NullMarked
+public final class Seats {
+    /** A seat that the actor wants for a member. */
+    public record SeatRequest(Member actor, UUID memberId, UUID resourceId, Slot slot, BookingWindow window) {}
+
+    private final BookingLocks locks;
+    private final BookingLifecycle lifecycle;
+
+    Seats(BookingLocks locks, BookingLifecycle lifecycle) {
+        this.locks = locks;
+        this.lifecycle = lifecycle;
+    }
+    /** Returns the first rule that the request breaks. {@code SLOT_TAKEN} means that it breaks no other. */
+    public Optional<Code> objectionTo(SeatRequest request) {
+        Resource resource = Bookings.asOffered(locks.resource(request.resourceId()), request.actor(), request.window());
+        if (resource.archived()) {
+            return Optional.of(Code.WRONG_STATE);
+        }
+        return resource.rules()
+                .objectionTo(request.slot(), lifecycle.now(), request.window())
+                .or(() -> objectionToMember(request, resource))
+                .or(() -> isFree(resource.id(), request.slot()) ? Optional.empty() : Optional.of(Code.SLOT_TAKEN));
+    }
+
+    private Optional<Code> objectionToMember(SeatRequest request, Resource resource) {
+        List<Booking> ahead = locks.tx().bookings().findAhead(request.memberId(), lifecycle.now());
+        if (ahead.stream().anyMatch(booking -> booking.slot().overlaps(request.slot()))) {
+            return Optional.of(Code.ALREADY_BOOKED);
+        }
+        if (!request.actor().role().runsDesk() && Approvals.isAtLimit(ahead, resource)) {
+            return Optional.of(Code.TOO_MANY_BOOKINGS);
+        }
+        return lifecycle.objectionTo(locks.tx(), request.memberId(), resource, request.slot());
+    }
+    /** Whether there is a seat, and the teacher and room are available. */
+    public boolean isFree(UUID resourceId, Slot slot) {
+        Resource resource = locks.resource(resourceId);
+        Occupancy occupancy =
+                locks.tx().bookings().occupancy(resource, resource.rules().withBreak(slot));
+        return occupancy.fits(slot) && !occupancy.isBlocked(slot);
+    }
+    /** Returns the confirmed state, or a pending one if this actor needs the studio's approval. */
+    public BookingState initialState(Member actor, UUID resourceId, Slot slot) {
+        return actor.role().runsDesk()
+                ? BookingState.confirmed(lifecycle.now())
+                : Approvals.stateFor(locks.resource(resourceId), slot, lifecycle.now());
+    }
+    /** Books a request that passed {@link #objectionTo}. Offers and series send their own emails to the member. */
+    public Booking take(SeatRequest request, String note, BookingState state, BookingDetails details) {
+        UUID id = UUID.randomUUID();
+        int unit = lifecycle
+                .findUnit(locks, request.resourceId(), request.slot(), id)
+                .orElseThrow();
+        Booking booking = new Booking(
+                id,
+                request.resourceId(),
+                unit,
+                request.memberId(),
+                note,
+                request.slot(),
+                state,
+                0,
+                0,
+                lifecycle.now(),
+                details);
+        return lifecycle.apply(
+                locks, new BookingEvent.Created(booking, !details.offered() && details.seriesId() == null));
+    }
+    /** Changes the status of a locked booking and emails the member. */
+    public Booking changeStatus(Booking booking, BookingState next) {
+        return lifecycle.changeStatus(locks, booking, next);
+    }
+    /** Changes the status of a locked booking when the caller sends a summary instead. */
+    public Booking changeStatusQuietly(Booking booking, BookingState next) {
+        return lifecycle.apply(locks, new BookingEvent.StatusChanged(booking, booking.with(next), false));
+    }
+}

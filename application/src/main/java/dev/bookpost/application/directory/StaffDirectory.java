@@ -1,0 +1,63 @@
+package dev.bookpost.application.directory;
+
+import dev.bookpost.application.member.Access;
+import dev.bookpost.application.member.Profile;
+import dev.bookpost.domain.Faults;
+import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.Refusal.Code;
+import dev.bookpost.domain.Transactions;
+import dev.bookpost.domain.booking.Studio;
+import dev.bookpost.domain.directory.DirectoryRepository;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.member.Role;
+import dev.bookpost.domain.outbox.EmailAddress;
+import java.time.Clock;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/** Lets operators grant and remove staff roles. */
+@NullMarked
+public record StaffDirectory(Transactions transactions, Clock clock) {
+    public List<Member> list(Member operator) {
+        Access.toChange(operator);
+        return transactions.call(tx -> tx.repository(DirectoryRepository.class).staff());
+    }
+    /** Gives the account with this address a role. Someone new gets an account and an invitation. */
+    public Member assign(Member operator, String email, String name, String roleName) {
+        Access.toChange(operator);
+        Profile profile = new Profile(
+                name.isBlank() ? null : name, null, operator.locale().toLanguageTag(), null, null);
+        Faults faults = profile.check();
+        Optional<EmailAddress> address = Member.parseAddress(email);
+        Role role =
+                faults.read("role", roleName.toUpperCase(Locale.ROOT), Role.MEMBER, "fault.unreadable", Role::valueOf);
+        faults.unless(address.isPresent(), "email", "fault.email").refuse();
+        return transactions.call(tx -> {
+            Studio studio = tx.resources().lockStudio(); // otherwise two operators could demote each other
+            if (role != Role.MEMBER) {
+                tx.members().add(profile.applyTo(Member.of(address.orElseThrow(), studio.zone())), null);
+            }
+            Member before = tx.members()
+                    .find(address.orElseThrow())
+                    .flatMap(account -> tx.members().lock(account.member().id()))
+                    .filter(found -> found.email().equals(address.orElseThrow()))
+                    .orElseThrow(Refusal::notFound);
+            Member member = before.withRole(role);
+            tx.members().save(member);
+            if (before.role() == Role.OPERATOR
+                    && role != Role.OPERATOR
+                    && tx.members().operators().stream().noneMatch(Member::emailConfirmed)) {
+                throw Refusal.because(Code.WRONG_STATE, "fault.operator.needed");
+            }
+            if (role != Role.MEMBER && !member.emailConfirmed()) {
+                // A stranger may have registered this address. Only the owner of the mailbox may get the role.
+                tx.members().setPassword(member, null);
+                tx.members().removeTokensExcept(member);
+                MemberDirectory.sendInvitation(tx, member, studio, clock.instant());
+            }
+            return member;
+        });
+    }
+}

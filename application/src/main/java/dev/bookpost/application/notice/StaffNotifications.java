@@ -1,0 +1,75 @@
+package dev.bookpost.application.notice;
+
+import dev.bookpost.application.booking.BookingEvent;
+import dev.bookpost.application.booking.BookingListener;
+import dev.bookpost.application.booking.BookingLocks;
+import dev.bookpost.application.booking.BookingNotifications;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingMails;
+import dev.bookpost.domain.booking.BookingState.Status;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.notice.Notice;
+import dev.bookpost.domain.notice.NotificationTopic;
+import dev.bookpost.domain.notice.SubscriptionRepository;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+
+/** Emails the staff who subscribed to a topic. It costs a booking one query when nobody has. */
+@NullMarked
+public record StaffNotifications(BookingNotifications standard) implements BookingListener {
+    @Override
+    public void on(BookingEvent event, BookingLocks locks) {
+        Booking booking = event.booking();
+        if (event instanceof BookingEvent.Moved moved) {
+            if (booking.details().movedLate() && !moved.before().details().movedLate()) {
+                send(NotificationTopic.LATE_CANCELLATIONS, Notice.STAFF_LATE_MOVE, moved.before(), locks);
+            }
+        } else if (booking.state().status() == Status.CONFIRMED && !continuesSeries(booking, locks)) {
+            send(NotificationTopic.BOOKINGS, Notice.STAFF_BOOKING, booking, locks);
+        } else if (booking.details().cancelledLate()) {
+            send(NotificationTopic.LATE_CANCELLATIONS, Notice.STAFF_LATE_CANCELLATION, booking, locks);
+        }
+        if (booking.state().status() == Status.PENDING && !booking.details().offered()) {
+            requestApproval(booking, locks);
+        }
+    }
+    /** Staff hear about a series once, with its first date. */
+    private static boolean continuesSeries(Booking booking, BookingLocks locks) {
+        UUID series = booking.details().seriesId();
+        return series != null
+                && locks.tx().bookings().findAhead(booking.memberId(), booking.createdAt()).stream()
+                        .anyMatch(other -> series.equals(other.details().seriesId())
+                                && other.slot().start().isBefore(booking.slot().start()));
+    }
+
+    private static void send(NotificationTopic topic, String kind, Booking booking, BookingLocks locks) {
+        for (Member staff : subscribers(topic, locks)) {
+            Notice.Draft.about(kind, booking, locks.resource(booking.resourceId()))
+                    .send(
+                            locks.tx().outbox(),
+                            staff,
+                            locks.member(booking.memberId()).name());
+        }
+    }
+
+    private void requestApproval(Booking booking, BookingLocks locks) {
+        Member member = locks.member(booking.memberId());
+        if (standard.waitsForAddress(member)) {
+            return;
+        }
+        Resource resource = locks.resource(booking.resourceId());
+        for (Member staff : subscribers(NotificationTopic.APPROVAL_REQUESTS, locks)) {
+            if (!staff.email().equals(standard.operators())) {
+                locks.tx()
+                        .outbox()
+                        .add(BookingMails.toApprove(booking, resource, member, staff.email(), staff.locale()));
+            }
+        }
+    }
+
+    private static List<Member> subscribers(NotificationTopic topic, BookingLocks locks) {
+        return locks.tx().repository(SubscriptionRepository.class).subscribers(topic);
+    }
+}

@@ -1,0 +1,97 @@
+package dev.bookpost.application.report;
+
+import dev.bookpost.application.member.Access;
+import dev.bookpost.domain.Transactions;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.report.ReportRepository;
+import dev.bookpost.domain.report.ReportRepository.Totals;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.NullMarked;
+
+/** The monthly figures of a studio. */
+@NullMarked
+public record MonthlyReports(Transactions transactions) {
+    /** Occupancy is booked seat time as a percentage of what the current timetable offers in the month. */
+    public record Figures(long bookings, long occupancy, long noShows, long lateCancellations) {}
+    /** The figures of one resource. */
+    public record ResourceFigures(UUID resourceId, String name, Figures figures) {}
+    /** The confirmed bookings of one day, and how many of them were no-shows. */
+    public record DayFigures(LocalDate date, long bookings, long noShows) {}
+    /** A calendar month in the studio's time zone. */
+    public record MonthlyReport(Figures total, List<ResourceFigures> resources, List<DayFigures> days) {}
+
+    public MonthlyReport month(Member reader, YearMonth month, Locale locale) {
+        Access.toRead(reader);
+        LocalDate next = month.plusMonths(1).atDay(1);
+        List<LocalDate> days = month.atDay(1).datesUntil(next).toList();
+        return transactions.call(tx -> {
+            ZoneId zone = tx.resources().studio().zone();
+            List<Totals> all =
+                    tx.repository(ReportRepository.class).startingIn(Slot.ofDays(month.atDay(1), next, zone));
+            List<ResourceFigures> resources = new ArrayList<>();
+            long offeredInAll = 0;
+            for (Resource resource : tx.resources().all()) {
+                List<Totals> own = all.stream()
+                        .filter(row -> row.resourceId().equals(resource.id()))
+                        .toList();
+                long offered = Math.max(offeredMinutes(resource, days), sum(own, Totals::minutes));
+                offeredInAll += offered;
+                if (offered > 0 || !own.isEmpty()) {
+                    resources.add(
+                            new ResourceFigures(resource.id(), resource.name().in(locale), figures(own, offered)));
+                }
+            }
+            return new MonthlyReport(
+                    figures(all, offeredInAll),
+                    resources,
+                    days.stream().map(day -> day(all, day, zone)).toList());
+        });
+    }
+
+    private static DayFigures day(List<Totals> all, LocalDate day, ZoneId zone) {
+        List<Totals> rows = all.stream()
+                .filter(row -> LocalDate.ofInstant(row.start(), zone).equals(day))
+                .toList();
+        return new DayFigures(day, sum(rows, Totals::bookings), sum(rows, Totals::noShows));
+    }
+    /** Start times can overlap, so this counts only those that can be booked one after another. */
+    private static long offeredMinutes(Resource resource, List<LocalDate> days) {
+        List<Slot> slots = days.stream()
+                .flatMap(day -> resource.scheduledOn(day).stream())
+                .sorted(Comparator.comparing(Slot::start))
+                .toList();
+        long minutes = 0;
+        Instant freeFrom = Instant.MIN;
+        for (Slot slot : slots) {
+            if (!slot.start().isBefore(freeFrom)) {
+                minutes += slot.length().toMinutes();
+                freeFrom = resource.ownRules().withBreak(slot).end();
+            }
+        }
+        return minutes * resource.capacity();
+    }
+
+    private static Figures figures(List<Totals> rows, long offered) {
+        long occupancy = offered == 0 ? 0 : Math.round(100.0 * sum(rows, Totals::minutes) / offered);
+        return new Figures(
+                sum(rows, Totals::bookings),
+                occupancy,
+                sum(rows, Totals::noShows),
+                sum(rows, Totals::lateCancellations));
+    }
+
+    private static long sum(List<Totals> rows, ToLongFunction<Totals> value) {
+        return rows.stream().mapToLong(value).sum();
+    }
+}

@@ -1,0 +1,145 @@
+package dev.bookpost.application.series;
+
+import dev.bookpost.application.booking.Approvals;
+import dev.bookpost.application.booking.BookingLocks;
+import dev.bookpost.application.booking.Bookings;
+import dev.bookpost.application.booking.Seats;
+import dev.bookpost.application.booking.Seats.SeatRequest;
+import dev.bookpost.application.member.Access;
+import dev.bookpost.application.series.SeriesConflicts.Conflict;
+import dev.bookpost.domain.Faults;
+import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.Refusal.Code;
+import dev.bookpost.domain.Transactions;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingDetails;
+import dev.bookpost.domain.booking.BookingState;
+import dev.bookpost.domain.booking.BookingState.Status;
+import dev.bookpost.domain.booking.BookingWindow;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.notice.Notice;
+import java.time.Clock;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Books the same local time every week. Each date is an ordinary booking; the member gets one summary. */
+@NullMarked
+public record WeeklySeries(Transactions transactions, Approvals approvals, Clock clock) {
+    private static final int MAX_WEEKS = 52;
+    /** The dates that were booked and those that were left out. */
+    public record BookedSeries(UUID id, List<Booking> bookings, List<Conflict> skipped) {}
+    /**
+     * Books all dates in one transaction. Throws {@link SeriesConflicts} if no date is available, or if one is
+     * unavailable and conflicts may not be skipped.
+     */
+    public BookedSeries book(SeatRequest first, int weeks, boolean skipConflicts) {
+        authorize(first);
+        new Faults()
+                .unless(weeks >= 1 && weeks <= MAX_WEEKS, "weeks", "fault.weeks|" + MAX_WEEKS)
+                .refuse();
+        return transactions.call(tx -> {
+            BookingLocks locks = approvals.lifecycle().lockToBook(tx, first.resourceId(), List.of(first.memberId()));
+            BookedSeries series = bookAvailable(locks, first, weeks);
+            if (series.bookings().isEmpty()
+                    || (!skipConflicts && !series.skipped().isEmpty())) {
+                throw new SeriesConflicts(series.skipped());
+            }
+            boolean confirmed = series.bookings().getFirst().state().status() == Status.CONFIRMED;
+            summarize(confirmed ? Notice.SERIES_BOOKED : Notice.SERIES_REQUESTED, series.bookings(), "", locks);
+            return series;
+        });
+    }
+
+    private void authorize(SeatRequest request) {
+        Member actor = request.actor();
+        Access.toBook(actor, request.memberId());
+        if (request.window() == BookingWindow.OVERRIDDEN) {
+            Access.toRunDesk(actor);
+        }
+        if (!actor.role().runsDesk() && approvals.waitsForAddress(actor)) {
+            throw new Refusal(Code.EMAIL_UNCONFIRMED);
+        }
+    }
+
+    private static BookedSeries bookAvailable(BookingLocks locks, SeatRequest first, int weeks) {
+        UUID id = UUID.randomUUID();
+        Member member = locks.member(first.memberId());
+        Seats seats = locks.seats();
+        ZonedDateTime firstStart = first.slot()
+                .start()
+                .atZone(locks.resource(first.resourceId()).rules().zone());
+        List<Booking> booked = new ArrayList<>();
+        List<Conflict> conflicts = new ArrayList<>();
+        for (int week = 0; week < weeks; week++) {
+            ZonedDateTime start = firstStart.plusWeeks(week);
+            Slot slot = Slot.of(start.toInstant(), first.slot().length());
+            SeatRequest request = new SeatRequest(first.actor(), member.id(), first.resourceId(), slot, first.window());
+            boolean skippedByClockChange = !start.toLocalTime().equals(firstStart.toLocalTime());
+            Optional<Code> objection = skippedByClockChange ? Optional.of(Code.OFF_GRID) : seats.objectionTo(request);
+            if (objection.isPresent()) {
+                conflicts.add(new Conflict(start.toLocalDate(), slot, objection.get()));
+            } else {
+                BookingState state = seats.initialState(first.actor(), first.resourceId(), slot);
+                booked.add(seats.take(request, "", state, BookingDetails.ofSeries(id)));
+            }
+        }
+        return new BookedSeries(id, booked, conflicts);
+    }
+    /**
+     * Cancels this date and all later ones that have not started. The cancellation deadline applies if the member
+     * cancels, or asked staff to.
+     */
+    public List<Booking> cancelFrom(Member actor, UUID bookingId, @Nullable String typedReason, boolean memberAsked) {
+        Access.toBook(actor, actor.id());
+        String reason = Bookings.cleanReason(typedReason);
+        return transactions.call(tx -> {
+            Booking found = Bookings.visible(tx, actor, bookingId);
+            BookingLocks locks = approvals.lifecycle().lockFor(tx, List.of(found));
+            var by = memberAsked || actor.id().equals(found.memberId())
+                    ? BookingState.Actor.MEMBER
+                    : BookingState.Actor.OPERATOR;
+            BookingState state = BookingState.cancelled(by, reason, clock.instant());
+            List<Booking> cancelled = new ArrayList<>();
+            for (Booking date : datesFrom(locks, locks.lock(found))) {
+                // A date that was moved or approved had its own calendar invitation, which only its own email removes.
+                cancelled.add(
+                        date.revision() > 0
+                                ? locks.seats().changeStatus(date, state)
+                                : locks.seats().changeStatusQuietly(date, state));
+            }
+            if (!cancelled.isEmpty()) {
+                summarize(
+                        Notice.SERIES_CANCELLED,
+                        cancelled,
+                        by == BookingState.Actor.OPERATOR && reason != null ? reason : "",
+                        locks);
+            }
+            return cancelled;
+        });
+    }
+
+    private List<Booking> datesFrom(BookingLocks locks, Booking first) {
+        UUID seriesId = first.details().seriesId();
+        if (seriesId == null) {
+            throw Refusal.because(Code.WRONG_STATE, "fault.series.none");
+        }
+        return locks.tx().bookings().findAhead(first.memberId(), clock.instant()).stream()
+                .filter(date -> seriesId.equals(date.details().seriesId()))
+                .filter(date -> !date.slot().start().isBefore(first.slot().start()) && !date.isRunning(clock.instant()))
+                .map(locks::lock)
+                .toList();
+    }
+
+    private static void summarize(String kind, List<Booking> dates, String reason, BookingLocks locks) {
+        Booking first = dates.getFirst();
+        List<Slot> slots = dates.stream().map(Booking::slot).toList();
+        new Notice.Draft(kind, first.id(), locks.resource(first.resourceId()), slots, "/bookings")
+                .send(locks.tx().outbox(), locks.member(first.memberId()), reason);
+    }
+}

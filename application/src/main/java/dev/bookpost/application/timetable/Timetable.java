@@ -1,0 +1,187 @@
+package dev.bookpost.application.timetable;
+
+import dev.bookpost.application.booking.BookingLifecycle;
+import dev.bookpost.application.booking.BookingLocks;
+import dev.bookpost.application.booking.Bookings.Visit;
+import dev.bookpost.application.member.Access;
+import dev.bookpost.domain.Faults;
+import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.Refusal.Code;
+import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.Transactions;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingRepository.Filter;
+import dev.bookpost.domain.booking.BookingWindow;
+import dev.bookpost.domain.booking.Occupancy;
+import dev.bookpost.domain.booking.Overlaps;
+import dev.bookpost.domain.booking.Requirements;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.SharedSchedule;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.booking.Substitution;
+import dev.bookpost.domain.booking.TimeRules;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.notice.Notice;
+import dev.bookpost.domain.timetable.SubstitutionRepository;
+import dev.bookpost.domain.waitlist.WaitlistEntry;
+import dev.bookpost.domain.waitlist.WaitlistRepository;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** The week across all classes, and who teaches each one. */
+@NullMarked
+public record Timetable(Transactions transactions, BookingLifecycle lifecycle, Clock clock) {
+    /** One date of a class. It clashes if its teacher or room is also needed elsewhere. */
+    public record Lesson(
+            Resource resource, Slot slot, String teacher, int booked, int waiting, boolean bookable, boolean clashes) {
+        public int free() {
+            return Math.max(0, resource.capacity() - booked);
+        }
+
+        public boolean hasSubstitute() {
+            return !teacher.equalsIgnoreCase(resource.requirements().teacher());
+        }
+    }
+    /** Returns the classes that start in the seven days from the given one, in order. */
+    public List<Lesson> week(LocalDate first) {
+        return transactions.call(tx -> {
+            Slot week = Slot.ofDays(
+                    first, first.plusWeeks(1), tx.resources().studio().zone());
+            List<Resource> classes =
+                    tx.resources().all().stream().filter(Resource::isClass).toList();
+            List<WaitlistEntry> waiting = tx.repository(WaitlistRepository.class)
+                    .list(new Filter(null, null, null, week.start(), week.end()));
+            return tx.bookings().occupancies(classes, week).stream()
+                    .flatMap(occupancy -> lessons(occupancy, week, waiting))
+                    .sorted(Comparator.comparing(lesson -> lesson.slot().start()))
+                    .toList();
+        });
+    }
+
+    private Stream<Lesson> lessons(Occupancy occupancy, Slot week, List<WaitlistEntry> entries) {
+        Resource resource = occupancy.resource();
+        TimeRules rules = resource.rules();
+        Overlaps booked = new Overlaps(
+                occupancy.taken().stream().map(Occupancy.Taken::during).toList());
+        List<Slot> waiting = entries.stream()
+                .filter(entry -> entry.resourceId().equals(resource.id()))
+                .map(WaitlistEntry::slot)
+                .toList();
+        return LocalDate.ofInstant(week.start(), rules.zone())
+                .datesUntil(LocalDate.ofInstant(week.end(), rules.zone()).plusDays(1))
+                .flatMap(day -> resource.scheduledOn(day).stream())
+                .filter(slot ->
+                        !slot.start().isBefore(week.start()) && slot.start().isBefore(week.end()))
+                .map(slot -> new Lesson(
+                        resource,
+                        slot,
+                        occupancy.shared().teacherAt(resource, slot.start()),
+                        booked.peak(rules.withBreak(slot)),
+                        Collections.frequency(waiting, slot),
+                        rules.objectionTo(slot, clock.instant()).isEmpty() && !occupancy.isBlocked(slot),
+                        occupancy.shared().clashes(resource, slot)));
+    }
+
+    public SharedSchedule sharedSchedule(Slot period) {
+        return transactions.call(tx -> tx.bookings().sharedSchedule(period));
+    }
+    /** Returns who teaches at this time, or an empty string if the resource has no teacher. */
+    public String teacher(Resource resource, Slot slot) {
+        return resource.requirements().teacher().isEmpty()
+                ? ""
+                : sharedSchedule(slot).teacherAt(resource, slot.start());
+    }
+    /** Returns the regular teachers and the coming year's substitutes. */
+    public List<String> teachers() {
+        return transactions.call(tx -> {
+            Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+            tx.resources()
+                    .all()
+                    .forEach(resource -> names.add(resource.requirements().teacher()));
+            tx.repository(SubstitutionRepository.class)
+                    .during(Slot.of(clock.instant(), Duration.ofDays(366)))
+                    .forEach(change -> names.add(change.teacher()));
+            names.remove("");
+            return List.copyOf(names);
+        });
+    }
+    /** Returns the upcoming bookings that no longer fit a resource's opening hours, start times or lengths. */
+    public List<Visit> offSchedule(Member reader, Resource resource) {
+        Access.toRead(reader);
+        Instant now = clock.instant();
+        TimeRules rules = resource.ownRules().withOnlyClosures(List.of()); // closures list their own bookings
+        Map<Booking, Member> upcoming =
+                transactions.call(tx -> tx.bookings().withMembers(new Filter(null, resource.id(), null, now, null)));
+        return upcoming.entrySet().stream()
+                .map(entry -> new Visit(entry.getKey(), resource, entry.getValue()))
+                .filter(visit ->
+                        visit.booking().isAhead(now) && !visit.booking().isRunning(now))
+                .filter(visit -> rules.objectionTo(visit.booking().slot(), now, BookingWindow.OVERRIDDEN)
+                        .isPresent())
+                .toList();
+    }
+    /** Sets the teacher of one date and emails the booked members. A blank name restores the regular teacher. */
+    public void substitute(Member actor, UUID resourceId, Slot slot, String typedName) {
+        Access.toRunDesk(actor);
+        String name = Requirements.name(typedName);
+        transactions.run(tx -> {
+            List<UUID> memberIds = lockResourceAndList(tx, resourceId, slot).stream()
+                    .map(Booking::memberId)
+                    .toList();
+            BookingLocks locks = lifecycle.lockToChange(tx, resourceId, memberIds);
+            Resource resource = locks.resource(resourceId);
+            String regular = resource.requirements().teacher();
+            new Faults()
+                    .unless(!regular.isEmpty(), "teacher", "fault.teacher.none")
+                    .refuse();
+            resource.rules()
+                    .objectionTo(slot, clock.instant(), BookingWindow.OVERRIDDEN)
+                    .ifPresent(code -> {
+                        throw new Refusal(code);
+                    });
+            String teacher = name.isEmpty() ? regular : name;
+            if (tx.bookings()
+                    .sharedSchedule(slot)
+                    .teacherAt(resource, slot.start())
+                    .equalsIgnoreCase(teacher)) {
+                return;
+            }
+            assign(tx, resource, slot, teacher);
+            for (Booking booking : lockResourceAndList(tx, resourceId, slot)) {
+                Notice.Draft.about(Notice.TEACHER_CHANGED, booking, resource)
+                        .send(tx.outbox(), locks.member(booking.memberId()), teacher);
+            }
+            lifecycle.availabilityChanged(locks);
+        });
+    }
+
+    private static void assign(Transaction tx, Resource resource, Slot slot, String teacher) {
+        Slot period = resource.rules().withBreak(slot);
+        SubstitutionRepository substitutions = tx.repository(SubstitutionRepository.class);
+        substitutions.removeOverlapping(resource.id(), period);
+        if (!teacher.equalsIgnoreCase(resource.requirements().teacher())) {
+            substitutions.add(new Substitution(resource.id(), period, teacher));
+        }
+        if (tx.bookings().sharedSchedule(period).clashes(resource, slot)) {
+            throw Refusal.because(Code.SLOT_TAKEN, "fault.teacher.busy");
+        }
+    }
+
+    private static List<Booking> lockResourceAndList(Transaction tx, UUID resourceId, Slot slot) {
+        tx.resources().lockWithShared(List.of(resourceId));
+        return tx.bookings().withMembers(new Filter(null, resourceId, null, slot.start(), slot.end())).keySet().stream()
+                .filter(booking -> booking.state().isLive())
+                .toList();
+    }
+}

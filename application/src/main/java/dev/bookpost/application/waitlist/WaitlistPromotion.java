@@ -1,0 +1,154 @@
+package dev.bookpost.application.waitlist;
+
+import dev.bookpost.application.booking.BookingEvent;
+import dev.bookpost.application.booking.BookingListener;
+import dev.bookpost.application.booking.BookingLocks;
+import dev.bookpost.application.booking.Seats;
+import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingDetails;
+import dev.bookpost.domain.booking.BookingRepository.Filter;
+import dev.bookpost.domain.booking.BookingState;
+import dev.bookpost.domain.booking.BookingWindow;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.member.Role;
+import dev.bookpost.domain.notice.Notice;
+import dev.bookpost.domain.text.Texts;
+import dev.bookpost.domain.text.Times;
+import dev.bookpost.domain.waitlist.WaitlistEntry;
+import dev.bookpost.domain.waitlist.WaitlistRepository;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+
+/** Gives a freed seat to the first eligible person on the waitlist, in the transaction that frees it. */
+@NullMarked
+public record WaitlistPromotion(Clock clock) implements BookingListener {
+    private static final Duration OFFER_TIME = Duration.ofMinutes(30);
+
+    private record Seat(UUID resourceId, Slot slot) {}
+
+    @Override
+    public List<UUID> membersToLock(Transaction tx, Set<UUID> resourceIds) {
+        return tx.repository(WaitlistRepository.class).ofResources(resourceIds).stream()
+                .map(WaitlistEntry::memberId)
+                .toList();
+    }
+
+    @Override
+    public void on(BookingEvent event, BookingLocks locks) {
+        if (event instanceof BookingEvent.StatusChanged changed
+                && changed.before().details().offered()) {
+            locks.tx().outbox().withdraw(Notice.WAITLIST_OFFER, event.booking().id());
+        }
+        if (event instanceof BookingEvent.Moved moved) {
+            release(moved.before(), locks);
+        } else if (!event.booking().state().isLive()) {
+            release(event.booking(), locks);
+        }
+    }
+    /** A member who gives up a seat must not get it back through an old entry of their own. */
+    private void release(Booking booking, BookingLocks locks) {
+        remove(
+                locks,
+                new Filter(
+                        null,
+                        booking.resourceId(),
+                        booking.memberId(),
+                        booking.slot().start(),
+                        booking.slot().end()));
+        onAvailabilityChanged(locks);
+    }
+
+    @Override
+    public void beforeClosing(UUID resourceId, Slot period, BookingLocks locks) {
+        waitlist(locks)
+                .list(new Filter(null, resourceId, null, period.start(), period.end()))
+                .forEach(entry -> end(entry, locks));
+    }
+
+    @Override
+    public void beforeErasing(UUID memberId, BookingLocks locks) {
+        remove(locks, new Filter(null, null, memberId, null, null));
+    }
+
+    @Override
+    public void onAvailabilityChanged(BookingLocks locks) {
+        Set<Seat> full = new HashSet<>();
+        for (WaitlistEntry entry : waitlist(locks).ofResources(locks.resourceIds())) {
+            Seat seat = new Seat(entry.resourceId(), entry.slot());
+            if (!entry.slot().start().isAfter(clock.instant()) || locks.isErased(entry.memberId())) {
+                waitlist(locks).remove(entry.id());
+            } else if (isCalledOff(locks.resource(entry.resourceId()), entry.slot(), clock.instant())) {
+                end(entry, locks);
+            } else if (!full.contains(seat) && locks.seats().isFree(entry.resourceId(), entry.slot())) {
+                promoteIfEligible(entry, locks);
+            } else {
+                full.add(seat);
+            }
+        }
+    }
+
+    static boolean isCalledOff(Resource resource, Slot slot, Instant now) {
+        return resource.archived()
+                || resource.rules()
+                        .objectionTo(slot, now, BookingWindow.OVERRIDDEN)
+                        .isPresent();
+    }
+
+    private void promoteIfEligible(WaitlistEntry entry, BookingLocks locks) {
+        Seats seats = locks.seats();
+        Member member = locks.member(entry.memberId()).withRole(Role.MEMBER); // staff wait like everyone else
+        var request =
+                new Seats.SeatRequest(member, member.id(), entry.resourceId(), entry.slot(), BookingWindow.ENFORCED);
+        if (seats.objectionTo(request).isPresent()) {
+            return;
+        }
+        waitlist(locks).remove(entry.id());
+        Resource resource = locks.resource(entry.resourceId());
+        Instant now = clock.instant();
+        if (now.isBefore(resource.freeCancelUntil(entry.slot()))) {
+            seats.take(
+                    request,
+                    entry.note(),
+                    seats.initialState(member, resource.id(), entry.slot()),
+                    BookingDetails.NONE);
+            return;
+        }
+        Instant until =
+                Collections.min(List.of(now.plus(OFFER_TIME), entry.slot().start()));
+        Booking offer = seats.take(request, entry.note(), BookingState.pending(until, now), BookingDetails.OFFER);
+        Times times = new Times(new Texts(member.locale()), resource.rules().zone());
+        Notice.Draft.about(Notice.WAITLIST_OFFER, offer, resource)
+                .send(locks.tx().outbox(), member, times.dayAndClock(until));
+    }
+
+    private static void end(WaitlistEntry entry, BookingLocks locks) {
+        waitlist(locks).remove(entry.id());
+        if (!locks.isErased(entry.memberId())) {
+            new Notice.Draft(
+                            Notice.WAITLIST_ENDED,
+                            entry.memberId(),
+                            locks.resource(entry.resourceId()),
+                            List.of(entry.slot()),
+                            "/")
+                    .send(locks.tx().outbox(), locks.member(entry.memberId()), "");
+        }
+    }
+
+    private static void remove(BookingLocks locks, Filter filter) {
+        waitlist(locks).list(filter).forEach(entry -> waitlist(locks).remove(entry.id()));
+    }
+
+    private static WaitlistRepository waitlist(BookingLocks locks) {
+        return locks.tx().repository(WaitlistRepository.class);
+    }
+}

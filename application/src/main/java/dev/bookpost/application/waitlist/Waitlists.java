@@ -1,0 +1,156 @@
+package dev.bookpost.application.waitlist;
+
+import dev.bookpost.application.booking.Approvals;
+import dev.bookpost.application.booking.BookingLifecycle;
+import dev.bookpost.application.booking.BookingLocks;
+import dev.bookpost.application.booking.Bookings;
+import dev.bookpost.application.booking.Seats;
+import dev.bookpost.application.member.Access;
+import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.Refusal.Code;
+import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.Transactions;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingRepository.Filter;
+import dev.bookpost.domain.booking.BookingState.Status;
+import dev.bookpost.domain.booking.BookingWindow;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.member.Role;
+import dev.bookpost.domain.text.Typed;
+import dev.bookpost.domain.waitlist.WaitlistEntry;
+import dev.bookpost.domain.waitlist.WaitlistRepository;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/** Joining and leaving waitlists, and accepting an offered seat. */
+@NullMarked
+public record Waitlists(Transactions transactions, Approvals approvals, Clock clock) {
+    private static final int MAX_PER_MEMBER = 50;
+    private static final int MAX_PER_TIME = 100;
+    private static final int MAX_NOTE = 2_000;
+    /** An entry with its resource and member. */
+    public record WaitingMember(WaitlistEntry entry, Resource resource, Member member) {}
+    /** Joins the waitlist of a time that the member could book if it were not full. Joining again changes nothing. */
+    public WaitlistEntry join(Member actor, UUID memberId, UUID resourceId, Slot slot, String typedNote) {
+        Access.toBook(actor, memberId);
+        if (!actor.role().runsDesk() && approvals.waitsForAddress(actor)) {
+            throw new Refusal(Code.EMAIL_UNCONFIRMED);
+        }
+        String note = Typed.lines(typedNote, MAX_NOTE).orElseThrow(() -> new Refusal(Map.of("note", "fault.note")));
+        return transactions.call(tx -> {
+            BookingLocks locks = approvals.lifecycle().lockToBook(tx, resourceId, List.of(memberId));
+            Member member = locks.member(memberId).withRole(Role.MEMBER);
+            Code objection = locks.seats()
+                    .objectionTo(new Seats.SeatRequest(member, memberId, resourceId, slot, BookingWindow.ENFORCED))
+                    .orElseThrow(() -> Refusal.because(Code.WRONG_STATE, "fault.waitlist.free"));
+            // With seats left, it is the teacher or room that is taken, and there is nothing to wait for.
+            if (objection != Code.SLOT_TAKEN || hasSeats(tx, locks.resource(resourceId), slot)) {
+                throw new Refusal(objection);
+            }
+            WaitlistRepository waitlist = tx.repository(WaitlistRepository.class);
+            WaitlistEntry entry = waitlist.add(resourceId, memberId, slot, note);
+            if (entry.position() > MAX_PER_TIME
+                    || waitlist.list(new Filter(null, null, memberId, null, null))
+                                    .size()
+                            > MAX_PER_MEMBER) {
+                throw Refusal.because(
+                        Code.TOO_MANY_BOOKINGS, "fault.waitlist.limit|" + MAX_PER_TIME + "|" + MAX_PER_MEMBER);
+            }
+            return entry;
+        });
+    }
+    /** Removes an entry. It is not found if the member got the seat in the meantime. */
+    public WaitlistEntry leave(Member actor, UUID id) {
+        Access.toBook(actor, actor.id());
+        return transactions.call(tx -> {
+            WaitlistRepository waitlist = tx.repository(WaitlistRepository.class);
+            Refusal gone = Refusal.because(Code.NOT_FOUND, "fault.waitlist.gone");
+            WaitlistEntry entry = waitlist.find(id)
+                    .filter(found -> actor.role().runsDesk() || found.memberId().equals(actor.id()))
+                    .orElseThrow(() -> gone);
+            tx.resources().lock(entry.resourceId());
+            if (!waitlist.remove(id)) {
+                throw gone;
+            }
+            return entry;
+        });
+    }
+    /** Accepts an offer. Cancelling the booking declines it. */
+    public Booking accept(Member actor, UUID bookingId) {
+        Access.toBook(actor, actor.id());
+        return transactions.call(tx -> {
+            Booking found = Bookings.visible(tx, actor, bookingId);
+            BookingLocks locks = approvals.lifecycle().lockFor(tx, List.of(found));
+            Booking booking = locks.lock(found);
+            if (booking.state().status() == Status.CONFIRMED) {
+                return booking;
+            }
+            if (!booking.details().offered() || !booking.state().isLive() || booking.isOverdue(clock.instant())) {
+                throw new Refusal(Code.WRONG_STATE);
+            }
+            return locks.seats()
+                    .changeStatus(booking, locks.seats().initialState(actor, booking.resourceId(), booking.slot()));
+        });
+    }
+    /** Lists entries by start time and position. Members can list only their own. */
+    public List<WaitingMember> list(Member reader, Filter filter) {
+        Access.toReadAbout(reader, filter.memberId());
+        return transactions.call(tx -> {
+            Map<UUID, Resource> resources = new HashMap<>();
+            Map<UUID, Member> members = new HashMap<>();
+            return tx.repository(WaitlistRepository.class).list(filter).stream()
+                    .sorted(Comparator.comparing(entry -> entry.slot().start()))
+                    .map(entry -> new WaitingMember(
+                            entry,
+                            resources.computeIfAbsent(entry.resourceId(), tx.resources()::get),
+                            members.computeIfAbsent(entry.memberId(), tx.members()::get)))
+                    .toList();
+        });
+    }
+    /**
+     * Handles what no freed seat triggers: people who became eligible later, studio closures and times that have
+     * started. Call it regularly. Waitlists that are simply still full are not locked.
+     */
+    public void review() {
+        BookingLifecycle lifecycle = approvals.lifecycle();
+        for (UUID id : transactions.call(this::resourcesToReview)) {
+            transactions.run(tx -> lifecycle.availabilityChanged(lifecycle.lockToChange(tx, id, List.of())));
+        }
+    }
+
+    private List<UUID> resourcesToReview(Transaction tx) {
+        Map<UUID, Set<Slot>> awaited =
+                tx.repository(WaitlistRepository.class).list(new Filter(null, null, null, null, null)).stream()
+                        .collect(Collectors.groupingBy(
+                                WaitlistEntry::resourceId,
+                                Collectors.mapping(WaitlistEntry::slot, Collectors.toSet())));
+        return awaited.entrySet().stream()
+                .filter(times -> needsReview(tx, tx.resources().get(times.getKey()), times.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private boolean needsReview(Transaction tx, Resource resource, Set<Slot> slots) {
+        Instant now = clock.instant();
+        return slots.stream()
+                .anyMatch(slot -> !slot.start().isAfter(now)
+                        || WaitlistPromotion.isCalledOff(resource, slot, now)
+                        || hasSeats(tx, resource, slot));
+    }
+
+    private static boolean hasSeats(Transaction tx, Resource resource, Slot slot) {
+        return tx.bookings()
+                .occupancy(resource, resource.rules().withBreak(slot))
+                .fits(slot);
+    }
+}

@@ -1,0 +1,93 @@
+package dev.bookpost.domain.booking;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** When teachers and rooms are in use. It is a snapshot for one request and is not thread-safe. */
+@NullMarked
+public final class SharedSchedule {
+    public static final SharedSchedule EMPTY = new SharedSchedule(List.of(), Map.of(), List.of());
+
+    private record ClassDay(UUID resourceId, LocalDate day) {}
+
+    private final List<Resource> resources;
+    private final Map<UUID, List<Slot>> booked;
+    private final List<Substitution> substitutions;
+    private final Map<ClassDay, List<Slot>> classes = new HashMap<>();
+    /** Takes the resources that name a teacher or room, and their booked times including breaks. */
+    public SharedSchedule(List<Resource> resources, Map<UUID, List<Slot>> booked, List<Substitution> substitutions) {
+        this.resources = resources;
+        this.booked = booked;
+        this.substitutions = substitutions;
+    }
+    /** Returns the substitute at that moment, or else the regular teacher, or else an empty string. */
+    public String teacherAt(Resource resource, Instant moment) {
+        return substitutions.stream()
+                .filter(change -> change.resourceId().equals(resource.id()))
+                .filter(change -> !moment.isBefore(change.slot().start())
+                        && moment.isBefore(change.slot().end()))
+                .map(Substitution::teacher)
+                .findFirst()
+                .orElse(resource.requirements().teacher());
+    }
+    /**
+     * Whether another resource has the teacher or room. Two empty classes do not block each other, because neither
+     * could ever be booked; the first booking decides.
+     */
+    public boolean blocks(Resource resource, Slot slot) {
+        return collides(resource, slot, other -> other.isClass() && !resource.isClass());
+    }
+    /** Like {@link #blocks}, but also reports two empty classes that overlap. */
+    public boolean clashes(Resource resource, Slot slot) {
+        return collides(resource, slot, Resource::isClass);
+    }
+
+    private boolean collides(Resource resource, Slot slot, Predicate<Resource> busyWhileEmpty) {
+        if (!resource.requirements().isShared()) {
+            return false;
+        }
+        Slot needed = resource.ownRules().withBreak(slot);
+        for (Resource other : resources) {
+            if (other.id().equals(resource.id())) {
+                continue;
+            }
+            Stream<Slot> scheduled = busyWhileEmpty.test(other) ? classesAround(other, needed) : Stream.empty();
+            Stream<Slot> busy = Stream.concat(booked.getOrDefault(other.id(), List.of()).stream(), scheduled);
+            if (busy.filter(needed::overlaps).anyMatch(time -> compete(resource, other, needed.intersection(time)))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private Stream<Slot> classesAround(Resource resource, Slot period) {
+        TimeRules rules = resource.ownRules();
+        return LocalDate.ofInstant(period.start(), rules.zone())
+                .minusDays(1)
+                .datesUntil(LocalDate.ofInstant(period.end(), rules.zone()).plusDays(1))
+                .map(day -> classes.computeIfAbsent(new ClassDay(resource.id(), day), key -> resource.scheduledOn(day)))
+                .flatMap(List::stream)
+                .map(rules::withBreak);
+    }
+
+    private boolean compete(Resource one, Resource other, Slot period) {
+        Stream<Instant> handovers = substitutions.stream()
+                .flatMap(
+                        change -> Stream.of(change.slot().start(), change.slot().end()))
+                .filter(moment -> moment.isAfter(period.start()) && moment.isBefore(period.end()));
+        return same(one.requirements().room(), other.requirements().room())
+                || Stream.concat(Stream.of(period.start()), handovers)
+                        .anyMatch(moment -> same(teacherAt(one, moment), teacherAt(other, moment)));
+    }
+
+    private static boolean same(String name, String other) {
+        return !name.isEmpty() && name.equalsIgnoreCase(other);
+    }
+}

@@ -1,0 +1,29 @@
+package dev.bookpost.domain.directory;
+
+import dev.bookpost.domain.member.Member;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+
+/** Reads and writes many members at once. */
+@NullMarked
+public interface DirectoryRepository {
+    /** Returns members by name, without erased ones. A blank query matches everyone. */
+    List<Member> byName(String query, int offset, int limit);
+
+    List<Member> all();
+
+    List<Member> staff();
+
+    Map<UUID, Member> byId(Collection<UUID> ids);
+    /** Adds members without passwords and returns how many had an address that was still free. */
+    int addAll(List<Member> members);
+    /**
+     * Saves names, phone numbers and languages, and the addresses of members who had none. Their reminders are
+     * queued for rewriting.
+     */
+    void updateAll(List<Member> members, Instant now);
+}

@@ -1,0 +1,70 @@
+package dev.bookpost.domain.notice;
+
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.booking.Studio;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.outbox.NewMail;
+import dev.bookpost.domain.outbox.Outbox;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The payload of an email about a waitlist, a series or a substitute, or of a notification to staff.
+ *
+ * @param slots the times that it is about; the first is the headline
+ * @param detail the one value that this kind's text mentions, such as a teacher's name
+ * @param path where the button leads
+ */
+@NullMarked
+public record Notice(
+        Studio.Letterhead studio, String resource, ZoneId zone, List<Slot> slots, String detail, String path) {
+    public static final String WAITLIST_OFFER = "waitlist-offer";
+    public static final String WAITLIST_ENDED = "waitlist-ended";
+    public static final String SERIES_BOOKED = "series-booked";
+    public static final String SERIES_REQUESTED = "series-requested";
+    public static final String SERIES_CANCELLED = "series-cancelled";
+    public static final String TEACHER_CHANGED = "teacher-changed";
+    public static final String STAFF_BOOKING = "staff-booking";
+    public static final String STAFF_LATE_CANCELLATION = "staff-late-cancellation";
+    public static final String STAFF_LATE_MOVE = "staff-late-move";
+    /** A notice that has no recipient yet. The reference is a booking or member, so that erasure finds the email. */
+    public record Draft(String kind, UUID reference, Resource resource, List<Slot> slots, String path) {
+        public static Draft about(String kind, Booking booking, Resource resource) {
+            return new Draft(kind, booking.id(), resource, List.of(booking.slot()), "/bookings/" + booking.id());
+        }
+        /** Queues the email, unless the recipient has no address. */
+        public void send(Outbox outbox, Member recipient, String detail) {
+            if (!recipient.hasEmail()) {
+                return;
+            }
+            Locale locale = recipient.locale();
+            Notice notice = new Notice(
+                    resource.studio().letterhead(locale),
+                    resource.name().in(locale),
+                    resource.rules().zone(),
+                    slots,
+                    detail,
+                    path);
+            // An email supersedes earlier ones in its group, so only a change of status joins the booking's group.
+            String group = switch (kind) {
+                case SERIES_BOOKED, SERIES_REQUESTED, SERIES_CANCELLED -> reference.toString();
+                case TEACHER_CHANGED -> kind + ":" + reference;
+                default -> null;
+            };
+            outbox.add(new NewMail(
+                    kind,
+                    reference,
+                    group,
+                    recipient.email(),
+                    locale,
+                    notice,
+                    null,
+                    slots.getLast().end()));
+        }
+    }
+}

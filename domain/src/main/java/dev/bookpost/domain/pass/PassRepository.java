@@ -1,0 +1,16 @@
+package dev.bookpost.domain.pass;
+
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+
+/** Stores passes. A balance is stable only while its member is locked. */
+@NullMarked
+public interface PassRepository {
+    /** Does nothing if a pass with this id exists. */
+    void add(Pass pass);
+    /** Returns a member's passes in order of expiry, with balances derived from their bookings. */
+    List<Pass> of(UUID memberId);
+    /** Returns false if the member has no such pass. */
+    boolean revoke(UUID memberId, UUID id);
+}

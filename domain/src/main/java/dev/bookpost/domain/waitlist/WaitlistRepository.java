@@ -1,0 +1,24 @@
+package dev.bookpost.domain.waitlist;
+
+import dev.bookpost.domain.booking.BookingRepository.Filter;
+import dev.bookpost.domain.booking.Slot;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+
+/** Stores waitlists. Change one only while its resource is locked. Lists are in order of joining. */
+@NullMarked
+public interface WaitlistRepository {
+    /** Returns the existing entry if the member is already waiting for this start time. */
+    WaitlistEntry add(UUID resourceId, UUID memberId, Slot slot, String note);
+
+    Optional<WaitlistEntry> find(UUID id);
+
+    List<WaitlistEntry> ofResources(Collection<UUID> resourceIds);
+    /** Returns the entries that match the filter's resource, member and period. */
+    List<WaitlistEntry> list(Filter filter);
+    /** Returns false if the entry no longer exists. */
+    boolean remove(UUID id);
+}
