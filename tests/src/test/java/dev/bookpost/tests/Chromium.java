@@ -114,7 +114,8 @@ final class Chromium {
     /** @param words on a link, a button or a choice, or a part of them */
     Chromium press(String words) {
         String label = "[contains(normalize-space(), \"%1$s\") or contains(@aria-label, \"%1$s\")]".formatted(words);
-        shown(By.xpath("//*[self::a or self::button or self::label or self::summary or self::option]" + label)).click();
+        String control = "//*[self::a or self::button or self::label or self::summary or self::option]";
+        shown(By.xpath(control + "[not(@aria-hidden)]" + label)).click();
         return check();
     }
 
@@ -141,6 +142,12 @@ final class Chromium {
         WebElement input = shown(By.id(field));
         input.clear();
         input.sendKeys(text);
+        return this;
+    }
+
+    /** For date and time fields, in which typing depends on the browser's locale. */
+    Chromium set(String field, String value) {
+        DRIVER.executeScript("arguments[0].value = arguments[1]", shown(By.id(field)), value);
         return this;
     }
 
@@ -179,10 +186,15 @@ final class Chromium {
 
     /** The whole page, in fonts that look the same everywhere. */
     byte[] picture() {
+        return picture(width);
+    }
+
+    byte[] picture(int window) {
+        resize(window, HEIGHT);
         DRIVER.executeScript("""
                 document.querySelectorAll('body, [style*=font-family]')
                     .forEach(text => text.style.fontFamily = 'Inter, "Noto Sans CJK KR"')""");
-        resize(width, (long) DRIVER.executeScript("return document.documentElement.scrollHeight"));
+        resize(window, (long) DRIVER.executeScript("return document.documentElement.scrollHeight"));
         byte[] picture = DRIVER.getScreenshotAs(OutputType.BYTES);
         resize(width, HEIGHT);
         return picture;
