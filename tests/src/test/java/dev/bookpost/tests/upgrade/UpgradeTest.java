@@ -182,7 +182,8 @@ class UpgradeTest {
 
         Cli.on(url, "outbox", "discard", "--reason", "uncertain", "--limit", "2", "--yes")
                 .succeeded();
-        database.execute("update email_outbox set dead = true, reason = 'LOST' where kind = 'booking-reminder'");
+        database.execute("update email_outbox set dead = true, reason = 'LOST', next_attempt_at = now()"
+                + " where kind = 'booking-reminder'");
         Cli.run(Map.of("BOOKPOST_DB_URL", url, "BOOKPOST_YES", "true"), "outbox", "discard", "--all")
                 .succeeded();
         assertThat(database.count("email_outbox where dead")).isEqualTo(7);
