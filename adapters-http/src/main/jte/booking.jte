@@ -69,7 +69,7 @@
             <a class="btn go" href="${base}/bookings/${id}/calendar.ics">@template.icon(name = "cal")${page.text("booking.calendar")}</a>
           @endif
           @if(booked.canBeMoved())
-            <a class="btn" href="${booked.moveLink()}">${page.text("booking.move")}</a>
+            <a class="btn" href="${base}/resources/${resource.id().toString()}?move=${id}&day=${start.atZone(times.zone()).toLocalDate().toString()}">${page.text("booking.move")}</a>
           @endif
           @if(booked.canChangeEnd())
           <a class="btn" href="${base}/bookings/${id}/end">${page.text("booking.end")}</a>

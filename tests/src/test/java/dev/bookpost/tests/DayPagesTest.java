@@ -8,9 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bookpost.bootstrap.Inbox.CaughtMail;
 import dev.bookpost.tests.Client.Answer;
 import java.time.ZoneId;
-import java.util.Comparator;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -179,7 +177,7 @@ class DayPagesTest {
     void a_booking_that_moves_away_while_a_day_is_cancelled_stays() throws Exception {
         int day = 14 * 24; // on which no other test books
         List<String> rooms = Stream.of(add("'capacity': 1"), add("'capacity': 1"))
-                .sorted(Comparator.comparing(UUID::fromString)) // the order in which they are locked
+                .sorted() // the order in which PostgreSQL locks them
                 .toList();
         String first = book(member, rooms.getFirst(), day + 9);
         String moving = book(member, rooms.getLast(), day + 10);

@@ -93,7 +93,8 @@ public record SettingsPages(Pages pages) {
         Studio studio = page.studio();
         pages.render(ctx, "studiosettings.jte", new Settings(
                 requireNonNullElse(refused, Form.showing(page, StudioForm.of(studio))), ctx.queryParam("saved"),
-                resources().closed(reader, null, studio.closures(), studio.zone()), resources().all(reader), List.of()));
+                resources().closed(reader, null, studio.closures(), studio.zone()),
+                resources().all(reader), List.of()));
     }
 
     /** @param refused null: nothing was sent */
