@@ -105,7 +105,7 @@ class Pictures {
             resource-move,     member,   ko, /resources/{lesson}?move={booking}
             book,              member,   en, /resources/{lesson}/book?minutes=50&start={free}
             book-new,          nobody,   ko, /resources/{lesson}/book?minutes=50&start={free}
-            book-taken,        member,   en, /resources/{lesson}/book?minutes=50&start={taken} > :00
+            book-full,         member,   en, /resources/{lesson}/book?minutes=50&start={taken}
             booking,           member,   en, /bookings/{booking}
             booking-ko,        member,   ko, /bookings/{booking}
             booking-waiting,   member,   en, /bookings/{waiting}
