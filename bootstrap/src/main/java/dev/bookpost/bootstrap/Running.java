@@ -25,7 +25,7 @@ final class Running implements AutoCloseable {
         Runnable again = () -> {
             try {
                 work.run();
-            } catch (RuntimeException e) { // or it would never run again
+            } catch (RuntimeException | Error e) { // or it would never run again
                 log.warn("Housekeeping failed and will be tried again", e);
             }
         };

@@ -90,6 +90,9 @@ final class Service {
     }
 
     private void embedInbox() {
+        if (settings.mailFrom == null && settings.smtpHost != null) {
+            System.err.println("bookpost: Set BOOKPOST_MAIL_FROM. Mail servers will reject the sample sender.");
+        }
         settings.applyEmbeddedDefaults();
         if (settings.smtpHost == null) {
             Inbox server = running.add(new Inbox());

@@ -40,6 +40,7 @@ class ConsoleTest {
     @BeforeEach
     void signIn() {
         DB.execute("delete from email_outbox");
+        DB.execute("update outbox_control set paused_since = null");
         operator.send("/sign-in", "who=known", "email=owner@studio.example", "password=long enough");
     }
 
@@ -61,6 +62,7 @@ class ConsoleTest {
 
     @Test
     void many_dead_mails_are_sent_again_after_a_look_and_those_that_would_confuse_stay() {
+        DB.execute("update outbox_control set paused_since = now()"); // or their empty payloads die again at once
         addDead(3, "refused", "REFUSED");
         addDead(2, "lost", "LOST");
         DB.execute("update email_outbox set expires_at = now() where recipient = 'refused1@mail.example'");
