@@ -30,7 +30,6 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.simplejavamail.api.email.CalendarMethod;
 import org.simplejavamail.api.email.ContentTransferEncoding;
-import org.simplejavamail.api.email.Email;
 import org.simplejavamail.api.email.EmailPopulatingBuilder;
 import org.simplejavamail.api.email.Recipient;
 import org.simplejavamail.email.EmailBuilder;
@@ -66,7 +65,7 @@ public record BookpostComposer(
     }
 
     @Override
-    public Email describe(Mail mail) throws IOException {
+    public EmailPopulatingBuilder describe(Mail mail) throws IOException {
         if (MessageContent.isPayloadOf(mail)) {
             return new MessageComposer(sender, senderName).describe(mail);
         }
@@ -83,7 +82,7 @@ public record BookpostComposer(
                     mail, texts.notice(mail.kind(), JSON.readValue(mail.contents(), Notice.class), mail.locale()));
             default -> throw new IOException("There is no text for mails of kind " + mail.kind());
         };
-        return message.buildEmail();
+        return message;
     }
 
     private EmailPopulatingBuilder aboutBooking(Mail mail, MailTexts texts, BookingMails.Contents booking) {

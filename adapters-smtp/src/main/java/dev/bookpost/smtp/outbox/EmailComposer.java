@@ -6,7 +6,7 @@ import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
-import org.simplejavamail.api.email.Email;
+import org.simplejavamail.api.email.EmailPopulatingBuilder;
 import org.simplejavamail.converter.EmailConverter;
 
 /** A composer that describes its messages to Simple Java Mail, whose {@code Mailer} then builds and sends them. */
@@ -18,7 +18,7 @@ public interface EmailComposer extends Composer {
      *
      * @throws IOException if the payload cannot be read, which makes the email dead
      */
-    Email describe(Mail mail) throws IOException;
+    EmailPopulatingBuilder describe(Mail mail) throws IOException;
 
     /** Returns the message if it was enqueued complete. It is then sent as it is, and {@link #describe} is not called. */
     default Optional<MimeMessage> prebuilt(Mail mail) throws IOException, MessagingException {
@@ -31,7 +31,7 @@ public interface EmailComposer extends Composer {
         if (prebuilt.isPresent()) {
             return prebuilt.get();
         }
-        MimeMessage message = EmailConverter.emailToMimeMessage(describe(mail));
+        MimeMessage message = EmailConverter.emailToMimeMessage(describe(mail).buildEmail());
         message.saveChanges();
         MessageHeaders.fixContentTypes(message);
         return message;

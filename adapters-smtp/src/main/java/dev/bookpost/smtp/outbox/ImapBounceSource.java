@@ -2,6 +2,7 @@ package dev.bookpost.smtp.outbox;
 
 import dev.bookpost.domain.outbox.BounceReport;
 import dev.bookpost.domain.outbox.BounceSource;
+import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.Folder;
 import jakarta.mail.Message;
 import jakarta.mail.MessageRemovedException;
@@ -86,6 +87,9 @@ public final class ImapBounceSource implements BounceSource {
                 readOne(folder, (IMAPMessage) messages[i], handler);
             }
         } catch (MessagingException e) {
+            if (oauth != null && e instanceof AuthenticationFailedException) {
+                oauth.invalidate();
+            }
             Relay account = new Relay(server.host(), server.port(), server.security(), server.user(), password);
             throw new IOException("Could not read bounces from " + server + ": "
                     + account.withoutPassword(String.valueOf(e.getMessage())));

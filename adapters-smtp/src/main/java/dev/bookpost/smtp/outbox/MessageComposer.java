@@ -21,7 +21,6 @@ import java.util.Properties;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.simplejavamail.api.email.ContentTransferEncoding;
-import org.simplejavamail.api.email.Email;
 import org.simplejavamail.api.email.EmailPopulatingBuilder;
 import org.simplejavamail.api.email.Recipient;
 import org.simplejavamail.email.EmailBuilder;
@@ -74,7 +73,7 @@ public final class MessageComposer implements EmailComposer {
     }
 
     @Override
-    public Email describe(Mail mail) throws IOException {
+    public EmailPopulatingBuilder describe(Mail mail) throws IOException {
         MessageContent content = read(mail);
         EmailPopulatingBuilder email = EmailBuilder.startingBlank()
                 .from(senderOf(content))
@@ -99,7 +98,7 @@ public final class MessageComposer implements EmailComposer {
                     null,
                     ContentTransferEncoding.BASE_64);
         }
-        return email.buildEmail();
+        return email;
     }
 
     private Recipient senderOf(MessageContent content) throws IOException {

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.function.BooleanSupplier;
 import org.simplejavamail.api.email.Email;
+import org.simplejavamail.api.email.EmailPopulatingBuilder;
 import org.simplejavamail.api.mailer.CustomMailer;
 import org.simplejavamail.api.mailer.Mailer;
 import org.simplejavamail.api.mailer.config.OperationalConfig;
@@ -85,7 +86,9 @@ public final class SmtpMailGateway implements MailGateway, AutoCloseable {
                 transfer.hasFixedId = id != null && id.equals(message.getMessageID());
                 transfer.run(message);
             } else {
-                Email email = ((EmailComposer) composer).describe(mail);
+                EmailPopulatingBuilder described = ((EmailComposer) composer).describe(mail);
+                transfer.html = DeferredHtml.takeFrom(described);
+                Email email = described.buildEmail();
                 transfer.hasFixedId = email.getId() != null;
                 current.set(transfer);
                 mailer.sendMail(email, false);
@@ -107,6 +110,7 @@ public final class SmtpMailGateway implements MailGateway, AutoCloseable {
         private final EmailAddress recipient;
         private final BooleanSupplier mayKeepWaiting;
         private boolean hasFixedId;
+        private DeferredHtml html;
         private SendOutcome outcome;
 
         Transfer(Mail mail, BooleanSupplier mayKeepWaiting) {
@@ -129,6 +133,7 @@ public final class SmtpMailGateway implements MailGateway, AutoCloseable {
         @Override
         public void sendMessage(OperationalConfig config, Session session, Email email, MimeMessage message) {
             try {
+                current.get().html.restoreIn(message);
                 MessageHeaders.fixContentTypes(message);
                 current.get().run(message);
             } catch (IOException | MessagingException e) {

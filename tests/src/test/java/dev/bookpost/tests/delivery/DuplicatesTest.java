@@ -38,9 +38,8 @@ class DuplicatesTest extends OutboxFixture {
 
     @Test
     void a_message_id_that_the_composer_fixed_is_kept() {
-        EmailComposer fixed = mail -> EmailBuilder.copying(COMPOSER.describe(mail))
-                .fixingMessageId("<order-42@shop.example>")
-                .buildEmail();
+        EmailComposer fixed =
+                mail -> EmailBuilder.copying(COMPOSER.describe(mail)).fixingMessageId("<order-42@shop.example>");
 
         assertThat(sendWithBothInterfaces(fixed)).hasSize(2).containsOnly("Message-ID: <order-42@shop.example>");
     }

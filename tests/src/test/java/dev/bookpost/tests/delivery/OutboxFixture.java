@@ -46,8 +46,7 @@ abstract class OutboxFixture {
             .from(SENDER.value())
             .to(mail.recipient())
             .withSubject("100%0A off")
-            .withPlainText(mail.contents())
-            .buildEmail();
+            .withPlainText(mail.contents());
     private static final String DATABASE_URL = TestDatabase.create("delivery");
 
     record Link(String token) {}
