@@ -85,6 +85,7 @@ final class Service {
             try (HikariDataSource pool = settings.pool()) {
                 Migrations.migrate(pool);
                 Migrations.addSample(pool);
+                DemoWeek.addTo(pool);
             }
         }
     }
