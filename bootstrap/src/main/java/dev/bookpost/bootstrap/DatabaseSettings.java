@@ -40,7 +40,7 @@ public class DatabaseSettings {
     @Option(names = "--db-pool-size", scope = ScopeType.INHERIT,
             description = "Maximum number of database connections.")
     public int dbPoolSize = 10;
-    @Option(names = "--embedded", scope = ScopeType.INHERIT, defaultValue = "false",
+    @Option(names = "--embedded", scope = ScopeType.INHERIT, defaultValue = "false", fallbackValue = "true",
             description = "Use an embedded PostgreSQL, inbox and Kafka for those that are not configured.")
     public boolean embedded;
     @Option(names = "--data-dir", scope = ScopeType.INHERIT, description = "Data directory of embedded mode.")

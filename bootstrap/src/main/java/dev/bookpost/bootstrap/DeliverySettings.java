@@ -76,6 +76,7 @@ public final class DeliverySettings {
     @Option(
             names = "--outbox-count-all-failures",
             arity = "0..1",
+            fallbackValue = "true",
             description = "Count every failure as an attempt, including outages and rate limits.")
     public boolean outboxCountAllFailures;
 

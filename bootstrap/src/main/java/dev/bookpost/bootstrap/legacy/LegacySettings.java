@@ -24,7 +24,11 @@ public final class LegacySettings {
             description = "Origins whose pages may call the API, such as https://app.example.")
     public Set<String> corsOrigins = Set.of();
 
-    @Option(names = "--metrics", arity = "0..1", description = "Also serve /metrics on the public HTTP port.")
+    @Option(
+            names = "--metrics",
+            arity = "0..1",
+            fallbackValue = "true",
+            description = "Also serve /metrics on the public HTTP port.")
     public boolean metrics;
 
     @Option(names = "--management-host", description = "Address for health and metrics. Defaults to the HTTP host.")

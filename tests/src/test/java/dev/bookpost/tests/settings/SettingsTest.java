@@ -40,6 +40,15 @@ class SettingsTest {
     }
 
     @Test
+    void a_flag_does_not_invert_its_environment_variable() {
+        Map<String, String> environment = Map.of(
+                "BOOKPOST_EMBEDDED", "true", "BOOKPOST_METRICS", "true", "BOOKPOST_OUTBOX_COUNT_ALL_FAILURES", "true");
+        assertThat(Cli.run(environment, "config", "--embedded", "--metrics", "--outbox-count-all-failures")
+                        .succeeded())
+                .contains("EMBEDDED=true", "METRICS=true", "COUNT_ALL_FAILURES=true");
+    }
+
+    @Test
     void only_settings_are_read_from_the_environment() {
         Map<String, String> environment =
                 Map.of("BOOKPOST_VERSION", "1", "BOOKPOST_HELP", "true", "BOOKPOST_DB_USER", "a$$b ${c}");
