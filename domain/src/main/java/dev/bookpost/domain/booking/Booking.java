@@ -34,7 +34,7 @@ public record Booking(
 
     public Booking movedTo(int newUnit, Slot newSlot, BookingState next) {
         return new Booking(id, resourceId, newUnit, memberId, note, newSlot, next, request, revision + 1, createdAt,
-                newSlot.start().equals(slot.start()) ? details : details.withAttendance(null));
+                newSlot.start().equals(slot.start()) ? details : details.forNewTime());
     }
 
     /** Units are internal, so this is not a new revision. */

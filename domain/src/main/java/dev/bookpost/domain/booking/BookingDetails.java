@@ -37,6 +37,11 @@ public record BookingDetails(
         return new BookingDetails(seriesId, passId, offered, mark, movedLate, cancelledLate, waived);
     }
 
+    /** An excused visit has already gone back to its pass, so the new time must be charged again. */
+    BookingDetails forNewTime() {
+        return new BookingDetails(seriesId, waived ? null : passId, offered, null, movedLate, cancelledLate, false);
+    }
+
     BookingDetails withoutOffer() {
         return new BookingDetails(seriesId, passId, false, attendance, movedLate, cancelledLate, waived);
     }

@@ -78,4 +78,19 @@ class PassesTest extends StudioFixture {
         OWNER.send("PUT", "/api/bookings/" + book(member, room, 40) + "/attendance", "{'attendance': 'PRESENT'}")
                 .expect(409);
     }
+
+    @Test
+    void moving_an_excused_no_show_uses_a_visit_again() {
+        issue(member, "'visits': 1");
+        String booking = book(member, room, 11);
+        OWNER.send("PUT", "/api/bookings/" + booking + "/attendance", "{'attendance': 'NO_SHOW'}")
+                .expect(200);
+        act(STUDIO.operator, booking, "waive").expect(200);
+        String next = book(member, room, 40);
+        move(STUDIO.operator, booking, 50).expect(409);
+
+        act(member, next, "cancel").expect(200);
+        move(STUDIO.operator, booking, 50).expect(200);
+        assertThat(balances(member)).containsExactly("0");
+    }
 }
