@@ -31,6 +31,7 @@ public final class MemberCsv {
     private static final Pattern ROUNDED_NUMBER = Pattern.compile("(?i)\\d([.,]\\d+)?e\\+?\\d+");
     private static final Pattern FOOTER =
             Pattern.compile("(?i)(sub|grand )?totals?\\b.*|sum|(합계|총계|소계|총\\s*\\d).*|[#*※].*|.*:.*|\\P{L}+");
+    private static final Pattern FULL_NAME_HEADING = Pattern.compile("(?i)full|성명|성함");
     private static final Pattern HANGUL = Pattern.compile("[가-힣]+");
     private static final Pattern ENGLISH = Pattern.compile("(?i)en([-_]\\w+)?|english|영어");
     private static final Pattern KOREAN = Pattern.compile("(?i)ko([-_]\\w+)?|korean|한국어");
@@ -109,14 +110,25 @@ public final class MemberCsv {
         String name = cell(line, MemberColumn.NAME);
         String first = cell(line, MemberColumn.FIRST_NAME);
         String last = cell(line, MemberColumn.LAST_NAME);
-        if (name.isEmpty() || !columns.containsKey(MemberColumn.FIRST_NAME)) {
-            String given = name.isEmpty() ? first : name; // next to a surname column, "Name" is the given name
+        if (name.isEmpty() || isGivenName(name, last)) {
+            String given = name.isEmpty() ? first : name;
             name = HANGUL.matcher(last + given).matches() ? last + given : (given + " " + last).strip();
         }
         if (name.length() > MAX_TEXT) {
             errors.add(line.number(), nameColumn(), "fault.csv.name", "");
         }
         return name;
+    }
+
+    /** Next to a surname column, a plain "Name" column holds the given name unless it includes the surname. */
+    private boolean isGivenName(String name, String surname) {
+        return !surname.isEmpty()
+                && !columns.containsKey(MemberColumn.FIRST_NAME)
+                && !FULL_NAME_HEADING
+                        .matcher(cell(header.line(), MemberColumn.NAME))
+                        .find()
+                && !name.endsWith(" " + surname)
+                && !name.startsWith(surname + " ");
     }
 
     private @Nullable EmailAddress email(CsvLine line) {

@@ -9,6 +9,7 @@ import dev.bookpost.tests.Client;
 import dev.bookpost.tests.booking.TestStudio.Person;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -102,5 +103,21 @@ class CsvTest extends StudioFixture {
         assertThat(export).startsWith("\ufeffName,").contains("'=1+1", "'01012345678");
         assertThat(upload("", export).expect(200).json().toString()).contains("\"created\":0,\"updated\":0");
         assertThat(STUDIO.operator.page("/api/bookings/export")).contains("2027-03-02 16:00", "'=1+1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'Full name,Surname/Ann Lee,Lee', Ann Lee",
+        "'Name,Surname/Ann Lee,Lee', Ann Lee",
+        "'Name,Surname/Ann,Lee', Ann Lee",
+        "'성명,성/김하나,김', 김하나",
+        "'이름,성/정민,정', 정정민"
+    })
+    void a_surname_column_does_not_repeat_the_surname(String csv, String name) {
+        assertThat(new MemberCsv(csv.replace('/', '\n').getBytes(StandardCharsets.UTF_8))
+                        .sheet()
+                        .rows())
+                .extracting(MemberImport.ImportRow::name)
+                .containsExactly(name);
     }
 }
