@@ -69,7 +69,7 @@
             <a class="btn go" href="${base}/bookings/${id}/calendar.ics">@template.icon(name = "cal")${page.text("booking.calendar")}</a>
           @endif
           @if(booked.canBeMoved())
-            <a class="btn" href="${base}/resources/${resource.id().toString()}?move=${id}&day=${start.atZone(times.zone()).toLocalDate().toString()}">${page.text("booking.move")}</a>
+            <a class="btn" href="${booked.moveLink()}">${page.text("booking.move")}</a>
           @endif
           @if(booked.canChangeEnd())
           <a class="btn" href="${base}/bookings/${id}/end">${page.text("booking.end")}</a>
@@ -95,8 +95,8 @@
       </section>
       <section class="stack"><h2>${page.text("booking.about")}</h2>
         <dl class="facts">
-          @if(!booked.record().isEmpty())
-            <div><dt>${page.text("attendance")}</dt><dd>${booked.record()}</dd></div>
+          @if(!booked.attendanceText().isEmpty())
+            <div><dt>${page.text("attendance")}</dt><dd>${booked.attendanceText()}</dd></div>
           @endif
           @if(!own && (resource.isClass() || resource.requirements().isShared()))
             <div><dt>${page.text("schedule")}</dt><dd><a href="${booked.classLink()}">${page.text("group.open")}</a></dd></div>

@@ -34,12 +34,12 @@
               </td>
               <td>
                 <div class="line">
-                  <div>@template.state(booked = booked)<small>${booked.record()}</small></div>
+                  <div>@template.state(booked = booked)<small>${booked.attendanceText()}</small></div>
                   @template.attendance(booked = booked)
                   @if(page.runsDesk() && booked.canBeChanged())
                     <div class="line end row-links">
                       @if(booked.canBeMoved())
-                        <a href="${booked.moveLink()}&direct=1"
+                        <a href="${booked.moveLink()}"
                             aria-label="${page.text("booking.move")}: ${page.name(booked.member())}">${page.text("booking.move")}</a>
                       @endif
                       <a href="${page.base()}/bookings/${booking.id().toString()}/cancel"

@@ -106,13 +106,15 @@ public record BookingPages(Pages pages) {
         }
 
         /** Returns the attendance and late changes in words, or an empty string. */
-        String record() {
+        String attendanceText() {
             return booking.details().describe(page().texts());
         }
 
+        /** Staff skip the confirmation page, which only has warnings for members. */
         String moveLink() {
             LocalDate day = LocalDate.ofInstant(booking.slot().start(), resource.rules().zone());
-            return page().base() + "/resources/" + resource.id() + "?move=" + booking.id() + "&day=" + day;
+            return page().base() + "/resources/" + resource.id() + "?move=" + booking.id() + "&day=" + day
+                    + (page().runsDesk() ? "&direct=1" : "");
         }
 
         String classLink() {

@@ -9,6 +9,7 @@ import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
+import dev.bookpost.domain.booking.BookingMails;
 import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.directory.DirectoryRepository;
 import dev.bookpost.domain.member.Member;
@@ -60,7 +61,7 @@ public record MemberDirectory(Transactions transactions, Reminders reminders, Cl
             Member readdressed = email == null ? member : member.withUnconfirmed(address(email, id));
             if (!readdressed.emailText().equals(before.emailText())) {
                 member = readdressed;
-                leaveAddress(tx, before, member);
+                retireAddress(tx, before, member);
             }
             if (!tx.members().save(member)) {
                 throw new Refusal(Code.EMAIL_TAKEN);
@@ -72,7 +73,7 @@ public record MemberDirectory(Transactions transactions, Reminders reminders, Cl
         });
     }
     /** The old address may be a stranger's, so its links stop working and nothing more is sent to it. */
-    private static void leaveAddress(Transaction tx, Member before, Member after) {
+    private static void retireAddress(Transaction tx, Member before, Member after) {
         if (ownsAddress(tx, before)) {
             throw new Refusal(Code.FORBIDDEN, Map.of("email", "fault.email.owned"), List.of());
         }
@@ -84,7 +85,9 @@ public record MemberDirectory(Transactions transactions, Reminders reminders, Cl
         if (after.hasEmail()) {
             tx.outbox().redirect(references, before.email(), after.email());
         } else {
-            tx.outbox().erase(references);
+            tx.outbox().about(references).stream()
+                    .filter(mail -> mail.finishedAt() == null && !BookingMails.isForStaff(mail.kind()))
+                    .forEach(mail -> tx.outbox().withdraw(mail.kind(), mail.reference()));
         }
     }
     /** Whether only the member can change their address. Otherwise staff could take over the account. */

@@ -86,7 +86,7 @@ class DirectoryTest extends StudioFixture {
     }
 
     @Test
-    void whoever_registered_an_unconfirmed_address_does_not_get_its_role() {
+    void granting_a_role_to_an_unconfirmed_address_revokes_its_password() {
         STUDIO.db.execute("update member set email_confirmed = false where email = ?", member.email());
         assign(OWNER, member.email(), "front_desk").expect(200);
         member.client().get("/api/members").expect(401);
@@ -209,5 +209,21 @@ class DirectoryTest extends StudioFixture {
                         "start=2027-03-02T12:00",
                         "resource=" + STUDIO.resource("'capacity': 1")))
                 .contains("Confirmed", "Added child");
+    }
+
+    @Test
+    void removing_an_address_withdraws_only_the_emails_to_that_member() {
+        String booking = book(member, STUDIO.resource("'approval': 'manual'"), 40);
+        STUDIO.db.execute("update member set password_hash = null where email = ?", member.email());
+        OWNER.send("PATCH", path(member), "{'email': ''}").expect(200);
+        assertThat(STUDIO.column("select kind from email_outbox where reference = ?::uuid", booking))
+                .containsExactly("booking-to-approve");
+    }
+
+    @Test
+    void only_staff_move_a_booking_without_a_confirmation_page() {
+        String page = "/bookings/" + book(member, STUDIO.resource("'capacity': 1"), 40);
+        assertThat(desk.page(page)).contains("direct=1");
+        assertThat(member.page(page)).contains("Reschedule").doesNotContain("direct=1");
     }
 }
