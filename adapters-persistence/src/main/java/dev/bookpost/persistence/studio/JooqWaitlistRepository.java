@@ -41,6 +41,11 @@ record JooqWaitlistRepository(DSLContext db) implements WaitlistRepository {
     }
 
     @Override
+    public boolean isAnyoneWaiting(Collection<UUID> resourceIds) {
+        return db.fetchExists(WAITLIST_ENTRY, WAITLIST_ENTRY.RESOURCE_ID.in(resourceIds));
+    }
+
+    @Override
     public List<WaitlistEntry> ofResources(Collection<UUID> resourceIds) {
         return fetch(WAITLIST_ENTRY.RESOURCE_ID.in(resourceIds));
     }

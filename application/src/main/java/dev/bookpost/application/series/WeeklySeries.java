@@ -1,5 +1,7 @@
 package dev.bookpost.application.series;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.bookpost.application.booking.Approvals;
 import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.Bookings;
@@ -7,6 +9,7 @@ import dev.bookpost.application.booking.Seats;
 import dev.bookpost.application.booking.Seats.SeatRequest;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.series.SeriesConflicts.Conflict;
+import dev.bookpost.application.waitlist.WaitlistPriority;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
@@ -81,7 +84,8 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
             Slot slot = Slot.of(start.toInstant(), first.slot().length());
             SeatRequest request = new SeatRequest(first.actor(), member.id(), first.resourceId(), slot, first.window());
             boolean skippedByClockChange = !start.toLocalTime().equals(firstStart.toLocalTime());
-            Optional<Code> objection = skippedByClockChange ? Optional.of(Code.OFF_GRID) : seats.objectionTo(request);
+            Optional<Code> objection =
+                    skippedByClockChange ? Optional.of(Code.OFF_GRID) : WaitlistPriority.objectionTo(locks, request);
             if (objection.isPresent()) {
                 conflicts.add(new Conflict(start.toLocalDate(), slot, objection.get()));
             } else {
@@ -139,7 +143,9 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
     private static void summarize(String kind, List<Booking> dates, String reason, BookingLocks locks) {
         Booking first = dates.getFirst();
         List<Slot> slots = dates.stream().map(Booking::slot).toList();
+        // Sharing a group keeps a cancellation from overtaking the confirmation.
+        String group = requireNonNull(first.details().seriesId()).toString();
         new Notice.Draft(kind, first.id(), locks.resource(first.resourceId()), slots, "/bookings")
-                .send(locks.tx().outbox(), locks.member(first.memberId()), reason);
+                .send(locks.tx().outbox(), locks.member(first.memberId()), reason, group);
     }
 }

@@ -6,6 +6,8 @@ import dev.bookpost.application.booking.BookingNotifications;
 import dev.bookpost.application.booking.Reminders;
 import dev.bookpost.application.notice.StaffNotifications;
 import dev.bookpost.application.pass.PassCharges;
+import dev.bookpost.application.timetable.TeacherChangeEmails;
+import dev.bookpost.application.waitlist.WaitlistPriority;
 import dev.bookpost.application.waitlist.WaitlistPromotion;
 import java.time.Clock;
 import java.util.List;
@@ -21,6 +23,8 @@ public final class StudioLifecycle {
                 List.of(
                         new LateCancellations(),
                         new PassCharges(),
+                        new WaitlistPriority(),
+                        new TeacherChangeEmails(),
                         notifications,
                         reminders,
                         new StaffNotifications(notifications),

@@ -21,7 +21,6 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.Substitution;
 import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.notice.Notice;
 import dev.bookpost.domain.timetable.SubstitutionRepository;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
 import dev.bookpost.domain.waitlist.WaitlistRepository;
@@ -159,8 +158,7 @@ public record Timetable(Transactions transactions, BookingLifecycle lifecycle, C
             }
             assign(tx, resource, slot, teacher);
             for (Booking booking : lockResourceAndList(tx, resourceId, slot)) {
-                Notice.Draft.about(Notice.TEACHER_CHANGED, booking, resource)
-                        .send(tx.outbox(), locks.member(booking.memberId()), teacher);
+                TeacherChangeEmails.send(locks, booking, teacher);
             }
             lifecycle.availabilityChanged(locks);
         });

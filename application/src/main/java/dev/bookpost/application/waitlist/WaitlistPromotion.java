@@ -104,22 +104,27 @@ public record WaitlistPromotion(Clock clock) implements BookingListener {
                         .isPresent();
     }
 
+    /** Staff who are waiting follow the same rules as members. */
+    static Seats.SeatRequest requestFor(WaitlistEntry entry, Member member) {
+        return new Seats.SeatRequest(
+                member.withRole(Role.MEMBER), member.id(), entry.resourceId(), entry.slot(), BookingWindow.ENFORCED);
+    }
+
+    /** {@link WaitlistPriority} removes the entry when the seat is taken. */
     private void promoteIfEligible(WaitlistEntry entry, BookingLocks locks) {
         Seats seats = locks.seats();
-        Member member = locks.member(entry.memberId()).withRole(Role.MEMBER); // staff wait like everyone else
-        var request =
-                new Seats.SeatRequest(member, member.id(), entry.resourceId(), entry.slot(), BookingWindow.ENFORCED);
+        Member member = locks.member(entry.memberId());
+        Seats.SeatRequest request = requestFor(entry, member);
         if (seats.objectionTo(request).isPresent()) {
             return;
         }
-        waitlist(locks).remove(entry.id());
         Resource resource = locks.resource(entry.resourceId());
         Instant now = clock.instant();
         if (now.isBefore(resource.freeCancelUntil(entry.slot()))) {
             seats.take(
                     request,
                     entry.note(),
-                    seats.initialState(member, resource.id(), entry.slot()),
+                    seats.initialState(request.actor(), resource.id(), entry.slot()),
                     BookingDetails.NONE);
             return;
         }

@@ -12,7 +12,6 @@ import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
-import dev.bookpost.domain.booking.BookingState.Status;
 import dev.bookpost.domain.booking.BookingWindow;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
@@ -50,11 +49,13 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
         return transactions.call(tx -> {
             BookingLocks locks = approvals.lifecycle().lockToBook(tx, resourceId, List.of(memberId));
             Member member = locks.member(memberId).withRole(Role.MEMBER);
-            Code objection = locks.seats()
-                    .objectionTo(new Seats.SeatRequest(member, memberId, resourceId, slot, BookingWindow.ENFORCED))
+            Code objection = WaitlistPriority.objectionTo(
+                            locks, new Seats.SeatRequest(member, memberId, resourceId, slot, BookingWindow.ENFORCED))
                     .orElseThrow(() -> Refusal.because(Code.WRONG_STATE, "fault.waitlist.free"));
-            // With seats left, it is the teacher or room that is taken, and there is nothing to wait for.
-            if (objection != Code.SLOT_TAKEN || hasSeats(tx, locks.resource(resourceId), slot)) {
+            // If only the teacher or room is taken, there is nothing to wait for.
+            boolean blocked = hasSeats(tx, locks.resource(resourceId), slot)
+                    && !locks.seats().isFree(resourceId, slot);
+            if (objection != Code.SLOT_TAKEN || blocked) {
                 throw new Refusal(objection);
             }
             WaitlistRepository waitlist = tx.repository(WaitlistRepository.class);
@@ -85,17 +86,17 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
             return entry;
         });
     }
-    /** Accepts an offer. Cancelling the booking declines it. */
+    /** Accepts an offer. Accepting again changes nothing. Cancelling the booking declines it. */
     public Booking accept(Member actor, UUID bookingId) {
         Access.toBook(actor, actor.id());
         return transactions.call(tx -> {
             Booking found = Bookings.visible(tx, actor, bookingId);
             BookingLocks locks = approvals.lifecycle().lockFor(tx, List.of(found));
             Booking booking = locks.lock(found);
-            if (booking.state().status() == Status.CONFIRMED) {
+            if (booking.state().isLive() && !booking.details().offered()) {
                 return booking;
             }
-            if (!booking.details().offered() || !booking.state().isLive() || booking.isOverdue(clock.instant())) {
+            if (!booking.state().isLive() || booking.isOverdue(clock.instant())) {
                 throw new Refusal(Code.WRONG_STATE);
             }
             return locks.seats()

@@ -77,7 +77,8 @@ public final class SharedSchedule {
                 .map(rules::withBreak);
     }
 
-    private boolean compete(Resource one, Resource other, Slot period) {
+    /** Whether two resources need the same teacher or room at some moment of the period. */
+    public boolean compete(Resource one, Resource other, Slot period) {
         Stream<Instant> handovers = substitutions.stream()
                 .flatMap(
                         change -> Stream.of(change.slot().start(), change.slot().end()))

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The payload of an email about a waitlist, a series or a substitute, or of a notification to staff.
@@ -39,6 +40,11 @@ public record Notice(
         }
         /** Queues the email, unless the recipient has no address. */
         public void send(Outbox outbox, Member recipient, String detail) {
+            send(outbox, recipient, detail, null);
+        }
+
+        /** Queues the email in a group, in which emails are sent in order and supersede earlier ones. */
+        public void send(Outbox outbox, Member recipient, String detail, @Nullable String group) {
             if (!recipient.hasEmail()) {
                 return;
             }
@@ -50,12 +56,7 @@ public record Notice(
                     slots,
                     detail,
                     path);
-            // An email supersedes earlier ones in its group, so only a change of status joins the booking's group.
-            String group = switch (kind) {
-                case SERIES_BOOKED, SERIES_REQUESTED, SERIES_CANCELLED -> reference.toString();
-                case TEACHER_CHANGED -> kind + ":" + reference;
-                default -> null;
-            };
+
             outbox.add(new NewMail(
                     kind,
                     reference,

@@ -16,6 +16,11 @@ public interface WaitlistRepository {
 
     Optional<WaitlistEntry> find(UUID id);
 
+    /** Every booking asks this, so it must be cheap. */
+    default boolean isAnyoneWaiting(Collection<UUID> resourceIds) {
+        return !ofResources(resourceIds).isEmpty();
+    }
+
     List<WaitlistEntry> ofResources(Collection<UUID> resourceIds);
     /** Returns the entries that match the filter's resource, member and period. */
     List<WaitlistEntry> list(Filter filter);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.booking.TestStudio.Person;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -59,5 +60,15 @@ class SeriesTest extends StudioFixture {
                 .hasSize(2)
                 .allSatisfy(id -> assertThat(values(OWNER, "/api/bookings/" + id + "/mails", "kind"))
                         .contains("booking-to-approve"));
+    }
+
+    @Test
+    void summaries_are_sent_in_order_and_a_single_date_does_not_supersede_them() {
+        String id = series(STUDIO.resource("'capacity': 1"), 40, "'weeks': 3").text("id");
+        List<String> dates = bookings(regular, "id");
+        act(regular, dates.get(0), "cancel").expect(200);
+        act(regular, dates.get(1), "cancel-following").expect(200);
+        assertThat(STUDIO.column("select kind from email_outbox where group_key = ? order by seq", id))
+                .containsExactly("series-booked", "series-cancelled");
     }
 }

@@ -97,4 +97,20 @@ class TimetableTest extends StudioFixture {
                 .extracting(row -> row.path("figures").toString().replace("\"", ""))
                 .containsExactly("{bookings:2,occupancy:20,noShows:1,lateCancellations:0}");
     }
+
+    @Test
+    void a_queued_teacher_change_is_withdrawn_when_the_booking_is_moved_or_cancelled() {
+        UUID duet = STUDIO.resource("'capacity': 2, 'teacher': 'Duet teacher'");
+        Person moving = STUDIO.member("Moving");
+        Person cancelling = STUDIO.member("Cancelling");
+        String moved = book(moving, duet, 40);
+        String cancelled = book(cancelling, duet, 40);
+        STUDIO.operator.submit(classList(duet, 40), "action=substitute", "teacher=Duet substitute");
+        assertThat(emails(moving)).contains("teacher-changed");
+
+        move(moving, moved, 42).expect(200);
+        act(cancelling, cancelled, "cancel").expect(200);
+        assertThat(emails(moving)).containsExactly("booking-confirmed", "booking-changed");
+        assertThat(emails(cancelling)).containsExactly("booking-confirmed", "booking-cancelled");
+    }
 }

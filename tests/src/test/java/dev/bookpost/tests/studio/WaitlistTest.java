@@ -116,4 +116,14 @@ class WaitlistTest extends StudioFixture {
         assertThat(first.submit("/bookings/" + bookings(first, "id").getFirst(), "accept=1"))
                 .contains("See you then", "Knee");
     }
+
+    @Test
+    void accepting_twice_requests_approval_once() {
+        act(holder, fill(15), "cancel").expect(200);
+        OWNER.send("PATCH", "/api/resources/" + room, "{'approval': 'manual'}").expect(200);
+        String offer = bookings(first, "id").getFirst();
+        act(first, offer, "accept").expect(200);
+        act(first, offer, "accept").expect(200);
+        assertThat(emails(first)).containsExactly("booking-received");
+    }
 }

@@ -1,0 +1,31 @@
+package dev.bookpost.application.timetable;
+
+import dev.bookpost.application.booking.BookingEvent;
+import dev.bookpost.application.booking.BookingListener;
+import dev.bookpost.application.booking.BookingLocks;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.notice.Notice;
+import org.jspecify.annotations.NullMarked;
+
+/** Tells a member about a substitute, unless the booking is moved or cancelled before the email is sent. */
+@NullMarked
+public record TeacherChangeEmails() implements BookingListener {
+
+    /** These emails have their own group, so that they do not supersede the booking's confirmation. */
+    static void send(BookingLocks locks, Booking booking, String teacher) {
+        String group = Notice.TEACHER_CHANGED + ":" + booking.id();
+        Notice.Draft.about(Notice.TEACHER_CHANGED, booking, locks.resource(booking.resourceId()))
+                .send(locks.tx().outbox(), locks.member(booking.memberId()), teacher, group);
+    }
+
+    @Override
+    public void on(BookingEvent event, BookingLocks locks) {
+        Booking booking = event.booking();
+        boolean outdated = !booking.state().isLive()
+                || (event instanceof BookingEvent.Moved moved
+                        && !moved.before().slot().start().equals(booking.slot().start()));
+        if (outdated && locks.resource(booking.resourceId()).requirements().isShared()) {
+            locks.tx().outbox().withdraw(Notice.TEACHER_CHANGED, booking.id());
+        }
+    }
+}
