@@ -22,7 +22,7 @@ public record LimitedMembers(Members members, Accounts accounts, Limits limits) 
         return limits.countIfRefused(ctx, mailbox(email), () -> members.signIn(email, password, ctx.userAgent()));
     }
 
-    /** Whoever holds a link must not be able to guess the current password with it. */
+    /** Limits attempts, so that a confirmation link cannot be used to guess the current password. */
     public void confirm(Context ctx, String token, String session, String newPassword, String currentPassword) {
         if (currentPassword == null) {
             members.confirm(token, session, newPassword);

@@ -22,7 +22,7 @@ class AccountSafetyTest {
     private final Person member = STUDIO.member("Min-ji");
 
     @Test
-    void whoever_receives_a_mistyped_change_link_cannot_take_the_account() {
+    void the_recipient_of_a_mistyped_change_link_cannot_take_the_account() {
         String typo = newEmail();
         String token = requestChange(STUDIO.operator, typo);
         for (Client stranger : List.of(STUDIO.visitor, member.client())) {
