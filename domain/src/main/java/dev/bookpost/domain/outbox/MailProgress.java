@@ -11,7 +11,7 @@ import java.util.UUID;
  * @param lease the claim that holds the mail; null: no process has it in hand
  * @param delay from now until the next attempt; for a leased mail, until the lease ends
  * @param attempts those that count towards the limit
- * @param failingSince its first rejection; null: there was none
+ * @param failingSince its first rejection, or the start of greylisting; null: there was none
  * @param uncertain the mail may have reached its recipient although no answer says so
  */
 public record MailProgress(
@@ -39,7 +39,10 @@ public record MailProgress(
     }
 
     MailProgress rejected(Instant at) {
-        Instant since = failingSince == null ? at : failingSince;
+        return failingSince == null ? failingFrom(at) : this;
+    }
+
+    MailProgress failingFrom(Instant since) {
         return new MailProgress(state, reason, lease, delay, attempts, since, uncertain);
     }
 

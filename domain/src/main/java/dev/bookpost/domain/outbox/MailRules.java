@@ -66,7 +66,9 @@ public record MailRules(
     }
 
     private MailProgress onRejection(Mail mail, Rejected rejected, boolean relayIsAtFault) {
-        MailProgress progress = mail.progress().rejected(mail.readAt());
+        MailProgress progress = startsGreylisting(mail, rejected)
+                ? mail.progress().failingFrom(mail.readAt())
+                : mail.progress().rejected(mail.readAt());
         if (rejected.uncertain()) {
             progress = progress.markedUncertain(); // and counted in any case, or it could arrive again and again
             if (policy.holdUncertain().contains(mail.kind())) {
@@ -84,6 +86,24 @@ public record MailRules(
             return progress.ended(MailState.DEAD, rejected.forGood());
         }
         return retryOrDie(progress);
+    }
+
+    /**
+     * Earlier rejections, such as an exhausted quota, must not use up the grace period. The age limit keeps retries
+     * finite when a server keeps changing its reply.
+     */
+    private static boolean startsGreylisting(Mail mail, Rejected rejected) {
+        if (rejected.cause() != RejectionCause.GREYLISTING) {
+            return false;
+        }
+        String status = statusOf(rejected.reply().text());
+        return mail.readAt().isBefore(mail.dueAt().plus(GIVE_UP_AFTER))
+                && mail.log().stream().noneMatch(attempt -> statusOf(attempt.text()).equals(status));
+    }
+
+    /** Returns the codes at the start of a reply, such as "450 4.2.0". The rest can differ on every attempt. */
+    private static String statusOf(String reply) {
+        return String.valueOf(reply).split("[^\\d .-]", 2)[0].strip();
     }
 
     private MailProgress retryOrDie(MailProgress counted) {

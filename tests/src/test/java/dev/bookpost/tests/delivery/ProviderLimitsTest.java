@@ -76,6 +76,28 @@ class ProviderLimitsTest extends OutboxFixture {
     }
 
     @Test
+    void the_greylisting_hour_does_not_include_earlier_rejections() {
+        provider.answer("RCPT", "450 4.2.0 Greylisted");
+        enqueue(1, "mail.example");
+        db.execute("""
+                update email_outbox set failing_since = now() - interval '2 hours',
+                    log = '[{"at": "2026-01-01T00:00:00Z", "code": 550, "text": "550 5.4.5 Daily limit exceeded"}]'""");
+        start();
+        await(1, "jsonb_array_length(log) > 3");
+        assertThat(count("attempt_count = 0")).isOne();
+    }
+
+    @Test
+    void the_greylisting_hour_does_not_restart_after_three_days() {
+        provider.answer("RCPT", "450 4.2.0 Greylisted");
+        enqueue(1, "mail.example");
+        db.execute(
+                "update email_outbox set failing_since = now() - interval '2 hours', due_at = now() - interval '73 hours'");
+        start();
+        await(1, "state = 'DEAD' and attempt_count = 3");
+    }
+
+    @Test
     void a_deferred_email_dies_after_three_days() {
         provider.answer("DOT", SES_RATE);
         enqueue(1, "mail.example");
