@@ -6,6 +6,9 @@ import static java.util.Objects.requireNonNullElse;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.Reply;
+import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -14,6 +17,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -31,6 +35,8 @@ public final class OAuthTokens {
     public static final String MICROSOFT_SCOPE = "https://outlook.office365.com/.default";
 
     private static final JsonMapper JSON = new JsonMapper();
+    private static final String FAILURE = "Could not get an OAuth token from ";
+    private static final Set<Integer> REJECTION_STATUSES = Set.of(400, 401, 403);
     private static final long DEFAULT_LIFETIME_SECONDS = 300;
 
     private final HttpClient http =
@@ -99,7 +105,10 @@ public final class OAuthTokens {
         String fetched = body.path("access_token").asText("");
         if (response.statusCode() != 200 || fetched.isEmpty()) {
             String error = body.path("error").asText("");
-            throw failure("HTTP " + response.statusCode() + (error.matches("[a-z_]{1,40}") ? " " + error : ""));
+            String reason = "HTTP " + response.statusCode() + (error.matches("[a-z_]{1,40}") ? " " + error : "");
+            throw REJECTION_STATUSES.contains(response.statusCode())
+                    ? new RejectedException(describe(reason))
+                    : failure(reason);
         }
         if (body.hasNonNull("refresh_token")) {
             form.replace("refresh_token", body.get("refresh_token").asText());
@@ -131,6 +140,26 @@ public final class OAuthTokens {
     }
 
     private IOException failure(String reason) {
-        return new IOException("Could not get an OAuth token from " + endpoint.getHost() + ": " + reason);
+        return new IOException(describe(reason));
+    }
+
+    private String describe(String reason) {
+        return FAILURE + endpoint.getHost() + ": " + reason;
+    }
+
+    /** Turns a failure of {@link #get} into an outcome. Only the endpoint's own refusal blames the credentials. */
+    static Unreachable outcomeOf(IOException failure) {
+        RelayState state = failure instanceof RejectedException ? RelayState.PASSWORD_REFUSED : RelayState.UNREACHABLE;
+        return new Unreachable(new Reply(0, String.valueOf(failure.getMessage())), state);
+    }
+
+    static boolean isTokenFailure(Reply reply) {
+        return reply.text().startsWith(FAILURE);
+    }
+
+    private static final class RejectedException extends IOException {
+        RejectedException(String message) {
+            super(message);
+        }
     }
 }

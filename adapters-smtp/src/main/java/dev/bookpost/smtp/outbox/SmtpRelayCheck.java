@@ -70,7 +70,9 @@ public record SmtpRelayCheck(Relay relay, EmailAddress sender, Duration deadline
                 case NOT_ENCRYPTED -> relay.security() == Security.NONE
                         ? Finding.PORT_WANTS_STARTTLS
                         : lookCloser(Finding.NOT_ENCRYPTED);
-                default -> lookCloser(Finding.OTHER);
+                default -> OAuthTokens.isTokenFailure(unreachable.reply())
+                        ? Finding.OAUTH_UNAVAILABLE
+                        : lookCloser(Finding.OTHER);
             };
             default -> Finding.OTHER;
         };

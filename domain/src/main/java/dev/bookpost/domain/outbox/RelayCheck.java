@@ -19,7 +19,9 @@ public interface RelayCheck {
         /** The account has reached a rate, connection or daily limit. */
         LIMIT_REACHED,
         /** The server is greylisting, or one of its lookups failed. */
-        DEFERRED
+        DEFERRED,
+        /** The OAuth token endpoint could not be reached, or is overloaded. */
+        OAUTH_UNAVAILABLE
     }
 
     record Result(Finding finding, Reply reply) {}
