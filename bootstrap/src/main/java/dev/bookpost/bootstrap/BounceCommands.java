@@ -17,7 +17,8 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -43,7 +44,8 @@ final class BounceCommands {
             @Nullable String recipient,
             @Nullable String status,
             String type,
-            boolean recorded) {}
+            boolean recorded,
+            @Nullable String reason) {}
 
     /** Wires the use case so that a complaint turns off the member's reminders. */
     static RecordBounceUseCase useCase(Database database, Clock clock) {
@@ -64,10 +66,11 @@ final class BounceCommands {
             throws IOException {
         List<String> inputs = requireNonNullElse(files, List.of(STANDARD_INPUT));
         if (dryRun) {
-            return process(inputs, report -> false, json);
+            return process(inputs, report -> Optional.of("dry run"), json);
         }
         try (HikariDataSource pool = settings.open()) {
-            return process(inputs, useCase(settings.database(pool), Clock.systemUTC())::record, json);
+            RecordBounceUseCase useCase = useCase(settings.database(pool), Clock.systemUTC());
+            return process(inputs, report -> reasonFor(useCase.process(report)), json);
         } catch (IOException | RuntimeException e) {
             if (files != null) {
                 throw e;
@@ -77,18 +80,33 @@ final class BounceCommands {
         }
     }
 
-    private static int process(List<String> files, Predicate<BounceReport> recorder, boolean json) throws IOException {
+    private static Optional<String> reasonFor(RecordBounceUseCase.Result result) {
+        return switch (result) {
+            case RECORDED -> Optional.empty();
+            case NOT_A_BOUNCE -> Optional.of("not a bounce or complaint");
+            case NO_RECIPIENT -> Optional.of("names no valid recipient");
+            case NO_TRACKING_CODE -> Optional.of("does not quote our X-Bookpost-Id or Message-ID");
+            case UNMATCHED -> Optional.of("matches no email to this recipient in the queue or history");
+            case ALREADY_RECORDED -> Optional.of("already recorded");
+        };
+    }
+
+    /** The recorder returns a reason if it did not record the report. */
+    private static int process(List<String> files, Function<BounceReport, Optional<String>> recorder, boolean json)
+            throws IOException {
         int exitCode = ExitCode.OK;
         List<Row> rows = new ArrayList<>();
         for (String file : files) {
             try {
                 for (BounceReport report : parse(file)) {
+                    Optional<String> reason = recorder.apply(report);
                     rows.add(new Row(
                             file,
                             report.recipient(),
                             report.status(),
                             report.type().label(),
-                            recorder.test(report)));
+                            reason.isEmpty(),
+                            reason.orElse(null)));
                 }
             } catch (IOException e) {
                 System.err.println("bookpost: " + file + ": " + e.getMessage());
@@ -117,11 +135,12 @@ final class BounceCommands {
 
     private static void print(Row row) {
         System.out.printf(
-                "%-9s  %-7s  %-12s  %s  %s%n",
+                "%-9s  %-7s  %-12s  %s  %s%s%n",
                 row.type(),
                 requireNonNullElse(row.status(), "-"),
                 row.recorded() ? "recorded" : "not recorded",
                 requireNonNullElse(row.recipient(), "-"),
-                row.file());
+                row.file(),
+                row.recorded() ? "" : "  (" + row.reason() + ")");
     }
 }

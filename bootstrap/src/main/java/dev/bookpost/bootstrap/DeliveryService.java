@@ -107,7 +107,7 @@ final class DeliveryService {
         dispatchers.forEach(Dispatcher::start);
         settings.delivery.bounceServer().ifPresent(server -> {
             BounceSource mailbox = new ImapBounceSource(server, settings.delivery.bounceImapFolder, smtpOptions, clock);
-            running.every(settings.delivery.bouncePoll, () -> readBounces(mailbox, recordBounce));
+            running.everyUntilShutdown(settings.delivery.bouncePoll, () -> readBounces(mailbox, recordBounce));
         });
         String webhook = settings.delivery.alertWebhookUrl;
         if (webhook != null) {

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,15 +23,28 @@ final class Running implements AutoCloseable {
 
     /** What happens by the clock, in a thread of its own. Every process does it, and none has to wait for another. */
     void every(Duration period, Runnable work) {
+        add(schedule(period, work));
+    }
+
+    /** Like {@link #every}, for work that is safe to abandon: shutdown interrupts it and does not wait. */
+    void everyUntilShutdown(Duration period, Runnable work) {
+        parts.push(schedule(period, work)::shutdownNow);
+    }
+
+    private static ScheduledExecutorService schedule(Duration period, Runnable work) {
+        ScheduledExecutorService timer =
+                Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("housekeeping").factory());
         Runnable again = () -> {
             try {
                 work.run();
             } catch (RuntimeException | Error e) { // or it would never run again
-                log.warn("Housekeeping failed and will be tried again", e);
+                if (!timer.isShutdown()) {
+                    log.warn("Housekeeping failed and will be tried again", e);
+                }
             }
         };
-        add(Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("housekeeping").factory()))
-                .scheduleWithFixedDelay(again, 0, period.toMillis(), TimeUnit.MILLISECONDS);
+        timer.scheduleWithFixedDelay(again, 0, period.toMillis(), TimeUnit.MILLISECONDS);
+        return timer;
     }
 
     @Override

@@ -84,6 +84,9 @@ public final class ImapBounceSource implements BounceSource {
             folder.open(Folder.READ_ONLY);
             Message[] messages = newMessages(folder);
             for (int i = 0; i < Math.min(messages.length, MAX_PER_READ); i++) {
+                if (Thread.currentThread().isInterrupted()) {
+                    return; // shutting down
+                }
                 readOne(folder, (IMAPMessage) messages[i], handler);
             }
         } catch (MessagingException e) {

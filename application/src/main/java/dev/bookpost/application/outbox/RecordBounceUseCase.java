@@ -13,6 +13,16 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class RecordBounceUseCase {
 
+    /** Whether a report was recorded, or why not. */
+    public enum Result {
+        RECORDED,
+        NOT_A_BOUNCE,
+        NO_RECIPIENT,
+        NO_TRACKING_CODE,
+        UNMATCHED,
+        ALREADY_RECORDED
+    }
+
     private final BounceRepository bounces;
     private final Consumer<EmailAddress> onComplaint;
 
@@ -24,20 +34,34 @@ public final class RecordBounceUseCase {
 
     /** Returns whether the report was recorded. Unmatched, forged and repeated reports change nothing. */
     public boolean record(BounceReport report) {
+        return process(report) == Result.RECORDED;
+    }
+
+    /** Like {@link #record}, but also says why a report was not recorded. */
+    public Result process(BounceReport report) {
+        if (report.type() == BounceType.NONE) {
+            return Result.NOT_A_BOUNCE;
+        }
         Optional<EmailAddress> recipient =
                 Optional.ofNullable(report.recipient()).flatMap(EmailAddress::parse);
-        if (report.type() == BounceType.NONE || recipient.isEmpty()) {
-            return false;
+        if (recipient.isEmpty()) {
+            return Result.NO_RECIPIENT;
+        }
+        if (report.codes().isEmpty()) {
+            return Result.NO_TRACKING_CODE;
         }
         Optional<TrackingCode> match = report.codes().stream()
                 .filter(code -> bounces.awaits(code, recipient.get(), report.type()))
                 .findFirst();
         if (match.isEmpty()) {
-            return false;
+            boolean isOurs = report.codes().stream().anyMatch(code -> bounces.matches(code, recipient.get()));
+            return isOurs ? Result.ALREADY_RECORDED : Result.UNMATCHED;
         }
         if (report.type() == BounceType.COMPLAINT) {
             onComplaint.accept(recipient.get()); // first, because a recorded report is never handled again
         }
-        return bounces.add(match.get().emailId(), report.type(), report.status());
+        return bounces.add(match.get().emailId(), report.type(), report.status())
+                ? Result.RECORDED
+                : Result.ALREADY_RECORDED;
     }
 }

@@ -11,6 +11,11 @@ public interface BounceRepository {
     /** Whether an email with this code went to this recipient and has no bounce of this type yet. */
     boolean awaits(TrackingCode code, EmailAddress recipient, BounceType type);
 
+    /** Whether an email with this code went to this recipient, whatever bounces it has. */
+    default boolean matches(TrackingCode code, EmailAddress recipient) {
+        return awaits(code, recipient, BounceType.NONE); // this type is never stored
+    }
+
     /**
      * Records a bounce. A hard one also suppresses the recipient.
      *

@@ -2,6 +2,7 @@ package dev.bookpost.tests.delivery;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.icegreen.greenmail.user.GreenMailUser;
@@ -19,6 +20,10 @@ import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.Program;
 import jakarta.mail.Flags;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -64,11 +69,18 @@ class BouncesTest {
                 .isNotEmpty();
     }
 
-    private boolean record(String report) throws IOException {
+    private String read(String report) throws IOException {
         Path file = Files.writeString(folder.resolve("report.eml"), report);
         return Cli.on(Program.DATABASE, "bounces", "read", "--json", file.toString())
-                .succeeded()
-                .contains("\"recorded\" : true");
+                .succeeded();
+    }
+
+    private boolean record(String report) throws IOException {
+        return read(report).contains("\"recorded\" : true");
+    }
+
+    private void assertIgnored(String report, String reason) throws IOException {
+        assertThat(read(report)).contains("\"recorded\" : false", reason);
     }
 
     @Test
@@ -84,7 +96,7 @@ class BouncesTest {
                 .containsPattern("bookpost_bounces.type=\"hard\". [1-9]");
 
         OPERATOR.send("DELETE", "/api/suppressions/" + address, "").expect(204);
-        assertThat(record(report)).isFalse();
+        assertIgnored(report, "already recorded");
         assertThat(isSuppressed()).isFalse();
     }
 
@@ -95,10 +107,10 @@ class BouncesTest {
         assertThat(emails().toString()).doesNotContain(code.secret().toString());
         String guessed =
                 headers.replace(code.secret().toString(), UUID.randomUUID().toString());
-        assertThat(record(Reports.bounce(address, "failed", "5.1.1", guessed))).isFalse();
-        assertThat(record(Reports.bounce("other@mail.example", "failed", "5.1.1", headers)))
-                .isFalse();
-        assertThat(record(Reports.bounce(address, "delayed", "4.4.1", headers))).isFalse();
+        assertIgnored(Reports.bounce(address, "failed", "5.1.1", guessed), "matches no email");
+        assertIgnored(Reports.bounce("other@mail.example", "failed", "5.1.1", headers), "matches no email");
+        assertIgnored(Reports.bounce(address, "failed", "5.1.1", "Subject: Hello"), "X-Bookpost-Id");
+        assertIgnored(Reports.bounce(address, "delayed", "4.4.1", headers), "not a bounce");
         assertThat(emails().get(0).has("bounce")).isFalse();
     }
 
@@ -118,15 +130,7 @@ class BouncesTest {
         mailbox.deliver(GreenMailUtil.newMimeMessage(Reports.text("bob@mail.example", "Hello", "A question")));
         mailbox.deliver(GreenMailUtil.newMimeMessage(Reports.bounce(address, "failed", "5.2.2", headers)));
         try (Inbox inbox = new Inbox()) {
-            Bookpost reader = Program.start(Program.DATABASE, inbox, settings -> {
-                settings.roles = Set.of(Settings.ProcessRole.HTTP);
-                settings.delivery.bounceImapHost = "127.0.0.1";
-                settings.delivery.bounceImapPort = server.getImap().getPort();
-                settings.delivery.bounceImapSecurity = Relay.Security.NONE;
-                settings.delivery.bounceImapUser = "studio";
-                settings.delivery.bounceImapPassword = "password";
-                settings.delivery.bouncePoll = Duration.ofMillis(100);
-            });
+            Bookpost reader = startReader(inbox, server.getImap().getPort());
             try (reader) {
                 Eventually.until(() -> emails().at("/0/bounce/type").asText().equals("soft"));
                 assertThat(isSuppressed()).isFalse();
@@ -140,5 +144,32 @@ class BouncesTest {
         } finally {
             server.stop();
         }
+    }
+
+    @Test
+    void shutdown_does_not_wait_for_a_silent_mailbox() throws IOException {
+        try (Inbox inbox = new Inbox();
+                ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            server.setSoTimeout(30_000);
+            Bookpost reader = startReader(inbox, server.getLocalPort());
+            try (Socket client = server.accept()) {
+                reader.close();
+                // Had the shutdown waited, the client would have timed out and disconnected by now.
+                client.setSoTimeout(50);
+                assertThatThrownBy(client.getInputStream()::read).isInstanceOf(SocketTimeoutException.class);
+            }
+        }
+    }
+
+    private static Bookpost startReader(Inbox inbox, int imapPort) {
+        return Program.start(Program.DATABASE, inbox, settings -> {
+            settings.roles = Set.of(Settings.ProcessRole.HTTP);
+            settings.delivery.bounceImapHost = "127.0.0.1";
+            settings.delivery.bounceImapPort = imapPort;
+            settings.delivery.bounceImapSecurity = Relay.Security.NONE;
+            settings.delivery.bounceImapUser = "studio";
+            settings.delivery.bounceImapPassword = "password";
+            settings.delivery.bouncePoll = Duration.ofMillis(100);
+        });
     }
 }
