@@ -1,18 +1,22 @@
 package dev.bookpost.db.schema;
 
 import java.sql.SQLException;
+import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.flywaydb.core.api.FlywayException;
+import org.flywaydb.core.api.logging.LogFactory;
 import org.jspecify.annotations.NullMarked;
 
 /** Runs schema changes atomically and one at a time, however many processes start together. */
 @NullMarked
 public final class Migrator {
 
-    private static final int MAX_ATTEMPTS = 10;
+    private static final int MAX_DEADLOCKS = 10;
     private static final String DEADLOCK = "40P01";
+    private static final String LOCK_NOT_AVAILABLE = "55P03";
+    private static final int MAX_PAUSE_SECONDS = 30;
 
-    /** A schema change. It runs again if it deadlocks with a running service. */
+    /** A schema change. It runs again after a deadlock or a lock timeout. */
     @FunctionalInterface
     public interface Change {
 
@@ -41,32 +45,59 @@ public final class Migrator {
     }
 
     /**
-     * Applies the change in one transaction.
+     * Applies the change in one transaction. While a table is in use, for example by a backup, it keeps retrying.
      *
      * @throws FlywayException if it failed
      */
     public static void run(DataSource database, Change change) {
-        for (int attempt = 1; ; attempt++) {
-            try (MaintenanceTransaction transaction = MaintenanceTransaction.exclusive(database)) {
-                String searchPath = transaction.query("show search_path").getFirst();
-                String role = transaction.query("show role").getFirst();
-                change.apply(transaction);
-                // Flyway sets both for the whole session.
-                transaction.query(
-                        "select set_config('search_path', ?, false), set_config('role', ?, false)", searchPath, role);
-                transaction.commit();
+        int deadlocks = 0;
+        int pauseSeconds = 1;
+        while (true) {
+            try {
+                applyAndCommit(database, change);
                 return;
             } catch (SQLException | FlywayException e) {
-                if (attempt == MAX_ATTEMPTS || !isDeadlock(e)) {
+                if (hasState(e, LOCK_NOT_AVAILABLE)) {
+                    pause(pauseSeconds);
+                    pauseSeconds = Math.min(2 * pauseSeconds, MAX_PAUSE_SECONDS);
+                } else if (hasState(e, DEADLOCK) && deadlocks < MAX_DEADLOCKS) {
+                    deadlocks++;
+                } else {
                     throw new FlywayException("Could not migrate the database: " + e.getMessage(), e);
                 }
             }
         }
     }
 
-    private static boolean isDeadlock(Throwable error) {
+    private static void applyAndCommit(DataSource database, Change change) throws SQLException {
+        try (MaintenanceTransaction transaction = MaintenanceTransaction.exclusive(database)) {
+            // Queries queue up behind a migration that waits for a lock. Autovacuum gives way only after one second.
+            transaction.execute("set local lock_timeout = '1500ms'");
+            String searchPath = transaction.query("show search_path").getFirst();
+            String role = transaction.query("show role").getFirst();
+            change.apply(transaction);
+            // Flyway sets both for the whole session.
+            transaction.query(
+                    "select set_config('search_path', ?, false), set_config('role', ?, false)", searchPath, role);
+            transaction.commit();
+        }
+    }
+
+    private static void pause(int seconds) {
+        LogFactory.getLog(Migrator.class)
+                .warn("The migration is blocked by a backup or another long transaction. Retrying in " + seconds
+                        + " s.");
+        try {
+            TimeUnit.SECONDS.sleep(seconds);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new FlywayException("The migration was interrupted while it waited for a lock.", e);
+        }
+    }
+
+    private static boolean hasState(Throwable error, String sqlState) {
         for (Throwable cause = error; cause != null; cause = cause.getCause()) {
-            if (cause instanceof SQLException sql && DEADLOCK.equals(sql.getSQLState())) {
+            if (cause instanceof SQLException sql && sqlState.equals(sql.getSQLState())) {
                 return true;
             }
         }

@@ -5,8 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.db.Migrations;
+import dev.bookpost.db.schema.MaintenanceTransaction;
 import dev.bookpost.db.schema.Migrator;
+import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.upgrade.ReleasedDatabase;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.jooq.DSLContext;
 import org.jooq.SQLDialect;
 import org.jooq.impl.DSL;
@@ -70,5 +76,24 @@ class MigratorTest {
         Cli.on(other.url(), "migrate", "--db-migrate-url", database.url()).succeeded();
         assertThat(database.tables()).contains("booking");
         assertThat(Cli.on(other.url(), "outbox", "stats").failed(1)).contains("bookpost migrate");
+    }
+
+    @Test
+    void an_upgrade_during_a_backup_lets_the_service_through_and_finishes_afterwards() throws Exception {
+        Sql old = ReleasedDatabase.FORMAT_2.load();
+        try (HikariDataSource pool = Cli.pool(old.url(), 2)) {
+            Future<?> upgrade;
+            try (MaintenanceTransaction backup = MaintenanceTransaction.snapshot(pool)) {
+                backup.execute("lock table email_outbox in access share mode");
+                upgrade = CompletableFuture.runAsync(() -> Migrations.migrate(pool));
+                Eventually.until(
+                        () -> old.count("pg_locks where not granted and relation = 'email_outbox'::regclass") > 0);
+
+                old.execute("set lock_timeout = '10s'; update email_outbox set uncertain = true");
+                assertThat(upgrade).isNotDone();
+            }
+            upgrade.get(1, TimeUnit.MINUTES);
+        }
+        assertThat(old.tables()).contains("email_bounce");
     }
 }
