@@ -85,7 +85,7 @@ public final class Restore {
         transaction.execute(Scripts.read("db/restore/outbox.sql"));
         if (parts.contains(SchemaPart.BOOKPOST)) {
             SchemaPart.BOOKPOST.migrate(transaction);
-            transaction.execute("delete from member_token where purpose = 'SESSION'");
+            transaction.execute(Scripts.read("db/restore/bookpost.sql"));
         }
         transaction.execute("analyze " + Catalog.quoted(catalog.dataTables()));
         String uncertain = transaction

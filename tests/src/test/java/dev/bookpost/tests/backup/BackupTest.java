@@ -50,6 +50,9 @@ class BackupTest {
                 insert into teacher_substitution select resource_id, starts_at, ends_at, 'Park' from booking limit 1;
                 insert into staff_subscription select 'BOOKINGS', id from member;
                 insert into calendar_feed select id, sha256(email::bytea), id, 'MEMBER', '' from member;
+                insert into member_token (digest, member_id, purpose, about, expires_at)
+                    select sha256((email || purpose)::bytea), id, purpose, email, now() + '1h'
+                    from member, unnest(array['RESET', 'CONFIRM']) purpose;
                 create table "Their notes" as select 'not ours' as note
                 """);
         backup = directory.resolve("backup.gz");
@@ -70,12 +73,18 @@ class BackupTest {
         }
         for (String query : List.of(
                 "select (id, seq, payload, dead, log) from email_outbox",
-                "select digest from member_token where purpose <> 'SESSION'",
+                "select digest from member_token where purpose = 'UNSUBSCRIBE'",
                 "select (sequencename, last_value) from pg_sequences",
                 "select conname || pg_get_constraintdef(oid) from pg_constraint where contype = 'f'")) {
             assertThat(target.column(query)).containsExactlyInAnyOrderElementsOf(source.column(query));
         }
         assertThat(target.count("member_token where purpose = 'SESSION'")).isZero();
+        String links = "select digest from member_token where purpose in ('RESET', 'CONFIRM')";
+        String inQueuedEmail =
+                " and digest in (select sha256(value::bytea) from email_outbox, jsonb_each_text(payload) where key ilike '%token')";
+        assertThat(target.column(links))
+                .isNotEmpty()
+                .containsExactlyInAnyOrderElementsOf(source.column(links + inQueuedEmail));
         assertThat(target.count("email_outbox where not dead and failing_since < now() - interval '1 hour'"))
                 .isZero();
         assertThat(target.count("outbox_control where paused_since is not null"))
