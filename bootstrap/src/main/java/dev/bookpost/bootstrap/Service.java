@@ -10,6 +10,7 @@ import dev.bookpost.http.pages.InboxPages;
 import dev.bookpost.smtp.outbox.Relay.Security;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.UUID;
@@ -32,13 +33,14 @@ final class Service {
         if (!settings.check()) {
             return ExitCode.USAGE;
         }
+        boolean externalDatabase = settings.dbUrl != null;
         Service service = new Service(settings);
         Runtime.getRuntime().addShutdownHook(new Thread(service.running::close));
         if (settings.embedded) {
             service.embedDatabase(sample);
             service.embedKafka();
         }
-        service.loadSecretKey();
+        service.loadSecretKey(externalDatabase);
         service.choosePorts();
         if (settings.embedded) {
             settings.lacksMailServer = settings.smtpHost == null && !sample;
@@ -47,8 +49,11 @@ final class Service {
         return service.run();
     }
 
-    private void loadSecretKey() throws IOException {
+    private void loadSecretKey(boolean externalDatabase) throws IOException {
         if (settings.secretKey == null && (settings.embedded || Boolean.getBoolean("bookpost.packaged"))) {
+            if (externalDatabase && !Files.exists(SecretKeyFile.in(settings.dataDir))) {
+                SecretKeyFile.checkNewKeyIsSafe(settings);
+            }
             settings.secretKey = SecretKeyFile.readOrCreate(settings.dataDir);
             System.out.printf("The secret key is in %s. Keep a copy, and give every process the same key.%n",
                     SecretKeyFile.in(settings.dataDir).toAbsolutePath());

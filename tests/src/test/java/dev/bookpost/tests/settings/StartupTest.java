@@ -3,12 +3,16 @@ package dev.bookpost.tests.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.bootstrap.Cli;
+import dev.bookpost.persistence.outbox.AesPayloadCipher;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.database.Sql;
+import dev.bookpost.tests.delivery.MockProvider;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -76,6 +80,51 @@ class StartupTest {
                 "--mail-from=studio@mail.example",
                 "--public-url=http://localhost");
         assertThat(serve.failed(1)).contains("BOOKPOST_SECRET_KEY is not set", "Could not connect");
+    }
+
+    @Test
+    void a_mail_server_without_a_sender_address_warns() throws IOException {
+        assertThat(failedStart(Sql.emptyDatabase(), "--embedded", "--secret-key=" + "k".repeat(32)))
+                .contains("Set BOOKPOST_MAIL_FROM");
+    }
+
+    @Test
+    void no_key_is_generated_for_an_external_database_with_encrypted_emails() throws IOException {
+        Sql database = Sql.sampleDatabase();
+        database.execute("""
+                insert into email_outbox (kind, version, reference, recipient, locale, payload)
+                values ('test', 1, gen_random_uuid(), 'ann@mail.example', 'en', '%s')""".formatted(new AesPayloadCipher("original").encrypt("{\"token\": \"secret\"}")));
+
+        assertThat(failedStart(database, "--embedded", "--data-dir=" + directory))
+                .contains("original key");
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void a_package_with_an_external_database_generates_no_key_under_the_working_directory() throws IOException {
+        Path relative = Path.of("").toAbsolutePath().relativize(directory);
+        System.setProperty("bookpost.packaged", "true");
+        try {
+            assertThat(failedStart(Sql.emptyDatabase(), "--data-dir=" + relative, "--mail-from=studio@mail.example"))
+                    .contains("BOOKPOST_SECRET_KEY", "absolute");
+        } finally {
+            System.clearProperty("bookpost.packaged");
+        }
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    /** Returns the error output of a start that ends at the migration, if not earlier. */
+    private static String failedStart(Sql database, String... options) throws IOException {
+        try (MockProvider provider = new MockProvider()) {
+            List<String> arguments = new ArrayList<>(List.of(
+                    "serve",
+                    "--smtp-host=127.0.0.1",
+                    "--smtp-port=" + provider.relay().port(),
+                    "--public-url=http://localhost",
+                    "--db-migrate-url=" + database.url().replace("?", "_missing?")));
+            arguments.addAll(List.of(options));
+            return Cli.on(database.url(), arguments.toArray(String[]::new)).failed(1);
+        }
     }
 
     private static String startupOutput(Process service) throws IOException {
