@@ -24,6 +24,16 @@ record ThreadConnection(DataSource dataSource) {
                 && (!holder.isSynchronizedWithTransaction() || new JdbcTransactionCheck(dataSource).isActive());
     }
 
+    /** Whether another data source has a transaction too. Spring's thread state describes only the innermost one. */
+    boolean isNested() {
+        Object own = TransactionSynchronizationManager.getResource(dataSource);
+        return isManaged()
+                && TransactionSynchronizationManager.getResourceMap().entrySet().stream()
+                        .anyMatch(bound -> !bound.getValue().equals(own)
+                                && bound.getKey() instanceof DataSource other
+                                && new ThreadConnection(other).isManaged());
+    }
+
     /** Returns the managed connection if it is writable and a commit on it cannot include the application's work. */
     Optional<Connection> ifIdle() {
         if (!isManaged() || TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {

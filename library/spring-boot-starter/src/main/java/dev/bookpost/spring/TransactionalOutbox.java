@@ -2,6 +2,7 @@ package dev.bookpost.spring;
 
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.OutgoingEmail;
+import dev.bookpost.outbox.PostgresMailOutbox;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -62,10 +63,24 @@ public class TransactionalOutbox {
             throw new IllegalTransactionStateException("There is no transaction on the outbox's DataSource. Call this"
                     + " from a @Transactional method, so that the email commits with your other changes.");
         }
+        boolean mayCommit = !mayHaveOuterWrites();
         T result = Objects.requireNonNull(jdbc.execute(work));
         TransactionSynchronizationManager.registerSynchronization(
-                new WakeUp(DataSourceUtils.getConnection(dataSource)));
+                new WakeUp(DataSourceUtils.getConnection(dataSource), mayCommit));
         return result;
+    }
+
+    /** Spring does not say whose afterCommit callback is running. Uncommitted writes show that it is not ours. */
+    private boolean mayHaveOuterWrites() {
+        return threadConnection.isNested()
+                && (!(outbox instanceof PostgresMailOutbox)
+                        || jdbc.queryForObject("select pg_current_xact_id_if_assigned()::text", String.class) != null);
+    }
+
+    private boolean isReadOnly() {
+        return threadConnection.isNested()
+                ? Boolean.TRUE.equals(jdbc.execute(Connection::isReadOnly))
+                : TransactionSynchronizationManager.isCurrentTransactionReadOnly();
     }
 
     private static boolean isTransactionOpen() {
@@ -75,9 +90,7 @@ public class TransactionalOutbox {
 
     /** Existing code also sends outside transactions, in read-only ones and after a commit. Those commit at once. */
     void enqueueInCurrentOrNewTransaction(List<OutgoingEmail> emails) {
-        if (isTransactionOpen()
-                && !TransactionSynchronizationManager.isCurrentTransactionReadOnly()
-                && !isCommitted()) {
+        if (isTransactionOpen() && !isReadOnly() && !isCommitted()) {
             emails.forEach(this::enqueue);
             return;
         }
@@ -119,10 +132,12 @@ public class TransactionalOutbox {
     private final class WakeUp implements TransactionSynchronization {
 
         private final Connection connection;
+        private final boolean mayCommit;
         private boolean enqueuedBeforeCommit;
 
-        WakeUp(Connection connection) {
+        WakeUp(Connection connection, boolean mayCommit) {
             this.connection = connection;
+            this.mayCommit = mayCommit;
         }
 
         @Override
@@ -137,7 +152,7 @@ public class TransactionalOutbox {
             }
             try {
                 // Work done in an afterCommit callback is on the same connection, and nothing else would commit it.
-                if (!enqueuedBeforeCommit && !connection.getAutoCommit()) {
+                if (mayCommit && !enqueuedBeforeCommit && !connection.getAutoCommit()) {
                     connection.commit();
                 }
             } catch (SQLException e) {

@@ -10,10 +10,13 @@ import dev.bookpost.tests.Eventually;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
+import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.core.env.MapPropertySource;
@@ -129,6 +132,51 @@ class SpringStarterTest extends HostApplication {
         });
         assertThat(db.fetch("select id from bookpost.email")).hasSize(1);
         assertThat(db.fetch("select theirs from member where theirs = 'outer'")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void an_email_from_an_inner_transaction_on_another_data_source_follows_the_outer_one(
+            boolean readOnly, boolean commit) {
+        String member = UUID.randomUUID().toString();
+        TransactionTemplate other = new TransactionTemplate(new DataSourceTransactionManager(pool));
+        other.setReadOnly(readOnly);
+        transaction.executeWithoutResult(outer -> {
+            new JdbcTemplate(context.getBean(DataSource.class)).update("insert into member values (?)", member);
+            other.executeWithoutResult(inner -> {
+                if (readOnly) {
+                    sender.send(message(ANN));
+                } else {
+                    sendAfterCommit();
+                }
+            });
+            if (!commit) {
+                outer.setRollbackOnly();
+            }
+        });
+
+        assertThat(db.execute("delete from member where theirs = ?", member)).isEqualTo(commit ? 1 : 0);
+        assertThat(db.fetch("select id from bookpost.email")).hasSize(commit ? 1 : 0);
+    }
+
+    @Test
+    void emails_sent_after_our_commit_are_stored_inside_another_data_sources_transaction() {
+        new TransactionTemplate(new DataSourceTransactionManager(pool))
+                .executeWithoutResult(outer -> transaction.executeWithoutResult(inner -> {
+                    sendAfterCommit();
+                    sendAfterCommit();
+                }));
+
+        assertThat(db.fetch("select id from bookpost.email")).hasSize(2);
+    }
+
+    private void sendAfterCommit() {
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void afterCommit() {
+                sender.send(message(ANN));
+            }
+        });
     }
 
     /** This is when Spring calls a TransactionalEventListener. */
