@@ -6,29 +6,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ExitCode;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Parameters;
 
 /** The {@code backup} command. */
 @Command(
         name = "backup",
-        description = "Write a consistent snapshot of the database to a file. The service can keep running.")
+        description = "Write a consistent snapshot of the database to a new file. The service can keep running.")
 @NullMarked
-final class BackupCommand implements Callable<Integer> {
-
-    @Parameters(paramLabel = "FILE", description = "The file to create.")
-    Path file = Path.of("");
-
-    @Mixin
-    DatabaseSettings settings = new DatabaseSettings();
+final class BackupCommand extends BackupFileCommand {
 
     @Override
-    public Integer call() throws IOException, SQLException {
-        settings.refuseEmbeddedOutbox();
+    void run() throws IOException, SQLException {
         try (HikariDataSource pool = settings.open()) {
             System.out.printf("Backed up %,d rows to %s.%n", Backup.write(pool, file), file);
         }
@@ -37,6 +26,5 @@ final class BackupCommand implements Callable<Integer> {
                 "The backup does not contain the secret key (%s).%n",
                 Files.exists(keyFile) ? keyFile : "BOOKPOST_SECRET_KEY");
         System.out.println("Keep a copy of the key separately. Queued emails cannot be sent without it.");
-        return ExitCode.OK;
     }
 }

@@ -4,29 +4,17 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.db.backup.Restore;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ExitCode;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Parameters;
 
 /** The {@code restore} command. */
 @Command(name = "restore", description = "Restore a backup into an empty database, and leave the outbox paused.")
 @NullMarked
-final class RestoreCommand implements Callable<Integer> {
-
-    @Parameters(paramLabel = "FILE", description = "A file written by the backup command.")
-    Path file = Path.of("");
-
-    @Mixin
-    DatabaseSettings settings = new DatabaseSettings();
+final class RestoreCommand extends BackupFileCommand {
 
     @Override
-    public Integer call() throws IOException, SQLException {
-        settings.refuseEmbeddedOutbox();
+    void run() throws IOException, SQLException {
         if (Files.isRegularFile(file) || !Files.exists(file)) { // A pipe can be read only once.
             Restore.verify(file); // Fail before an embedded database is created.
         }
@@ -46,6 +34,5 @@ final class RestoreCommand implements Callable<Integer> {
                 + SecretKeyFile.in(settings.dataDir));
         System.out.println("  2. Review the queue: bookpost outbox list --state PENDING");
         System.out.println("  3. Resume sending: bookpost outbox resume");
-        return ExitCode.OK;
     }
 }
