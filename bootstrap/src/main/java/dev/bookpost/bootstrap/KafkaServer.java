@@ -33,9 +33,12 @@ public record KafkaServer(Process process, String address) implements AutoClosea
     private static final String END_WITH_PARENT = "trap '' HUP INT TERM; \"$@\" & cat; kill -9 $!";
 
     public static KafkaServer start(Path dataDir) throws IOException {
+        return start(dataDir, freeAddress(), "");
+    }
+
+    static KafkaServer start(Path dataDir, String address, String extraConfig) throws IOException {
         Path data = Files.createDirectories(dataDir.toAbsolutePath().resolve("kafka"));
-        String address = freeAddress();
-        Files.writeString(data.resolve("server.properties"), CONFIG.formatted(address, freeAddress()));
+        Files.writeString(data.resolve("server.properties"), CONFIG.formatted(address, freeAddress()) + extraConfig);
         Files.writeString(data.resolve("meta.properties"), IDS);
         URI classes = URI.create(KafkaServer.class.getProtectionDomain().getCodeSource().getLocation().toString());
         String libraries = Path.of(classes).resolveSibling("lib-kafka") + "/*:" + System.getProperty("java.class.path");
@@ -46,7 +49,7 @@ public record KafkaServer(Process process, String address) implements AutoClosea
         return new KafkaServer(broker.start(), address);
     }
 
-    private static String freeAddress() throws IOException {
+    static String freeAddress() throws IOException {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return "127.0.0.1:" + socket.getLocalPort();
         }

@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.TestDatabase;
+import dev.bookpost.tests.database.Sql;
 import dev.bookpost.tests.delivery.MockProvider;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -51,7 +53,32 @@ class ExamplesTest {
 
     @Test
     void plain_jdbc() throws IOException {
-        check(java("-cp", "jdbc/target/classes:jdbc/target/dependency/*", "example.jdbc.SignUp"), this::type);
+        check(jdbcExample(), this::type);
+    }
+
+    @Test
+    @Tag("full")
+    void an_application_killed_in_the_middle_of_a_send_loses_nothing() throws IOException {
+        CountDownLatch received = new CountDownLatch(1);
+        provider.script = (stage, argument) -> {
+            if (stage.equals("DOT") && received.getCount() > 0) {
+                received.countDown();
+                Thread.currentThread().join(); // never replies
+            }
+            return null;
+        };
+        ProcessBuilder application = jdbcExample();
+        start(application);
+        assertThat(type("ann@mail.example")).isTrue();
+        await(() -> received.getCount() == 0);
+        process.destroyForcibly().onExit().join();
+
+        Sql database = new Sql(url);
+        assertThat(database.column("select state from bookpost.email")).containsExactly("SENDING");
+        database.execute("update bookpost.email_outbox set next_attempt_at = now()"); // ends the lease
+        start(application);
+        await(() -> database.count("bookpost.email where state = 'SENT' and uncertain") == 1);
+        assertThat(provider.recipients()).containsExactly("ann@mail.example");
     }
 
     @Test
@@ -114,10 +141,7 @@ class ExamplesTest {
     }
 
     private void check(ProcessBuilder application, SignUp signUp) throws IOException {
-        process = application
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("log").toFile())
-                .start();
+        start(application);
         try (var db = DSL.using(url)) {
             assertThat(signUp.succeeds("ann@mail.example")).isTrue();
             assertThat(signUp.succeeds("ann@mail.example")).as("a duplicate").isFalse();
@@ -137,6 +161,17 @@ class ExamplesTest {
             await(() -> db.fetch("select id from bookpost.email_outbox").isEmpty());
         }
         assertThat(provider.recipients()).containsExactly("ann@mail.example", "bob@mail.example");
+    }
+
+    private void start(ProcessBuilder application) throws IOException {
+        process = application
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("log").toFile())
+                .start();
+    }
+
+    private ProcessBuilder jdbcExample() {
+        return java("-cp", "jdbc/target/classes:jdbc/target/dependency/*", "example.jdbc.SignUp");
     }
 
     private ProcessBuilder java(String... arguments) {
