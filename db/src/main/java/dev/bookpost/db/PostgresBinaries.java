@@ -44,7 +44,7 @@ final class PostgresBinaries {
 
     /** Returns the {@code bin} directory, after unpacking the programs unless the cache has a complete copy. */
     static synchronized Path unpackInto(Path cache) throws IOException {
-        Path home = cache.toAbsolutePath().resolve(archiveChecksum());
+        Path home = cache.toRealPath().resolve(archiveChecksum()); // The extractor rejects paths with "." or "..".
         // The file count exposes an interrupted run, and files that a cleaner of /tmp has removed.
         Path fileCount = Path.of(home + ".count");
         try (FileChannel lock =
