@@ -54,7 +54,7 @@ final class OutboxCommands {
             printJson(stats);
             return;
         }
-        System.out.printf("waiting    %,d, of which %,d are due%n", stats.pending(), stats.due());
+        System.out.printf("waiting    %,d (%,d due)%n", stats.pending(), stats.due());
         System.out.printf("in flight  %,d%n", stats.sending());
         System.out.printf("in Kafka   %,d%n", stats.published());
         System.out.printf("dead       %,d%n", stats.dead());
