@@ -85,7 +85,9 @@ final class CommandErrors {
         for (Throwable cause = error; cause != null; cause = cause.getCause()) {
             if (cause instanceof SQLException sql && isQueryOnOldSchema(error, sql)) {
                 return List.of(
-                        "The database schema is missing or out of date. Check BOOKPOST_DB_URL, then run: bookpost migrate");
+                        "The database schema is missing or out of date. Check BOOKPOST_DB_URL.",
+                        "For an outbox in another application's database, also set BOOKPOST_OUTBOX_SCHEMA (usually to bookpost).",
+                        "If the settings are correct, run: bookpost migrate");
             }
         }
         return List.of(

@@ -7,6 +7,7 @@ import dev.bookpost.application.desk.Mails;
 import dev.bookpost.application.desk.Mails.Requeued;
 import dev.bookpost.bootstrap.legacy.LegacyValues;
 import dev.bookpost.domain.Page;
+import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.EmailAddress;
@@ -103,7 +104,8 @@ final class OutboxCommands {
             System.out.print(text);
             return;
         }
-        TrackedMail mail = call(mails -> mails.story(SHELL, id).mail());
+        TrackedMail mail = call(mails -> mails.transactions().call(tx -> tx.mailDesk().find(id)))
+                .orElseThrow(Refusal::notFound);
         if (json) {
             printJson(StaffMailJson.of(mail));
         } else {
@@ -174,10 +176,14 @@ final class OutboxCommands {
 
     @Command(description = "Allow emails to a suppressed address again.")
     void lift(@Parameters(paramLabel = "ADDRESS") EmailAddress address) throws IOException {
-        call(mails -> {
-            mails.liftSuppression(SHELL, address.value());
-            return null;
-        });
+        try {
+            call(mails -> {
+                mails.liftSuppression(SHELL, address.value());
+                return null;
+            });
+        } catch (Refusal notFound) {
+            throw new IOException(address.value() + " is not suppressed. See: bookpost outbox suppressions", notFound);
+        }
         System.out.println(address.value() + " is no longer suppressed.");
     }
 

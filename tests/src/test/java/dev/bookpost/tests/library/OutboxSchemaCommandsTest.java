@@ -1,0 +1,38 @@
+package dev.bookpost.tests.library;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bookpost.bootstrap.Cli;
+import dev.bookpost.tests.database.Sql;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Commands on a schema that only the library has migrated, so that it has no account tables. */
+@Tag("slow")
+class OutboxSchemaCommandsTest {
+
+    private final Sql database = Sql.emptyDatabase();
+
+    private Cli run(String... arguments) {
+        return Cli.run(Map.of("BOOKPOST_DB_URL", database.url(), "BOOKPOST_OUTBOX_SCHEMA", "bookpost"), arguments);
+    }
+
+    @Test
+    void an_email_can_be_shown_requeued_and_discarded() {
+        run("migrate").succeeded();
+        String id = database.value("""
+                insert into bookpost.email_outbox (kind, version, reference, recipient, locale, payload, dead, reason)
+                values ('test', 1, gen_random_uuid(), 'ann@mail.example', 'en', '{}', true, 'REFUSED') returning id""");
+
+        assertThat(run("outbox", "show", id).succeeded()).contains("DEAD");
+        assertThat(run("outbox", "requeue", id).succeeded()).contains("PENDING");
+        assertThat(run("outbox", "discard", id).succeeded()).contains("DISCARDED");
+        assertThat(run("outbox", "lift", "ann@mail.example").failed(1)).contains("is not suppressed");
+    }
+
+    @Test
+    void a_missing_schema_names_the_setting() {
+        assertThat(Cli.on(database.url(), "outbox", "list").failed(1)).contains("BOOKPOST_OUTBOX_SCHEMA");
+    }
+}
