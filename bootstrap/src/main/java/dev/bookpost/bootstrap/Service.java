@@ -120,11 +120,11 @@ final class Service {
     }
 
     private int run() throws InterruptedException {
-        if (settings.secretKey == null) {
+        if (settings.secretKey == null && settings.outboxSchema == null) {
             System.err.println("bookpost: BOOKPOST_SECRET_KEY is not set, so anyone who can read the database can use"
                     + " the password reset links in queued emails. Generate a key with: openssl rand -hex 32");
         }
-        if (settings.lacksMailServer) {
+        if (settings.lacksMailServer && settings.embedded) {
             System.err.println("bookpost: " + Settings.NO_MAIL_SERVER);
         }
         TimeZoneData timeZones = TimeZoneData.installed();
@@ -132,7 +132,9 @@ final class Service {
         running.add(new Bookpost(settings, inbox));
         System.out.printf("%nTime zones: tzdb %s%n", timeZones.version());
         System.out.printf("PostgreSQL at %s%n", DatabaseUrl.parse(settings.dbUrl).orElseThrow().address());
-        System.out.printf("SMTP relay at %s%n", settings.relay());
+        if (!settings.lacksMailServer || settings.embedded) {
+            System.out.printf("SMTP relay at %s%n", settings.relay());
+        }
         if (settings.useKafka()) {
             System.out.printf("Kafka at %s%n", settings.kafkaBootstrap);
         }

@@ -184,6 +184,7 @@ public final class Settings extends DatabaseSettings {
         }
         publicUrl = requireNonNullElse(publicUrl, "http://localhost:" + httpPort);
         if (roles.equals(Set.of(ProcessRole.HTTP))) {
+            lacksMailServer = smtpHost == null;
             smtpHost = requireNonNullElse(smtpHost, "localhost");
             mailFrom = requireNonNullElse(mailFrom, new EmailAddress("preview@localhost.localdomain"));
         }
@@ -200,7 +201,8 @@ public final class Settings extends DatabaseSettings {
 
     RelayCheck relayCheck() {
         if (lacksMailServer) { // the inbox would accept the test email, and the operator would think that sending works
-            return recipient -> new RelayCheck.Result(RelayCheck.Finding.OTHER, new Reply(0, NO_MAIL_SERVER));
+            Reply reply = new Reply(0, embedded ? NO_MAIL_SERVER : "BOOKPOST_SMTP_HOST is not set.");
+            return recipient -> new RelayCheck.Result(RelayCheck.Finding.NOT_CONFIGURED, reply);
         }
         return new SmtpRelayCheck(relay(), mailFrom, outboxSendDeadline, delivery.smtpOptions(this));
     }

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.RelayCheck;
+import java.io.IOException;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine.Mixin;
 
 class TestInboxTest {
 
@@ -15,7 +18,22 @@ class TestInboxTest {
 
         RelayCheck.Result result = settings.relayCheck().run(new EmailAddress("ann@mail.example"));
 
-        assertThat(result.finding()).isNotEqualTo(RelayCheck.Finding.WORKS);
+        assertThat(result.finding()).isEqualTo(RelayCheck.Finding.NOT_CONFIGURED);
         assertThat(result.reply().text()).contains("BOOKPOST_SMTP_HOST");
+    }
+
+    @Test
+    void a_console_for_an_embedded_outbox_does_not_guess_a_mail_server() throws IOException {
+        Serve command = new Serve();
+        Main.parser(command, SettingsSource.read(Map.of()))
+                .parseArgs("--db-url=postgres://localhost/shop", "--outbox-schema=bookpost", "--roles=http");
+
+        assertThat(command.settings.check()).isTrue();
+        assertThat(command.settings.lacksMailServer).isTrue();
+    }
+
+    static class Serve {
+        @Mixin
+        Settings settings = new Settings();
     }
 }

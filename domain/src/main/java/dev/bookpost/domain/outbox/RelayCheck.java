@@ -21,7 +21,9 @@ public interface RelayCheck {
         /** The server is greylisting, or one of its lookups failed. */
         DEFERRED,
         /** The OAuth token endpoint could not be reached, or is overloaded. */
-        OAUTH_UNAVAILABLE
+        OAUTH_UNAVAILABLE,
+        /** No mail server is configured. */
+        NOT_CONFIGURED
     }
 
     record Result(Finding finding, Reply reply) {}
