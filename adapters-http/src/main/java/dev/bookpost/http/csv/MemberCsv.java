@@ -49,6 +49,7 @@ public final class MemberCsv {
         header = CsvHeader.find(text);
         columns = header.columns();
         CsvLine.read(text, header.delimiter(), errors, this::add);
+        sheet().checkDuplicates(errors);
         errors.refuse();
     }
     /** Reads an upload, refusing one that is too large. */

@@ -30,30 +30,35 @@ final class ImportMatcher {
     private final ImportErrors errors = new ImportErrors();
     private final Map<EmailAddress, Member> byEmail = new HashMap<>();
     private final Map<String, List<Member>> byNameAndPhone;
-    private final Map<String, ImportRow> distinctRows = new LinkedHashMap<>();
+    private final Map<String, ImportRow> distinctRows;
     private final Set<UUID> matched = new HashSet<>();
 
     ImportMatcher(MemberImport.Sheet sheet, List<Member> members) {
         this.sheet = sheet;
         members.forEach(member -> byEmail.put(member.email(), member));
-        sheet.rows().forEach(this::addUnlessDuplicate);
+        distinctRows = distinctRows(sheet, errors);
         byNameAndPhone = members.stream()
                 .filter(member -> !distinctRows.containsKey(member.email().value()))
                 .collect(Collectors.groupingBy(member -> identity(member.name(), member.phone())));
     }
 
-    private void addUnlessDuplicate(ImportRow row) {
-        String identity = identity(row.name(), row.phone());
-        ImportRow earlier = distinctRows.putIfAbsent(
-                row.email() == null ? identity : row.email().value(), row);
-        if (earlier == null) {
-            return;
+    /** Drops repeated rows, and reports those that might be different people. */
+    static Map<String, ImportRow> distinctRows(MemberImport.Sheet sheet, ImportErrors errors) {
+        Map<String, ImportRow> distinct = new LinkedHashMap<>();
+        for (ImportRow row : sheet.rows()) {
+            String identity = identity(row.name(), row.phone());
+            ImportRow earlier = distinct.putIfAbsent(
+                    row.email() == null ? identity : row.email().value(), row);
+            if (earlier == null) {
+                continue;
+            }
+            if (!identity.equals(identity(earlier.name(), earlier.phone()))) {
+                errors.add(row.line(), sheet.emailColumn(), "fault.csv.shared", earlier.line());
+            } else if (row.email() == null && row.phone().isEmpty()) {
+                errors.add(row.line(), sheet.nameColumn(), "fault.csv.namesake", row.name());
+            }
         }
-        if (!identity.equals(identity(earlier.name(), earlier.phone()))) {
-            errors.add(row.line(), sheet.emailColumn(), "fault.csv.shared", earlier.line());
-        } else if (row.email() == null && row.phone().isEmpty()) {
-            errors.add(row.line(), sheet.nameColumn(), "fault.csv.namesake", row.name());
-        }
+        return distinct;
     }
 
     MemberImport.Outcome match(Locale defaultLocale, ZoneId zone) {

@@ -31,7 +31,13 @@ public record MemberImport(Transactions transactions, Clock clock) {
             String phone,
             @Nullable Locale locale) {}
     /** The lines of a file, with the column numbers to name in errors. */
-    public record Sheet(List<ImportRow> rows, int nameColumn, int emailColumn) {}
+    public record Sheet(List<ImportRow> rows, int nameColumn, int emailColumn) {
+
+        /** Adds the errors that only show when rows are compared with each other. */
+        public void checkDuplicates(ImportErrors errors) {
+            ImportMatcher.distinctRows(this, errors);
+        }
+    }
     /** A member before and after the import. */
     public record Update(Member before, Member after) {}
     /** What an import did, or would do. */

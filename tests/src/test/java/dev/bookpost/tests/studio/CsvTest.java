@@ -120,4 +120,12 @@ class CsvTest extends StudioFixture {
                 .extracting(MemberImport.ImportRow::name)
                 .containsExactly(name);
     }
+
+    @Test
+    void invalid_and_shared_addresses_are_reported_together() {
+        assertThat(upload("", "name,email\nA,a@x.example\nB,nonsense\nC,a@x.example")
+                        .json()
+                        .findValuesAsText("field"))
+                .containsExactly("line 3, column 2", "line 4, column 2");
+    }
 }
