@@ -37,11 +37,16 @@ record MailText(
     String plain() {
         String top = state + (about == null ? "" : ": " + about) + "\n" + String.join(", ", headline);
         String list = facts.entrySet().stream()
-                .map(fact -> fact.getKey() + ": " + fact.getValue().replace("\n", ", "))
+                .map(fact -> fact.getKey() + ": " + plainValue(fact.getValue()))
                 .collect(joining("\n"));
         String signature = String.join("\n", "-- ", studio.name(), studio.contact(), why)
                 + (unsubscribe == null ? "" : "\n" + texts.get("mail.unsubscribe") + ": " + unsubscribe);
         String said = String.join("\n\n", words.paragraphs());
         return String.join("\n\n", top, said, list, button + ":\n" + link, signature);
+    }
+
+    /** A place and its address fit on one line. Longer values, such as a list of dates, keep their lines. */
+    private static String plainValue(String value) {
+        return value.replace("\n", value.lines().count() > 2 ? "\n  " : ", ");
     }
 }

@@ -98,9 +98,7 @@ record MailTexts(String publicUrl) {
         if (calendarMethod(kind, booking) == CalendarMethod.REQUEST) {
             facts.put(texts.get("mail.calendar"), texts.get("mail.attached"));
         }
-        // To the second, so that the reader can tell which of two emails is the later one.
-        ZonedDateTime setAt = state.fixedAt().atZone(times.zone());
-        String when = texts.get("day.time", times.format("day.year", setAt), times.format("clock.exact", setAt));
+        String when = exactTime(state.fixedAt(), texts, times);
         if (state.cancelledBy() == null) {
             facts.put(texts.get("mail.status." + state.status()), when);
         } else {
@@ -135,13 +133,34 @@ record MailTexts(String publicUrl) {
         };
         String title = texts.get(kind + ".title");
         MailWords words = new MailWords(
-                title + ": " + times.dayAndClock(first.start()), texts.get(kind + ".text", notice.detail()), "");
-        String dates = notice.slots().stream().map(times::dayAndSpan).collect(Collectors.joining("\n"));
+                title + ": " + times.dayAndClock(first.start()), texts.get(kind + ".text", notice.detail()),
+                texts.has(kind + ".more") ? texts.get(kind + ".more") : "");
         return new MailText(
                 texts, notice.studio(), look, words, notice.resource(), title,
                 List.of(times.format("day.headline", first.start().atZone(notice.zone())), times.span(first)),
                 notice.resource(), texts.get(kind + ".button"), publicUrl + notice.path(),
-                Map.of(texts.get("mail.when"), dates + "\n" + texts.get("zone", times.place())),
+                facts(kind, notice, texts, times),
                 texts.get(BookingMails.isForStaff(kind) ? "mail.why.subscribed" : "mail.why.booking"), null);
+    }
+
+    private static Map<String, String> facts(String kind, Notice notice, Texts texts, Times times) {
+        Map<String, String> facts = new LinkedHashMap<>();
+        String dates = notice.slots().stream().map(times::dayAndSpan).collect(Collectors.joining("\n"));
+        facts.put(texts.get("mail.when"), dates + "\n" + texts.get("zone", times.place()));
+        if (notice.statusFixedAt() != null) {
+            String label = switch (kind) {
+                case Notice.SERIES_REQUESTED -> "mail.status.PENDING";
+                case Notice.SERIES_CANCELLED -> "mail.cancelled";
+                default -> "mail.status.CONFIRMED";
+            };
+            facts.put(texts.get(label), exactTime(notice.statusFixedAt(), texts, times));
+        }
+        return facts;
+    }
+
+    /** Includes the seconds, so that the reader can tell which of two emails is the later one. */
+    private static String exactTime(Instant moment, Texts texts, Times times) {
+        ZonedDateTime local = moment.atZone(times.zone());
+        return texts.get("day.time", times.format("day.year", local), times.format("clock.exact", local));
     }
 }

@@ -11,7 +11,11 @@ public sealed interface BookingEvent {
     Booking booking();
 
     /** A booking was made. The front desk can choose not to email the member. */
-    record Created(Booking booking, boolean notifyMember) implements BookingEvent {}
+    record Created(Booking booking, boolean notifyMember, boolean fromWaitlist) implements BookingEvent {
+        public Created(Booking booking, boolean notifyMember) {
+            this(booking, notifyMember, false);
+        }
+    }
 
     /** A booking got a new time, and possibly a new status with it. */
     record Moved(Booking before, Booking booking) implements BookingEvent {}
@@ -26,7 +30,7 @@ public sealed interface BookingEvent {
     default BookingEvent withDetails(BookingDetails details) {
         Booking changed = booking().withDetails(details);
         return switch (this) {
-            case Created created -> new Created(changed, created.notifyMember());
+            case Created created -> new Created(changed, created.notifyMember(), created.fromWaitlist());
             case Moved moved -> new Moved(moved.before(), changed);
             case StatusChanged status -> new StatusChanged(status.before(), changed, status.notifyMember());
             case Erased ignored -> new Erased(changed);

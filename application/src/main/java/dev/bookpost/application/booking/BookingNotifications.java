@@ -30,7 +30,7 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
         switch (event) {
             case BookingEvent.Created created -> {
                 if (created.notifyMember()) {
-                    announce(locks, created.booking(), null);
+                    announce(locks, created, null);
                 } else if (isPending(created.booking())
                         && !created.booking().details().offered()) {
                     requestApproval(locks, created.booking());
@@ -41,7 +41,7 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
                 // A pending request was never added to a calendar, so there is no old time to replace.
                 announce(
                         locks,
-                        moved.booking(),
+                        moved,
                         isPending(moved.before()) ? null : moved.before().slot());
             }
             case BookingEvent.StatusChanged changed -> {
@@ -57,7 +57,7 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
                         locks.tx().outbox().add(BookingMails.requestCancelled(booking, resource, member));
                     }
                 } else {
-                    announce(locks, booking, null);
+                    announce(locks, changed, null);
                 }
             }
             case BookingEvent.Erased erased ->
@@ -67,7 +67,8 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
         }
     }
 
-    private void announce(BookingLocks locks, Booking booking, @Nullable Slot movedFrom) {
+    private void announce(BookingLocks locks, BookingEvent event, @Nullable Slot movedFrom) {
+        Booking booking = event.booking();
         Transaction tx = locks.tx();
         Resource resource = locks.resource(booking.resourceId());
         Member member = locks.member(booking.memberId());
@@ -77,7 +78,8 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
                         .issue(member, Token.Purpose.CONFIRM, member.email().value(), clock.instant())
                 : null;
         if (member.hasEmail()) {
-            tx.outbox().add(BookingMails.about(booking, movedFrom, resource, member, confirmation));
+            boolean fromWaitlist = event instanceof BookingEvent.Created created && created.fromWaitlist();
+            tx.outbox().add(BookingMails.about(booking, movedFrom, resource, member, confirmation, fromWaitlist));
         }
         if (isPending(booking) && !needsAddress) {
             requestApproval(locks, booking);

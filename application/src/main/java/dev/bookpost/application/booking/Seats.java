@@ -64,13 +64,24 @@ public final class Seats {
                 ? BookingState.confirmed(lifecycle.now())
                 : Approvals.stateFor(locks.resource(resourceId), slot, lifecycle.now());
     }
-    /** Books a request that passed {@link #objectionTo}. Offers and series send their own emails to the member. */
+    /** Books a request that passed {@link #objectionTo}. The caller emails the member. */
     public Booking take(SeatRequest request, String note, BookingState state, BookingDetails details) {
+        return lifecycle.apply(locks, new BookingEvent.Created(newBooking(request, note, state, details), false));
+    }
+
+    /** Books a request that passed {@link #objectionTo}, and tells the member that it came from the waitlist. */
+    public Booking takeFromWaitlist(SeatRequest request, String note) {
+        BookingState state = initialState(request.actor(), request.resourceId(), request.slot());
+        return lifecycle.apply(
+                locks, new BookingEvent.Created(newBooking(request, note, state, BookingDetails.NONE), true, true));
+    }
+
+    private Booking newBooking(SeatRequest request, String note, BookingState state, BookingDetails details) {
         UUID id = UUID.randomUUID();
         int unit = lifecycle
                 .findUnit(locks, request.resourceId(), request.slot(), id)
                 .orElseThrow();
-        Booking booking = new Booking(
+        return new Booking(
                 id,
                 request.resourceId(),
                 unit,
@@ -82,8 +93,6 @@ public final class Seats {
                 0,
                 lifecycle.now(),
                 details);
-        return lifecycle.apply(
-                locks, new BookingEvent.Created(booking, !details.offered() && details.seriesId() == null));
     }
     /** Changes the status of a locked booking and emails the member. */
     public Booking changeStatus(Booking booking, BookingState next) {

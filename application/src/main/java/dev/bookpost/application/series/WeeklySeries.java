@@ -145,7 +145,13 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
         List<Slot> slots = dates.stream().map(Booking::slot).toList();
         // Sharing a group keeps a cancellation from overtaking the confirmation.
         String group = requireNonNull(first.details().seriesId()).toString();
-        new Notice.Draft(kind, first.id(), locks.resource(first.resourceId()), slots, "/bookings")
+        new Notice.Draft(
+                        kind,
+                        first.id(),
+                        locks.resource(first.resourceId()),
+                        slots,
+                        "/bookings",
+                        first.state().fixedAt())
                 .send(locks.tx().outbox(), locks.member(first.memberId()), reason, group);
     }
 }

@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -130,6 +131,34 @@ public record Timetable(Transactions transactions, BookingLifecycle lifecycle, C
                         .isPresent())
                 .toList();
     }
+    /** A time that still has bookings although it is closed or no longer in the opening hours. */
+    public record OffScheduleTime(Resource resource, Slot slot, int bookings) {}
+
+    /** Returns the upcoming times in a period whose bookings staff have yet to move or cancel. */
+    public List<OffScheduleTime> offScheduleTimes(Member reader, Slot period) {
+        Access.toRead(reader);
+        Instant now = clock.instant();
+        return transactions.call(tx -> {
+            Map<UUID, Map<Slot, List<Booking>>> upcoming = tx
+                    .bookings()
+                    .withMembers(new Filter(null, null, null, period.start(), period.end()))
+                    .keySet()
+                    .stream()
+                    .filter(booking -> booking.isAhead(now) && !booking.isRunning(now))
+                    .collect(Collectors.groupingBy(Booking::resourceId, Collectors.groupingBy(Booking::slot)));
+            return tx.resources().all().stream()
+                    .flatMap(resource -> upcoming.getOrDefault(resource.id(), Map.of()).entrySet().stream()
+                            .map(time -> new OffScheduleTime(
+                                    resource, time.getKey(), time.getValue().size())))
+                    .filter(time -> time.resource()
+                            .rules()
+                            .objectionTo(time.slot(), now, BookingWindow.OVERRIDDEN)
+                            .isPresent())
+                    .sorted(Comparator.comparing(time -> time.slot().start()))
+                    .toList();
+        });
+    }
+
     /** Sets the teacher of one date and emails the booked members. A blank name restores the regular teacher. */
     public void substitute(Member actor, UUID resourceId, Slot slot, String typedName) {
         Access.toRunDesk(actor);

@@ -121,11 +121,7 @@ public record WaitlistPromotion(Clock clock) implements BookingListener {
         Resource resource = locks.resource(entry.resourceId());
         Instant now = clock.instant();
         if (now.isBefore(resource.freeCancelUntil(entry.slot()))) {
-            seats.take(
-                    request,
-                    entry.note(),
-                    seats.initialState(request.actor(), resource.id(), entry.slot()),
-                    BookingDetails.NONE);
+            seats.takeFromWaitlist(request, entry.note());
             return;
         }
         Instant until =

@@ -67,6 +67,12 @@ public final class BookingMails {
      * @param confirmation with which the member gets it; null: the studio decides, or has decided
      */
     public static NewMail about(Booking booking, Slot before, Resource resource, Member member, Token confirmation) {
+        return about(booking, before, resource, member, confirmation, false);
+    }
+
+    /** The same, and says so if the member got the seat from the waitlist. */
+    public static NewMail about(
+            Booking booking, Slot before, Resource resource, Member member, Token confirmation, boolean fromWaitlist) {
         String kind = switch (booking.state().status()) {
             case PENDING -> RECEIVED;
             case CONFIRMED -> before == null ? CONFIRMED : CHANGED;
@@ -77,7 +83,7 @@ public final class BookingMails {
         Instant dayAfter = booking.state().fixedAt().plus(A_DAY); // a request can fail when its time has begun
         return new NewMail(
                 kind, booking.id(), booking.id().toString(), member.email(), member.locale(),
-                contents(kind, booking, resource, member, before, confirmation), null,
+                contents(kind, booking, resource, member, before, confirmation, fromWaitlist), null,
                 kind.equals(FAILED) && dayAfter.isAfter(end) ? dayAfter : end);
     }
 
@@ -85,7 +91,7 @@ public final class BookingMails {
     public static NewMail requestCancelled(Booking booking, Resource resource, Member member) {
         return new NewMail(
                 CANCELLED, booking.id(), booking.id().toString(), member.email(), member.locale(),
-                contents(CANCELLED, booking, resource, member, null, null).withoutCalendarEntry(), null,
+                contents(CANCELLED, booking, resource, member, null, null, false).withoutCalendarEntry(), null,
                 booking.slot().end());
     }
 
@@ -93,7 +99,7 @@ public final class BookingMails {
     public static NewMail reminder(Booking booking, Resource resource, Member member, Token unsubscribe) {
         return new NewMail(
                 REMINDER, booking.id(), null, member.email(), member.locale(),
-                contents(REMINDER, booking, resource, member, null, unsubscribe),
+                contents(REMINDER, booking, resource, member, null, unsubscribe, false),
                 booking.slot().start().minus(resource.reminderLead()), booking.slot().start()).asBulk();
     }
 
@@ -132,18 +138,29 @@ public final class BookingMails {
     }
 
     private static Contents contents(
-            String kind, Booking booking, Resource resource, Member member, Slot before, Token token) {
+            String kind, Booking booking, Resource resource, Member member, Slot before, Token token,
+            boolean fromWaitlist) {
         Locale locale = member.locale();
         BookingState state = booking.state();
         Object cause = state.failure() != null ? state.failure() : state.cancelledBy();
         String text = kind.equals(RECEIVED) && token != null ? TO_CONFIRM : kind;
         MailWords words = resource.studio().words(cause == null ? text : text + "." + cause, locale);
+        Texts texts = new Texts(locale);
+        if (fromWaitlist) {
+            words = words.withRemark(texts.get("waitlist.promoted"));
+        }
+        if (booking.details().cancelledLate()) {
+            words = words.withRemark(texts.get("mail.cancelled.late"));
+            if (booking.details().passId() != null) {
+                words = words.withRemark(texts.get("cancel.charged"));
+            }
+        }
         if (state.cancelledBy() == Actor.MEMBER) {
             state = BookingState.cancelled(Actor.MEMBER, null, state.fixedAt()); // a stranger may have typed the reason
         }
         boolean named = member.emailConfirmed();
         return new Contents(
-                resource.studio().letterhead(locale), named ? words : words.nameless(new Texts(locale)),
+                resource.studio().letterhead(locale), named ? words : words.nameless(texts),
                 booking.id(), booking.revision(), state, named ? member.name() : null, resource.name().in(locale),
                 resource.location().in(locale), resource.rules().zone(), member.zone(), booking.slot(), before,
                 resource.freeCancelUntil(booking), token == null ? null : token.text());

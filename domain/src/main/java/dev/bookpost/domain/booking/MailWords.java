@@ -51,6 +51,11 @@ public record MailWords(String subject, String first, String second) {
                 .replace("{name}", texts.get("mail.nameless")));
     }
 
+    /** Adds a sentence to the first paragraph, which the studio may have rewritten. */
+    MailWords withRemark(String sentence) {
+        return new MailWords(subject, first + " " + sentence, second);
+    }
+
     private MailWords map(UnaryOperator<String> change) {
         return new MailWords(change.apply(subject), change.apply(first), change.apply(second));
     }

@@ -7,6 +7,7 @@ import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.NewMail;
 import dev.bookpost.domain.outbox.Outbox;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
@@ -20,10 +21,17 @@ import org.jspecify.annotations.Nullable;
  * @param slots the times that it is about; the first is the headline
  * @param detail the one value that this kind's text mentions, such as a teacher's name
  * @param path where the button leads
+ * @param statusFixedAt when the dates of a series got their status; null for other kinds
  */
 @NullMarked
 public record Notice(
-        Studio.Letterhead studio, String resource, ZoneId zone, List<Slot> slots, String detail, String path) {
+        Studio.Letterhead studio,
+        String resource,
+        ZoneId zone,
+        List<Slot> slots,
+        String detail,
+        String path,
+        @Nullable Instant statusFixedAt) {
     public static final String WAITLIST_OFFER = "waitlist-offer";
     public static final String WAITLIST_ENDED = "waitlist-ended";
     public static final String SERIES_BOOKED = "series-booked";
@@ -34,7 +42,18 @@ public record Notice(
     public static final String STAFF_LATE_CANCELLATION = "staff-late-cancellation";
     public static final String STAFF_LATE_MOVE = "staff-late-move";
     /** A notice that has no recipient yet. The reference is a booking or member, so that erasure finds the email. */
-    public record Draft(String kind, UUID reference, Resource resource, List<Slot> slots, String path) {
+    public record Draft(
+            String kind,
+            UUID reference,
+            Resource resource,
+            List<Slot> slots,
+            String path,
+            @Nullable Instant statusFixedAt) {
+
+        public Draft(String kind, UUID reference, Resource resource, List<Slot> slots, String path) {
+            this(kind, reference, resource, slots, path, null);
+        }
+
         public static Draft about(String kind, Booking booking, Resource resource) {
             return new Draft(kind, booking.id(), resource, List.of(booking.slot()), "/bookings/" + booking.id());
         }
@@ -55,7 +74,8 @@ public record Notice(
                     resource.rules().zone(),
                     slots,
                     detail,
-                    path);
+                    path,
+                    statusFixedAt);
 
             outbox.add(new NewMail(
                     kind,
