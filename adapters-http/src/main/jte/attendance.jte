@@ -17,6 +17,7 @@
     @endif
     @if(booking.details().canBeWaived())
       <button class="small-btn" name="mark" value="waive">${page.text("attendance.waive")}</button>
+      <span class="soft small">${page.text("attendance.waive.text")}</span>
     @endif
   </form>
 @endif

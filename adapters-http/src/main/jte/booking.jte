@@ -53,8 +53,8 @@
       </div>
       @if(own)
         <p>${page.text("booking." + booked.look() + cause, state.holdUntil() == null ? "" : times.moment(state.holdUntil(), page.now()))}</p>
-      @elseif(booked.look() == Look.WAITING)
-        <p>${page.text("schedule.answer", times.moment(state.holdUntil(), page.now()))}</p>
+      @elseif(booked.look() == Look.WAITING || booked.look() == Look.OFFERED)
+        <p>${booked.deadlineText()}</p>
       @endif
       @template.attendance(booked = booked, target = base + "/bookings/" + id)
       @if(booked.canBeApproved())
@@ -69,7 +69,7 @@
             <a class="btn go" href="${base}/bookings/${id}/calendar.ics">@template.icon(name = "cal")${page.text("booking.calendar")}</a>
           @endif
           @if(booked.canBeMoved())
-            <a class="btn" href="${booked.moveLink()}">${page.text("booking.move")}</a>
+            @template.movelink(booked = booked, css = "btn")
           @endif
           @if(booked.canChangeEnd())
           <a class="btn" href="${base}/bookings/${id}/end">${page.text("booking.end")}</a>

@@ -14,6 +14,10 @@
   @template.problem(form = form)
   @if(form.has("classList"))<input type="hidden" name="classList" value="1">@endif
   @if(form.has("weekly"))<input type="hidden" name="weekly" value="1">@endif
+  @if(day.isJoiningWaitlist())<input type="hidden" name="waitlist" value="1">@endif
+  @if(day.withoutPass().isPresent())
+    <p><a href="${page.link(day.withoutPass().get())}">${page.text("pass.issue")}: ${day.withoutPass().get().name()}</a></p>
+  @endif
   @if(day.offersWaitlist())<div><button name="waitlist" value="1">${page.text("waitlist.add")}</button></div>@endif
   @if(form.fault("again") != null)
     <div class="panel wait line" role="alert">
@@ -66,7 +70,7 @@
   @endif
   <label class="check"><input type="checkbox" name="confirm" value="1" checked="${form.refusal() == null || !form.typed("confirm").isEmpty()}">${page.text("schedule.confirm")}</label>
   <div class="line">
-    <button class="go">${page.text("schedule.book")}</button>
+    <button class="go">${page.text(day.isJoiningWaitlist() ? "waitlist.add" : "schedule.book")}</button>
     @if(form.fault("who") != null || form.fields().containsKey("email"))
       <button name="walkIn" value="1">${page.text("schedule.walkIn")}</button>
     @endif

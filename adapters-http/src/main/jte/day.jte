@@ -24,14 +24,14 @@
     </div>
     <section class="stack" id="requests">
       @if(!day.requests().isEmpty())
-        <h2>${page.text("schedule.requests", day.requests().size())}</h2>
+        <h2>${day.requestsTitle()}</h2>
         <div class="cards">
           @for(var request : day.requests())
             !{var booking = request.booking();}
             <div class="panel wait stack">
               <div><h3><a id="request-${booking.id().toString()}" href="${base}/bookings/${booking.id().toString()}">${page.name(request.member())}</a></h3><p>${times.near(booking.slot().start(), page.now())}<br>${page.text(request.resource().name())}, ${page.text("minutes", booking.slot().length().toMinutes())}</p>
-                @if(booking.details().offered())@template.state(booked = request, css = "small")@endif
-                <p class="soft small">@if(!booking.note().isEmpty())“${booking.note()}”<br>@endif${page.text("schedule.answer", times.moment(booking.state().holdUntil(), page.now()))}</p></div>
+                @if(booking.details().offered())@template.state(booked = request, css = "small")<p>${request.member().phone()}</p>@endif
+                <p class="soft small">@if(!booking.note().isEmpty())“${booking.note()}”<br>@endif${request.deadlineText()}</p></div>
               @if(request.canBeApproved())
                 @template.decide(booked = request, query = "?day=" + date)
               @endif

@@ -5,7 +5,7 @@
 !{var id = booked.booking().id().toString();}
 !{var action = page.base() + "/bookings/" + id + "/decide" + query;}
 <div class="line">
-  <form method="post" action="${action}"><input type="hidden" name="revision" value="${booked.booking().revision()}"><button class="go" id="approve-${id}" name="approve" value="1">${page.text("booking.approve")}</button></form>
+  <form method="post" action="${action}"><input type="hidden" name="revision" value="${booked.booking().revision()}"><button class="go" id="approve-${id}" name="approve" value="1">${page.text(booked.booking().details().offered() ? "waitlist.offer.accept" : "booking.approve")}</button></form>
   <details id="reject-${id}" hx-preserve open="${booked.form().fault("reason") != null}"><summary class="btn" id="answer-${id}">${page.text("booking.reject")}</summary>
     <form class="stack" method="post" action="${action}">
       <input type="hidden" name="revision" value="${booked.booking().revision()}">

@@ -39,8 +39,7 @@
                   @if(page.runsDesk() && booked.canBeChanged())
                     <div class="line end row-links">
                       @if(booked.canBeMoved())
-                        <a href="${booked.moveLink()}"
-                            aria-label="${page.text("booking.move")}: ${page.name(booked.member())}">${page.text("booking.move")}</a>
+                        @template.movelink(booked = booked, label = page.text("booking.move") + ": " + page.name(booked.member()))
                       @endif
                       <a href="${page.base()}/bookings/${booking.id().toString()}/cancel"
                           aria-label="${page.text("booking.cancel.CONFIRMED")}: ${page.name(booked.member())}">${page.text("booking.cancel.CONFIRMED")}</a>

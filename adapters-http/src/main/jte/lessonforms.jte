@@ -13,7 +13,9 @@
     <input type="hidden" name="classList" value="1">
     @template.input(form = form, id = "who", label = page.text("schedule.who"))
     <div class="line">
-      @if(group.isFull())
+      @if(group.isFull() && !group.isWaitlistOpen())
+        <p>${page.text("waitlist.closed")}</p>
+      @elseif(group.isFull())
         <button class="go" name="waitlist" value="1">${page.text("waitlist.add")}</button>
       @else
         <button class="go">${page.text("group.add")}</button>

@@ -54,7 +54,7 @@
         <p class="panel wait" role="alert">${outdated}</p>
       @elseif(!form.faults().isEmpty())
         <div class="panel bad line" role="alert"><p><strong>${page.text("settings.unsaved")}</strong> ${page.text("settings.correct", form.faults().size())}</p>
-          @for(var field : form.faults().keySet())
+          @for(var field : form.invalidFields())
             !{var label = page.text("setting." + field);}
             <a href="#${field}">${field.startsWith("hours.") ? page.text("setting.hours", label) : label}</a>
           @endfor

@@ -16,6 +16,13 @@
       @for(var day : view.days())
         <section class="stack tight">
           <h3>${times.format("day.column", day)}</h3>
+          @for(var time : view.offScheduleOn(day))
+            <a class="lesson wait" href="${page.base()}${ClassListPage.path(time.resource().id(), time.slot())}">
+              <strong>${times.span(time.slot())}</strong>
+              <span>${page.text(time.resource().name())}</span>
+              <b>${page.text("timetable.offSchedule", time.bookings())}</b>
+            </a>
+          @endfor
           @for(var lesson : view.on(day))
             <a class="lesson ${view.tone(lesson)}" href="${view.link(lesson)}">
               <strong>${times.span(lesson.slot())}</strong>

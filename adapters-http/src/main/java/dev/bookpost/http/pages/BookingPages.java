@@ -101,6 +101,12 @@ public record BookingPages(Pages pages) {
             return look != Look.OFFERED && (page().runsDesk() || !unproved);
         }
 
+        /** Tells staff who has to answer a pending booking, and by when. */
+        String deadlineText() {
+            String until = times().moment(booking.state().holdUntil(), page().now());
+            return page().text(look == Look.OFFERED ? "waitlist.offer.until" : "schedule.answer", until);
+        }
+
         boolean isLate() {
             return resource.isLateToChange(booking, page().now());
         }
@@ -111,10 +117,12 @@ public record BookingPages(Pages pages) {
         }
 
         /** Staff skip the confirmation page, which only has warnings for members. */
-        String moveLink() {
-            LocalDate day = LocalDate.ofInstant(booking.slot().start(), resource.rules().zone());
-            return page().base() + "/resources/" + resource.id() + "?move=" + booking.id() + "&day=" + day
-                    + (page().runsDesk() ? "&direct=1" : "");
+        boolean movesDirectly() {
+            return page().runsDesk();
+        }
+
+        LocalDate day() {
+            return LocalDate.ofInstant(booking.slot().start(), resource.rules().zone());
         }
 
         String classLink() {

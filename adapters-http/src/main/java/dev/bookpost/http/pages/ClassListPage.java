@@ -58,6 +58,11 @@ record ClassListPage(Pages pages) {
             return resource != null && new Overlaps(taken).peak(span) >= resource.capacity();
         }
 
+        boolean isWaitlistOpen() {
+            return resource != null
+                    && resource.rules().objectionTo(span, form.page().now()).isEmpty();
+        }
+
         String startValue() {
             return new LocalTimeField("start", form.page().studio().zone()).write(span.start());
         }

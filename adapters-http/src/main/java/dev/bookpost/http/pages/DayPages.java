@@ -48,7 +48,20 @@ public record DayPages(Pages pages) {
     record Day(
             Form form, LocalDate date, List<Instant> hours, List<Agenda> agendas, List<Booked> requests,
             List<Member> callers,
-            Optional<Member> chosen) {
+            Optional<Member> chosen, Optional<Member> withoutPass) {
+
+        String requestsTitle() {
+            Page page = form.page();
+            long approvals = requests.stream().filter(request -> request.look() != Look.OFFERED).count();
+            return page.join(
+                    approvals == 0 ? "" : page.text("schedule.requests", approvals),
+                    approvals == requests.size() ? "" : page.text("waitlist.offers"));
+        }
+
+        /** Whether the form came back only to ask who should join the waitlist. */
+        boolean isJoiningWaitlist() {
+            return form.has("waitlist") && !form.faults().isEmpty();
+        }
 
         boolean offersWaitlist() {
             return form.refusal() != null && form.refusal().code() == Refusal.Code.SLOT_TAKEN;
@@ -107,7 +120,7 @@ public record DayPages(Pages pages) {
                 .filter(booked -> booked.look() == Look.WAITING || booked.look() == Look.OFFERED)
                 .toList();
         DeskForm desk = new DeskForm(pages.useCases(), reader, form);
-        return new Day(form, date, hours, agendas, requests, desk.suggestions(), desk.chosen());
+        return new Day(form, date, hours, agendas, requests, desk.suggestions(), desk.chosen(), desk.withoutPass());
     }
 
     private List<Booked> booked(Form form, Member reader, Filter filter) {

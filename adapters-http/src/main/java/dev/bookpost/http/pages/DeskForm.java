@@ -49,6 +49,15 @@ record DeskForm(UseCases useCases, Member operator, Form form) {
                 : Optional.empty();
     }
 
+    /** Returns the member who was just refused for lack of a pass. */
+    Optional<Member> withoutPass() {
+        if (form.refusal() == null || form.refusal().code() != Code.PASS_REQUIRED) {
+            return Optional.empty();
+        }
+        List<Member> found = search(form.typed(form.has("email") ? "email" : form.has("walkIn") ? "name" : "who"));
+        return chosen().or(() -> found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty());
+    }
+
     private Booking book(UUID resourceId, Slot slot) {
         boolean sendConfirmation = !form.typed("confirm").isEmpty();
         Wish request = new Wish(resourceId, member().id(), slot, "", form.key(), sendConfirmation);

@@ -4,10 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.bookpost.application.member.Profile;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.booking.OpeningHours;
 import dev.bookpost.http.Json;
 import dev.bookpost.http.Problem;
 import io.javalin.http.Context;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -94,6 +96,13 @@ record Form(Page page, Map<String, List<String>> fields, Refusal refusal) {
             case IDEMPOTENCY_CONFLICT -> Map.of("key", "fault.key");
             default -> refusal.faults();
         };
+    }
+
+    /** Returns the fields that have an error, with opening hours last and in weekday order. */
+    List<String> invalidFields() {
+        return faults().keySet().stream()
+                .sorted(Comparator.comparingInt(field -> OpeningHours.DAYS.indexOf(field.replace("hours.", ""))))
+                .toList();
     }
 
     boolean has(String field) {

@@ -38,6 +38,7 @@ import java.util.stream.Stream;
 /** What all pages share: the visitor's session and language, and the templates. */
 public record Pages(UseCases useCases, HttpSettings settings, LimitedMembers limited) {
 
+    private static final String HTML = "text/html; charset=utf-8";
     private static final String SESSION = "session";
     private static final String LANGUAGE = "language";
     private static final Duration YEAR = Duration.ofDays(365);
@@ -81,7 +82,7 @@ public record Pages(UseCases useCases, HttpSettings settings, LimitedMembers lim
 
     /** Mails bring their own styles, and strangers have a hand in them: nothing in this answer can run. */
     void showMail(Context ctx, Page page, String html) {
-        ctx.html(html.replace("cid:logo", page.logo()));
+        ctx.contentType(HTML).result(html.replace("cid:logo", page.logo()));
         ctx.header(
                 "Content-Security-Policy",
                 "sandbox allow-popups allow-same-origin; " // preview.js writes into it
@@ -105,7 +106,7 @@ public record Pages(UseCases useCases, HttpSettings settings, LimitedMembers lim
     void render(Context ctx, String template, Record model) {
         StringOutput html = new StringOutput();
         TEMPLATES.render(template, model, html);
-        ctx.html(html.toString());
+        ctx.contentType(HTML).result(html.toString());
     }
 
     Page page(Context ctx) {

@@ -1,12 +1,12 @@
 package dev.bookpost.http.pages;
 
 import dev.bookpost.application.member.Access;
+import dev.bookpost.application.timetable.Timetable;
 import dev.bookpost.application.timetable.Timetable.Lesson;
 import dev.bookpost.domain.booking.Slot;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.time.LocalDate;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
@@ -15,17 +15,25 @@ import org.jspecify.annotations.Nullable;
 /** The week's classes. Members book from it, and staff open class lists. */
 @NullMarked
 record TimetablePages(Pages pages) {
-    record View(Page page, LocalDate first, List<Lesson> lessons) {
+    record View(Page page, LocalDate first, List<Lesson> lessons, List<Timetable.OffScheduleTime> offSchedule) {
         List<LocalDate> days() {
             return first.datesUntil(first.plusWeeks(1)).toList();
         }
 
         List<Lesson> on(LocalDate day) {
-            ZoneId zone = page.studio().zone();
             return lessons.stream()
-                    .filter(lesson ->
-                            LocalDate.ofInstant(lesson.slot().start(), zone).equals(day))
+                    .filter(lesson -> startsOn(lesson.slot(), day))
                     .toList();
+        }
+
+        List<Timetable.OffScheduleTime> offScheduleOn(LocalDate day) {
+            return offSchedule.stream()
+                    .filter(time -> startsOn(time.slot(), day))
+                    .toList();
+        }
+
+        private boolean startsOn(Slot slot, LocalDate day) {
+            return LocalDate.ofInstant(slot.start(), page.studio().zone()).equals(day);
         }
 
         @Nullable
@@ -55,7 +63,7 @@ record TimetablePages(Pages pages) {
             if (page.isOfStudio()) {
                 return page.join(
                         page.text(
-                                "schedule.places",
+                                "timetable.booked",
                                 lesson.booked(),
                                 lesson.resource().capacity()),
                         lesson.waiting() == 0 ? "" : page.text("waitlist.count", lesson.waiting()),
@@ -81,9 +89,10 @@ record TimetablePages(Pages pages) {
 
     private void show(Context ctx, Page page) {
         LocalDate first = ctx.queryParamAsClass("week", LocalDate.class).getOrDefault(page.today());
-        pages.render(
-                ctx,
-                "timetable.jte",
-                new View(page, first, pages.useCases().timetable().week(first)));
+        Timetable timetable = pages.useCases().timetable();
+        Slot week = Slot.ofDays(first, first.plusWeeks(1), page.studio().zone());
+        List<Timetable.OffScheduleTime> offSchedule =
+                page.isOfStudio() ? timetable.offScheduleTimes(pages.member(page), week) : List.of();
+        pages.render(ctx, "timetable.jte", new View(page, first, timetable.week(first), offSchedule));
     }
 }
