@@ -2,13 +2,23 @@ package dev.bookpost.tests.delivery;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.icegreen.greenmail.util.GreenMail;
+import com.icegreen.greenmail.util.GreenMailUtil;
+import com.icegreen.greenmail.util.ServerSetupTest;
+import dev.bookpost.domain.outbox.BounceReport;
+import dev.bookpost.domain.outbox.BounceSource;
 import dev.bookpost.domain.outbox.MailFlow;
+import dev.bookpost.smtp.outbox.ImapBounceSource;
 import dev.bookpost.smtp.outbox.OAuthTokens;
 import dev.bookpost.smtp.outbox.Relay;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import java.io.IOException;
+import java.time.Clock;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -79,6 +89,31 @@ class OAuthTest extends OutboxFixture {
             assertThat(db.fetch("select log, last_error from email, outbox_dispatcher")
                             .formatCSV())
                     .doesNotContain("access-1", credentials("access-1"));
+        }
+    }
+
+    @Test
+    void a_token_that_the_imap_server_rejects_is_replaced_on_the_next_read() throws IOException {
+        GreenMail server = new GreenMail(ServerSetupTest.IMAP.dynamicPort());
+        server.start();
+        try (MockEndpoint endpoint = endpoint(3_600)) {
+            server.setUser(SENDER.value(), "studio", "access-2")
+                    .deliver(GreenMailUtil.newMimeMessage(Reports.bounce("ann@mail.example", "failed", "5.1.1", "")));
+            Relay account = new Relay("127.0.0.1", server.getImap().getPort(), Relay.Security.NONE, "studio", null);
+            SmtpOptions options =
+                    SmtpOptions.DEFAULT.withOAuth(OAuthTokens.refreshToken(endpoint.url(), "id", "secret", "refresh"));
+            BounceSource mailbox = new ImapBounceSource(account, "INBOX", options, Clock.systemUTC());
+            List<BounceReport> reports = new ArrayList<>();
+
+            assertThatThrownBy(() -> mailbox.read(reports::add))
+                    .isInstanceOf(IOException.class)
+                    .hasMessageNotContaining("access-1");
+            mailbox.read(reports::add);
+
+            assertThat(reports).extracting(BounceReport::recipient).containsExactly("ann@mail.example");
+            assertThat(endpoint.requests).hasSize(2);
+        } finally {
+            server.stop();
         }
     }
 }
