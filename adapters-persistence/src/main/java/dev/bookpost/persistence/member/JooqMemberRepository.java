@@ -56,7 +56,7 @@ public record JooqMemberRepository(DSLContext db) implements MemberRepository {
     @Override
     public void setPassword(Member member, String passwordHash) {
         db.update(MEMBER).set(MEMBER.PASSWORD_HASH, passwordHash).where(MEMBER.ID.eq(member.id())).execute();
-        // Whoever knew the old password may have created a feed.
+        // Someone who knew the old password may have created a feed.
         db.deleteFrom(CALENDAR_FEED).where(CALENDAR_FEED.OWNER_ID.eq(member.id())).execute();
     }
 

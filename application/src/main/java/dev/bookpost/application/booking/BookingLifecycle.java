@@ -56,7 +56,6 @@ public final class BookingLifecycle {
         BookingLocks locks = new BookingLocks(tx, this);
         locks.lockResources(bookings.stream().map(Booking::resourceId));
         lockWithWaiting(locks, bookings.stream().map(Booking::memberId));
-        lockWithWaiting(locks, Stream.empty());
         return locks;
     }
 
@@ -100,6 +99,7 @@ public final class BookingLifecycle {
         // The member may have booked another resource while we waited. That rare lock is out of order; if it
         // deadlocks, the transaction is retried.
         locks.lockResources(bookedResources(tx, memberId));
+        lockWithWaiting(locks, Stream.empty());
         return locks;
     }
 
