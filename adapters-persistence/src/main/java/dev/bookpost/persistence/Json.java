@@ -20,7 +20,11 @@ public final class Json {
     private Json() {}
 
     public static JSONB write(Object value) {
-        return JSONB.valueOf(MAPPER.valueToTree(value).toString());
+        try {
+            return JSONB.valueOf(MAPPER.writeValueAsString(value));
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException(e);
+        }
     }
 
     public static <T> T read(JSONB json, TypeReference<T> type) {

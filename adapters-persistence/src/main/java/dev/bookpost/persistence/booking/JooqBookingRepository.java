@@ -1,5 +1,6 @@
 package dev.bookpost.persistence.booking;
 
+import static dev.bookpost.persistence.booking.BookingQueries.IS_LIVE;
 import static dev.bookpost.persistence.generated.Tables.*;
 import static org.jooq.impl.DSL.*;
 
@@ -23,6 +24,8 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.text.Typed;
 import dev.bookpost.domain.timetable.SubstitutionRepository;
 import dev.bookpost.persistence.generated.tables.records.BookingRecord;
+import dev.bookpost.persistence.jdbc.ResultRow;
+import dev.bookpost.persistence.jdbc.SqlTemplate;
 import dev.bookpost.persistence.member.JooqMemberRepository;
 import dev.bookpost.persistence.studio.FeatureRepositories;
 import java.time.Instant;
@@ -32,17 +35,16 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 
 public record JooqBookingRepository(DSLContext db) implements BookingRepository {
 
-    private static final Condition IS_LIVE = BOOKING.STATUS.in(Status.PENDING.name(), Status.CONFIRMED.name());
-
     @Override
     public void add(Booking booking, Resource resource) {
-        db.executeInsert(toRow(booking, resource.rules().withBreak(booking.slot()).end()));
+        BookingQueries.INSERT.on(db).bind(toRow(booking, resource.rules().withBreak(booking.slot()).end())).execute();
     }
 
     @Override
@@ -57,7 +59,7 @@ public record JooqBookingRepository(DSLContext db) implements BookingRepository 
 
     @Override
     public Optional<Booking> find(UUID id) {
-        return db.fetchOptional(BOOKING, BOOKING.ID.eq(id)).map(JooqBookingRepository::toBooking);
+        return BookingQueries.FIND.on(db).bind(BOOKING.ID, id).fetchFirst(JooqBookingRepository::readBooking);
     }
 
     @Override
@@ -93,12 +95,10 @@ public record JooqBookingRepository(DSLContext db) implements BookingRepository 
 
     @Override
     public List<Booking> findAhead(UUID memberId, Instant now) {
-        return db.selectFrom(BOOKING)
-                .where(BOOKING.MEMBER_ID.eq(memberId))
-                .and(IS_LIVE)
-                .and(BOOKING.ENDS_AT.gt(now))
-                .orderBy(BOOKING.STARTS_AT, BOOKING.ID)
-                .fetch(JooqBookingRepository::toBooking);
+        return BookingQueries.UPCOMING_OF_MEMBER.on(db)
+                .bind(BOOKING.MEMBER_ID, memberId)
+                .bind(BookingQueries.NOW, now)
+                .fetch(JooqBookingRepository::readBooking);
     }
 
     @Override
@@ -120,13 +120,12 @@ public record JooqBookingRepository(DSLContext db) implements BookingRepository 
 
     @Override
     public List<Booking> findOverdue(UUID resourceId, Instant now, int limit) {
-        return db.selectFrom(BOOKING)
-                .where(BOOKING.STATUS.eq(DSL.inline(Status.PENDING.name())))
-                .and(BOOKING.HOLD_UNTIL.le(now))
-                .and(isNullOr(resourceId, BOOKING.RESOURCE_ID::eq))
-                .orderBy(BOOKING.HOLD_UNTIL)
-                .limit(limit)
-                .fetch(JooqBookingRepository::toBooking);
+        SqlTemplate query = resourceId == null ? BookingQueries.OVERDUE : BookingQueries.OVERDUE_OF_RESOURCE;
+        return query.on(db)
+                .bind(BOOKING.RESOURCE_ID, resourceId)
+                .bind(BookingQueries.NOW, now)
+                .bind(BookingQueries.LIMIT, limit)
+                .fetch(JooqBookingRepository::readBooking);
     }
 
     @Override
@@ -202,15 +201,14 @@ public record JooqBookingRepository(DSLContext db) implements BookingRepository 
 
     @Override
     public List<Occupancy> occupancies(List<Resource> resources, Slot span) {
-        Map<UUID, List<Taken>> taken = db
-                .select(BOOKING.ID, BOOKING.UNIT, BOOKING.STARTS_AT, BOOKING.FREE_AGAIN_AT, BOOKING.RESOURCE_ID)
-                .from(BOOKING)
-                .where(BOOKING.RESOURCE_ID.in(resources.stream().map(Resource::id).toList()))
-                .and(IS_LIVE)
-                .and(BOOKING.FREE_AGAIN_AT.gt(span.start()))
-                .and(BOOKING.STARTS_AT.lt(span.end()))
-                .fetchGroups(BOOKING.RESOURCE_ID,
-                        row -> new Taken(row.value1(), row.value2(), new Slot(row.value3(), row.value4())));
+        Map<UUID, List<Taken>> taken = BookingQueries.TAKEN.on(db)
+                .bind(BookingQueries.RESOURCE_IDS, resources.stream().map(Resource::id).toArray(UUID[]::new))
+                .bind(BookingQueries.FROM, span.start())
+                .bind(BookingQueries.TO, span.end())
+                .fetch(row -> Map.entry(row.get(BOOKING.RESOURCE_ID), readTaken(row)))
+                .stream()
+                .collect(Collectors.groupingBy(
+                        Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
         boolean anyShared = resources.stream().anyMatch(resource -> resource.requirements().isShared());
         SharedSchedule shared = anyShared ? sharedSchedule(span) : SharedSchedule.EMPTY;
         return resources.stream()
@@ -247,6 +245,15 @@ public record JooqBookingRepository(DSLContext db) implements BookingRepository 
                 booking.revision(), state.fixedAt(), booking.createdAt(),
                 details.seriesId(), details.passId(), details.offered(), Objects.toString(details.attendance(), null),
                 details.movedLate(), details.cancelledLate(), details.waived());
+    }
+
+    private static Taken readTaken(ResultRow row) {
+        Slot slot = new Slot(row.get(BOOKING.STARTS_AT), row.get(BOOKING.FREE_AGAIN_AT));
+        return new Taken(row.get(BOOKING.ID), row.get(BOOKING.UNIT), slot);
+    }
+
+    private static Booking readBooking(ResultRow row) {
+        return toBooking(row.into(new BookingRecord()));
     }
 
     private static Booking toBooking(BookingRecord row) {

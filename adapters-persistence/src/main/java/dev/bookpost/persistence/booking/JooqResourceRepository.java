@@ -38,14 +38,12 @@ import org.jooq.JSONB;
 import org.jooq.Record;
 import org.jooq.ResultQuery;
 import org.jooq.SelectConditionStep;
-import org.jooq.impl.DSL;
 
 public record JooqResourceRepository(DSLContext db) implements ResourceRepository {
 
     private static final TypeReference<Map<String, String>> TEXTS = new TypeReference<>() {};
     private static final TypeReference<List<Closure>> CLOSURES = new TypeReference<>() {};
     private static final TypeReference<Map<String, MailWords>> WORDS = new TypeReference<>() {};
-    private static final Condition IS_SHARED = RESOURCE.TEACHER.ne(DSL.inline("")).or(RESOURCE.ROOM.ne(DSL.inline("")));
 
     @Override
     public Studio studio() {
@@ -104,15 +102,13 @@ public record JooqResourceRepository(DSLContext db) implements ResourceRepositor
     /** A substitute can connect any two resources, so all that name a teacher or room are locked together. */
     @Override
     public List<Resource> lockWithShared(Collection<UUID> ids) {
-        Condition wanted = RESOURCE.ID.in(ids);
-        return resources(wanted.or(IS_SHARED.andExists(DSL.selectOne().from(RESOURCE).where(wanted, IS_SHARED))))
-                .orderBy(RESOURCE.ID)
-                .forNoKeyUpdate().of(RESOURCE)
-                .fetch(JooqResourceRepository::toResource);
+        return BookingQueries.LOCK_RESOURCES.on(db)
+                .bind(BookingQueries.RESOURCE_IDS, ids.toArray(UUID[]::new))
+                .fetch(row -> toResource(row.into(new ResourceRecord()), row.into(new StudioRecord())));
     }
 
     List<Resource> shared() {
-        return resources(IS_SHARED).fetch(JooqResourceRepository::toResource);
+        return resources(BookingQueries.IS_SHARED).fetch(JooqResourceRepository::toResource);
     }
 
     @Override
@@ -151,13 +147,16 @@ public record JooqResourceRepository(DSLContext db) implements ResourceRepositor
     }
 
     private static Resource toResource(Record resourceAndStudio) {
-        ResourceRecord row = resourceAndStudio.into(RESOURCE);
+        return toResource(resourceAndStudio.into(RESOURCE), resourceAndStudio.into(STUDIO));
+    }
+
+    private static Resource toResource(ResourceRecord row, StudioRecord studio) {
         TimeRules rules = new TimeRules(
                 ZoneId.of(row.getTimeZone()), new OpeningHours(Json.read(row.getHours(), TEXTS)),
                 Json.read(row.getClosures(), CLOSURES), List.of(row.getLengths()),
                 row.getEveryMinutes(), row.getBreakMinutes(), row.getNoticeHours(), row.getHorizonDays());
         return new Resource(
-                row.getId(), toStudio(resourceAndStudio.into(STUDIO)), text(row.getNames()), text(row.getSection()),
+                row.getId(), toStudio(studio), text(row.getNames()), text(row.getSection()),
                 text(row.getDescriptions()), text(row.getLocations()), row.getCapacity(), row.getFreeCancelHours(),
                 Approval.valueOf(row.getApproval()), Duration.ofSeconds(row.getHoldTime()),
                 Duration.ofSeconds(row.getReminderLead()), row.getArchived(), row.getMaxPerMember(), rules,

@@ -1,13 +1,16 @@
 package dev.bookpost.persistence.jdbc;
 
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Objects;
+import org.jooq.DSLContext;
 import org.jooq.ExecuteContext;
 import org.jooq.ExecuteListener;
+import org.jooq.ExecuteListenerProvider;
 import org.jooq.ExecuteType;
 import org.jooq.exception.DataAccessException;
 import org.jooq.tools.jdbc.DefaultPreparedStatement;
@@ -22,6 +25,18 @@ final class TransactionSettings implements ExecuteListener {
 
     TransactionSettings(List<String> commands) {
         this.commands = commands;
+    }
+
+    /** Prepares a statement that jOOQ does not run, with the SET commands if it is the first of its transaction. */
+    static PreparedStatement prepare(DSLContext db, Connection connection, String sql) throws SQLException {
+        for (ExecuteListenerProvider provider : db.configuration().executeListenerProviders()) {
+            if (provider.provide() instanceof TransactionSettings settings && !settings.sent) {
+                settings.sent = true;
+                String prefixed = String.join("; ", settings.commands) + "; " + sql;
+                return new PrefixedStatement(connection.prepareStatement(prefixed), settings.commands.size());
+            }
+        }
+        return connection.prepareStatement(sql);
     }
 
     @Override

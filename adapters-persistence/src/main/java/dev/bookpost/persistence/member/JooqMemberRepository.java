@@ -1,6 +1,9 @@
 package dev.bookpost.persistence.member;
 
 import static dev.bookpost.persistence.generated.Tables.*;
+import static dev.bookpost.persistence.jdbc.SqlTemplate.SQL;
+import static dev.bookpost.persistence.jdbc.SqlTemplate.parameter;
+import static dev.bookpost.persistence.jdbc.SqlTemplate.parameters;
 import static org.jooq.Records.mapping;
 import static org.jooq.impl.DSL.*;
 
@@ -15,6 +18,7 @@ import dev.bookpost.domain.member.Token.Purpose;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.persistence.generated.tables.records.MemberRecord;
 import dev.bookpost.persistence.generated.tables.records.MemberTokenRecord;
+import dev.bookpost.persistence.jdbc.SqlTemplate;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Arrays;
@@ -31,6 +35,20 @@ import org.jooq.impl.DSL;
 public record JooqMemberRepository(DSLContext db) implements MemberRepository {
 
     private static final int MOST_TOKENS = 20;
+    private static final SqlTemplate LOCK = new SqlTemplate(SQL.selectFrom(MEMBER)
+            .where(MEMBER.ID.eq(parameter(MEMBER.ID)))
+            .and(MEMBER.NAME.ne("")) // erased
+            .forNoKeyUpdate());
+    private static final SqlTemplate INSERT_TOKEN = new SqlTemplate(SQL.insertInto(MEMBER_TOKEN).set(parameters(
+            MEMBER_TOKEN.DIGEST, MEMBER_TOKEN.MEMBER_ID, MEMBER_TOKEN.PURPOSE, MEMBER_TOKEN.ABOUT,
+            MEMBER_TOKEN.EXPIRES_AT)));
+    private static final SqlTemplate FIND_BY_TOKEN = new SqlTemplate(SQL.select(MEMBER.fields())
+            .select(MEMBER_TOKEN.ABOUT)
+            .from(MEMBER)
+            .join(MEMBER_TOKEN).on(MEMBER_TOKEN.MEMBER_ID.eq(MEMBER.ID))
+            .where(MEMBER_TOKEN.DIGEST.eq(parameter(MEMBER_TOKEN.DIGEST)))
+            .and(MEMBER_TOKEN.PURPOSE.eq(parameter(MEMBER_TOKEN.PURPOSE)))
+            .and(MEMBER_TOKEN.EXPIRES_AT.gt(parameter(MEMBER_TOKEN.EXPIRES_AT))));
 
     @Override
     public boolean add(Member member, String passwordHash) {
@@ -67,11 +85,7 @@ public record JooqMemberRepository(DSLContext db) implements MemberRepository {
 
     @Override
     public Optional<Member> lock(UUID id) {
-        return db.selectFrom(MEMBER)
-                .where(MEMBER.ID.eq(id))
-                .and(MEMBER.NAME.ne("")) // erased
-                .forNoKeyUpdate()
-                .fetchOptional(JooqMemberRepository::toMember);
+        return LOCK.on(db).bind(MEMBER.ID, id).fetchFirst(row -> toMember(row.into(new MemberRecord())));
     }
 
     @Override
@@ -137,8 +151,10 @@ public record JooqMemberRepository(DSLContext db) implements MemberRepository {
     @Override
     public Token issue(Member member, Purpose purpose, String about, Instant now) {
         Token token = Token.of(purpose, now);
-        db.executeInsert(new MemberTokenRecord(
-                Token.digest(token.text()), member.id(), purpose.name(), about, null, token.expiresAt()));
+        INSERT_TOKEN.on(db)
+                .bind(new MemberTokenRecord(
+                        Token.digest(token.text()), member.id(), purpose.name(), about, null, token.expiresAt()))
+                .execute();
         if (purpose != Purpose.UNSUBSCRIBE) { // of which each reminder has one
             db.deleteFrom(MEMBER_TOKEN)
                     .where(MEMBER_TOKEN.DIGEST.in(select(MEMBER_TOKEN.DIGEST)
@@ -174,14 +190,12 @@ public record JooqMemberRepository(DSLContext db) implements MemberRepository {
 
     @Override
     public Optional<Proof> findProof(Purpose purpose, String token, Instant now) {
-        return db.select()
-                .from(MEMBER)
-                .join(MEMBER_TOKEN).on(MEMBER_TOKEN.MEMBER_ID.eq(MEMBER.ID))
-                .where(MEMBER_TOKEN.DIGEST.eq(Token.digest(token)))
-                .and(MEMBER_TOKEN.PURPOSE.eq(purpose.name()))
-                .and(MEMBER_TOKEN.EXPIRES_AT.gt(now))
-                .fetchOptional(row -> new Proof(
-                        toMember(row.into(MEMBER)),
+        return FIND_BY_TOKEN.on(db)
+                .bind(MEMBER_TOKEN.DIGEST, Token.digest(token))
+                .bind(MEMBER_TOKEN.PURPOSE, purpose.name())
+                .bind(MEMBER_TOKEN.EXPIRES_AT, now)
+                .fetchFirst(row -> new Proof(
+                        toMember(row.into(new MemberRecord())),
                         purpose == Purpose.CONFIRM ? new EmailAddress(row.get(MEMBER_TOKEN.ABOUT)) : null));
     }
 

@@ -2,14 +2,17 @@ package dev.bookpost.persistence.outbox;
 
 import static dev.bookpost.persistence.generated.tables.EmailOutbox.EMAIL_OUTBOX;
 
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.persistence.jdbc.ResultRow;
+import dev.bookpost.persistence.jdbc.SqlTemplate;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import org.jooq.Condition;
-import org.jooq.Record;
-import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -24,35 +27,41 @@ public final class ClaimCursor {
 
     private static final long RESTART_AFTER = TimeUnit.MILLISECONDS.toNanos(500);
 
-    private record Position(Condition after, long startedAt) {}
+    /** A place in the index of due emails. */
+    record Position(OffsetDateTime time, long seq) {
 
-    /** Urgent and bulk emails are searched separately. */
-    private final Map<Boolean, Position> byBulk = new ConcurrentHashMap<>();
+        /** The driver sends this time as minus infinity. */
+        static final Position START = new Position(OffsetDateTime.MIN, Long.MIN_VALUE);
 
-    /** Runs the query, which locks up to {@code limit} rows that match a condition, in the order of the due index. */
-    List<Record> next(boolean bulk, int limit, Function<Condition, List<Record>> query) {
-        Condition ofPriority = bulk
-                ? DSL.condition(EMAIL_OUTBOX.BULK)
-                : DSL.condition(EMAIL_OUTBOX.BULK).not();
-        Position position = byBulk.remove(bulk);
-        long now = System.nanoTime();
-        if (position != null && now - position.startedAt() < RESTART_AFTER) {
-            List<Record> rows = query.apply(ofPriority.and(position.after()));
-            if (rows.size() == limit) {
-                return remember(bulk, rows, position.startedAt());
-            }
+        static Position of(ResultRow row) {
+            Instant time = row.get(EMAIL_OUTBOX.NEXT_ATTEMPT_AT);
+            return time.isBefore(Instant.EPOCH)
+                    ? START
+                    : new Position(time.atOffset(ZoneOffset.UTC), row.get(EMAIL_OUTBOX.SEQ));
         }
-        List<Record> rows = query.apply(ofPriority);
-        return rows.size() == limit ? remember(bulk, rows, System.nanoTime()) : rows;
     }
 
-    private List<Record> remember(boolean bulk, List<Record> rows, long startedAt) {
-        if (!rows.isEmpty()) {
-            Record last = rows.getLast();
-            Condition after = DSL.row(EMAIL_OUTBOX.NEXT_ATTEMPT_AT, EMAIL_OUTBOX.SEQ)
-                    .gt(last.get(EMAIL_OUTBOX.NEXT_ATTEMPT_AT), last.get(EMAIL_OUTBOX.SEQ));
-            byBulk.put(bulk, new Position(after, startedAt));
+    record Found(Mail mail, Position position) {}
+
+    private record Scan(Position reached, long startedAt) {}
+
+    /** Urgent and bulk emails have separate queries. */
+    private final Map<SqlTemplate, Scan> scans = new ConcurrentHashMap<>();
+
+    /** Continues the scan of a query. The function runs it, and locks up to {@code limit} emails after a position. */
+    List<Mail> next(SqlTemplate query, int limit, Function<Position, List<Found>> lockAfter) {
+        Scan scan = scans.remove(query);
+        List<Found> found = List.of();
+        if (scan != null && System.nanoTime() - scan.startedAt() < RESTART_AFTER) {
+            found = lockAfter.apply(scan.reached());
         }
-        return rows;
+        if (scan == null || found.size() < limit) {
+            found = lockAfter.apply(Position.START);
+            scan = new Scan(Position.START, System.nanoTime());
+        }
+        if (!found.isEmpty() && found.size() == limit) {
+            scans.put(query, new Scan(found.getLast().position(), scan.startedAt()));
+        }
+        return found.stream().map(Found::mail).toList();
     }
 }

@@ -1,5 +1,6 @@
 package dev.bookpost.persistence.outbox;
 
+import org.jooq.Query;
 import static dev.bookpost.persistence.generated.Tables.*;
 import static dev.bookpost.persistence.outbox.JooqOutboxRepository.currentInstant;
 import static org.jooq.impl.DSL.*;
@@ -23,12 +24,15 @@ final class History {
     /** For mails that end while they may be in somebody's hands. */
     static int receive(DSLContext db, Condition which, MailState state, Reason reason) {
         Field<Boolean> mayHaveArrived = field(condition(FINISHED.UNCERTAIN).or(FINISHED.LEASE.isNotNull()));
-        return receive(db, which, state, reason, FINISHED.ATTEMPT_COUNT, mayHaveArrived, FINISHED.LOG);
+        return moveQuery(
+                        db, which, val(state.name()), val(reason == null ? null : reason.name()),
+                        FINISHED.ATTEMPT_COUNT, mayHaveArrived, FINISHED.LOG)
+                .execute();
     }
 
     /** @param attempts may refer, as the two behind it, to the columns of {@link #FINISHED} */
-    static int receive(
-            DSLContext db, Condition which, MailState state, Reason reason,
+    static Query moveQuery(
+            DSLContext db, Condition which, Field<String> state, Field<String> reason,
             Field<Integer> attempts, Field<Boolean> uncertain, Field<JSONB> log) {
         return db.with(name("finished").as(db.deleteFrom(EMAIL_OUTBOX).where(which).returning()))
                 .insertInto(EMAIL_HISTORY)
@@ -36,10 +40,8 @@ final class History {
                 .select(select(
                                 FINISHED.ID, FINISHED.SEQ, FINISHED.KIND, FINISHED.REFERENCE, FINISHED.GROUP_KEY,
                                 FINISHED.RECIPIENT, FINISHED.LOCALE, FINISHED.ENQUEUED_AT, FINISHED.DUE_AT,
-                                currentInstant(), attempts, uncertain, val(state.name()),
-                                val(reason == null ? null : reason.name()), log, FINISHED.ACT, FINISHED.TRACKING_ID,
+                                currentInstant(), attempts, uncertain, state, reason, log, FINISHED.ACT, FINISHED.TRACKING_ID,
                                 FINISHED.REFERENCE_TEXT)
-                        .from("finished")) // as plain SQL, or a schema mapping would qualify it
-                .execute();
+                        .from("finished")); // as plain SQL, or a schema mapping would qualify it
     }
 }

@@ -2,11 +2,14 @@ package dev.bookpost.persistence.studio;
 
 import static dev.bookpost.persistence.generated.Tables.MEMBER;
 import static dev.bookpost.persistence.generated.tables.StaffSubscription.STAFF_SUBSCRIPTION;
+import static dev.bookpost.persistence.jdbc.SqlTemplate.SQL;
+import static dev.bookpost.persistence.jdbc.SqlTemplate.parameter;
 
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.notice.NotificationTopic;
 import dev.bookpost.domain.notice.SubscriptionRepository;
+import dev.bookpost.persistence.jdbc.SqlTemplate;
 import dev.bookpost.persistence.member.JooqMemberRepository;
 import java.util.List;
 import java.util.Set;
@@ -16,13 +19,17 @@ import org.jspecify.annotations.NullMarked;
 
 @NullMarked
 record JooqSubscriptionRepository(DSLContext db) implements SubscriptionRepository {
+    private static final SqlTemplate SUBSCRIBERS = new SqlTemplate(SQL.select(STAFF_SUBSCRIPTION.MEMBER_ID)
+            .from(STAFF_SUBSCRIPTION)
+            .where(STAFF_SUBSCRIPTION.TOPIC.eq(parameter(STAFF_SUBSCRIPTION.TOPIC))));
+
     /** Every booking runs the first query, so it is kept as small as possible. */
     @Override
     public List<Member> subscribers(NotificationTopic topic) {
-        List<UUID> ids = db.select(STAFF_SUBSCRIPTION.MEMBER_ID)
-                .from(STAFF_SUBSCRIPTION)
-                .where(STAFF_SUBSCRIPTION.TOPIC.eq(topic.name()))
-                .fetch(STAFF_SUBSCRIPTION.MEMBER_ID);
+        List<UUID> ids = SUBSCRIBERS
+                .on(db)
+                .bind(STAFF_SUBSCRIPTION.TOPIC, topic.name())
+                .fetch(row -> row.get(STAFF_SUBSCRIPTION.MEMBER_ID));
         return ids.isEmpty()
                 ? List.of()
                 : db.fetch(MEMBER, MEMBER.ID.in(ids), MEMBER.ROLE.ne(Role.MEMBER.name()))

@@ -1,0 +1,69 @@
+package dev.bookpost.persistence.booking;
+
+import static dev.bookpost.persistence.generated.Tables.BOOKING;
+import static dev.bookpost.persistence.generated.tables.Resource.RESOURCE;
+import static dev.bookpost.persistence.generated.tables.Studio.STUDIO;
+import static dev.bookpost.persistence.jdbc.SqlTemplate.SQL;
+import static dev.bookpost.persistence.jdbc.SqlTemplate.parameter;
+import static dev.bookpost.persistence.jdbc.SqlTemplate.parameters;
+
+import dev.bookpost.domain.booking.BookingState.Status;
+import dev.bookpost.persistence.jdbc.SqlTemplate;
+import java.time.Instant;
+import java.util.UUID;
+import org.jooq.Condition;
+import org.jooq.Field;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.NullMarked;
+
+/** The queries that every new booking runs. */
+@NullMarked
+final class BookingQueries {
+
+    static final Condition IS_LIVE = BOOKING.STATUS.in(Status.PENDING.name(), Status.CONFIRMED.name());
+    static final Condition IS_SHARED = RESOURCE.TEACHER.ne(DSL.inline("")).or(RESOURCE.ROOM.ne(DSL.inline("")));
+
+    static final Field<UUID[]> RESOURCE_IDS = DSL.param("resource_ids", UUID[].class);
+    static final Field<Instant> NOW = DSL.param("now", Instant.class);
+    static final Field<Instant> FROM = DSL.param("from", Instant.class);
+    static final Field<Instant> TO = DSL.param("to", Instant.class);
+    static final Field<Integer> LIMIT = DSL.param("limit", Integer.class);
+
+    private static final Condition OF_RESOURCE = BOOKING.RESOURCE_ID.eq(parameter(BOOKING.RESOURCE_ID));
+
+    static final SqlTemplate LOCK_RESOURCES = lockWithShared(RESOURCE.ID.eq(DSL.any(RESOURCE_IDS)));
+    static final SqlTemplate INSERT = new SqlTemplate(SQL.insertInto(BOOKING).set(parameters(BOOKING.fields())));
+    static final SqlTemplate FIND =
+            new SqlTemplate(SQL.selectFrom(BOOKING).where(BOOKING.ID.eq(parameter(BOOKING.ID))));
+    static final SqlTemplate UPCOMING_OF_MEMBER = new SqlTemplate(SQL.selectFrom(BOOKING)
+            .where(BOOKING.MEMBER_ID.eq(parameter(BOOKING.MEMBER_ID)), IS_LIVE, BOOKING.ENDS_AT.gt(NOW))
+            .orderBy(BOOKING.STARTS_AT, BOOKING.ID));
+    static final SqlTemplate OVERDUE = overdue(DSL.noCondition());
+    static final SqlTemplate OVERDUE_OF_RESOURCE = overdue(OF_RESOURCE);
+    static final SqlTemplate TAKEN = new SqlTemplate(
+            SQL.select(BOOKING.ID, BOOKING.UNIT, BOOKING.STARTS_AT, BOOKING.FREE_AGAIN_AT, BOOKING.RESOURCE_ID)
+                    .from(BOOKING)
+                    .where(BOOKING.RESOURCE_ID.eq(DSL.any(RESOURCE_IDS)), IS_LIVE)
+                    .and(BOOKING.FREE_AGAIN_AT.gt(FROM))
+                    .and(BOOKING.STARTS_AT.lt(TO)));
+
+    private BookingQueries() {}
+
+    private static SqlTemplate lockWithShared(Condition wanted) {
+        return new SqlTemplate(SQL.select(RESOURCE.fields())
+                .select(STUDIO.fields())
+                .from(RESOURCE, STUDIO)
+                .where(wanted.or(
+                        IS_SHARED.andExists(DSL.selectOne().from(RESOURCE).where(wanted, IS_SHARED))))
+                .orderBy(RESOURCE.ID)
+                .forNoKeyUpdate()
+                .of(RESOURCE));
+    }
+
+    private static SqlTemplate overdue(Condition which) {
+        return new SqlTemplate(SQL.selectFrom(BOOKING)
+                .where(BOOKING.STATUS.eq(Status.PENDING.name()), BOOKING.HOLD_UNTIL.le(NOW), which)
+                .orderBy(BOOKING.HOLD_UNTIL)
+                .limit(LIMIT));
+    }
+}

@@ -1,0 +1,181 @@
+package dev.bookpost.persistence.jdbc;
+
+import static java.util.Objects.requireNonNull;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.Param;
+import org.jooq.Query;
+import org.jooq.Record;
+import org.jooq.SQLDialect;
+import org.jooq.Select;
+import org.jooq.exception.DataAccessException;
+import org.jooq.exception.DataException;
+import org.jooq.exception.IntegrityConstraintViolationException;
+import org.jooq.exception.SQLStateClass;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A jOOQ query that is rendered once and then run many times over JDBC. Building and rendering cost more than running a
+ * small query, so use this for those that every request, booking or email needs, and ordinary jOOQ for all others.
+ *
+ * <p>Values that vary are named parameters, made with {@link #parameter} or {@link DSL#param}. All others are inlined.
+ */
+@NullMarked
+public final class SqlTemplate {
+
+    /** Builds the queries for templates. It has no connection. */
+    public static final DSLContext SQL = DSL.using(SQLDialect.POSTGRES);
+
+    private static final Pattern LITERAL_OR_PARAMETER = Pattern.compile("'[^']*'|\"[^\"]*\"|::|:(\\w+)");
+
+    private record Rendered(String sql, List<Param<?>> parameters) {}
+
+    private interface Execution<T> {
+        T run(PreparedStatement statement) throws SQLException;
+    }
+
+    private final Query query;
+    private final Rendered rendered;
+    private final Map<Field<?>, Integer> columns = new HashMap<>();
+
+    public SqlTemplate(Query query) {
+        this.query = query;
+        rendered = render(query, SQL);
+        if (query instanceof Select<?> select) {
+            List<Field<?>> fields = List.of(select.fields());
+            for (int i = 0; i < fields.size(); i++) {
+                columns.put(fields.get(i), i + 1);
+            }
+        }
+    }
+
+    /** Returns a parameter with the name and type of a column. */
+    public static <T> Param<T> parameter(Field<T> column) {
+        return DSL.param(column.getName(), column);
+    }
+
+    /** Assigns each column its own parameter, for an INSERT or UPDATE. */
+    public static Map<Field<?>, Field<?>> parameters(Field<?>... columns) {
+        Map<Field<?>, Field<?>> assignments = new LinkedHashMap<>();
+        for (Field<?> column : columns) {
+            assignments.put(column, parameter(column));
+        }
+        return assignments;
+    }
+
+    private static Rendered render(Query query, DSLContext db) {
+        Map<String, Param<?>> byName = db.extractParams(query);
+        List<Param<?>> parameters = new ArrayList<>();
+        String sql = LITERAL_OR_PARAMETER
+                .matcher(db.renderNamedOrInlinedParams(query))
+                .replaceAll(match -> {
+                    if (match.group(1) == null) {
+                        return Matcher.quoteReplacement(match.group());
+                    }
+                    parameters.add(requireNonNull(byName.get(match.group(1))));
+                    return "?";
+                });
+        return new Rendered(sql, parameters);
+    }
+
+    /** Begins a call in the transaction of this context. */
+    public Call on(DSLContext db) {
+        return new Call(db);
+    }
+
+    /** One execution of the template. Every parameter must be bound. */
+    public final class Call {
+
+        private final DSLContext db;
+        private final Map<String, @Nullable Object> values = new HashMap<>();
+
+        private Call(DSLContext db) {
+            this.db = db;
+        }
+
+        /** Binds a parameter, or the parameter named after a column. */
+        public <T> Call bind(Field<T> parameter, @Nullable T value) {
+            values.put(parameter.getName(), value);
+            return this;
+        }
+
+        /** Binds the parameters named after the columns of a record. */
+        public Call bind(Record row) {
+            for (int i = 0; i < row.size(); i++) {
+                values.put(requireNonNull(row.field(i)).getName(), row.get(i));
+            }
+            return this;
+        }
+
+        /** Returns the number of changed rows. */
+        public int execute() {
+            return run(PreparedStatement::executeUpdate);
+        }
+
+        /** Maps each row. The mapper must not keep the row. */
+        public <T> List<T> fetch(Function<ResultRow, T> mapper) {
+            return run(statement -> {
+                try (ResultSet result = statement.executeQuery()) {
+                    ResultRow row = new ResultRow(result, columns);
+                    List<T> mapped = new ArrayList<>();
+                    while (result.next()) {
+                        mapped.add(mapper.apply(row));
+                    }
+                    return mapped;
+                }
+            });
+        }
+
+        /** Maps the first row, if there is one. */
+        public <T> Optional<T> fetchFirst(Function<ResultRow, T> mapper) {
+            List<T> rows = fetch(mapper);
+            return rows.isEmpty() ? Optional.empty() : Optional.of(rows.getFirst());
+        }
+
+        private <T> T run(Execution<T> execution) {
+            // An application that brings its own context may have mapped our tables to other names.
+            Rendered current = db.settings().getRenderMapping() == null ? rendered : render(query, db);
+            Connection connection =
+                    requireNonNull(db.configuration().connectionProvider().acquire());
+            try (PreparedStatement statement = TransactionSettings.prepare(db, connection, current.sql())) {
+                int index = 1;
+                for (Param<?> parameter : current.parameters()) {
+                    if (!values.containsKey(parameter.getName())) {
+                        throw new IllegalStateException("Parameter " + parameter.getName() + " is not bound");
+                    }
+                    JdbcValues.set(statement, index++, parameter, values.get(parameter.getName()));
+                }
+                return execution.run(statement);
+            } catch (SQLException e) {
+                throw translate("SQL [" + current.sql() + "]; " + e.getMessage(), e);
+            } finally {
+                db.configuration().connectionProvider().release(connection);
+            }
+        }
+    }
+
+    /** Callers see the same exceptions as from jOOQ. */
+    private static DataAccessException translate(String message, SQLException cause) {
+        return switch (SQLStateClass.fromCode(cause.getSQLState())) {
+            case C22_DATA_EXCEPTION -> new DataException(message, cause);
+            case C23_INTEGRITY_CONSTRAINT_VIOLATION -> new IntegrityConstraintViolationException(message, cause);
+            default -> new DataAccessException(message, cause);
+        };
+    }
+}

@@ -1,0 +1,75 @@
+package dev.bookpost.persistence.outbox;
+
+import static dev.bookpost.persistence.generated.Tables.OUTBOX_CONTROL;
+import static dev.bookpost.persistence.generated.tables.EmailOutbox.EMAIL_OUTBOX;
+import static dev.bookpost.persistence.generated.tables.EmailSuppression.EMAIL_SUPPRESSION;
+import static dev.bookpost.persistence.jdbc.SqlTemplate.SQL;
+import static dev.bookpost.persistence.outbox.JooqOutboxRepository.currentInstant;
+
+import dev.bookpost.domain.outbox.NewMail;
+import dev.bookpost.persistence.jdbc.SqlTemplate;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.UUID;
+import org.jooq.Condition;
+import org.jooq.Field;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.NullMarked;
+
+/** The queries that lock emails for a claim. They skip locked rows, and find nothing while the outbox is paused. */
+@NullMarked
+final class ClaimQueries {
+
+    static final Field<Instant> READ_AT = currentInstant().as("read_at");
+    static final Field<Boolean> SUPPRESSED = DSL.field(DSL.exists(DSL.selectOne()
+                    .from(EMAIL_SUPPRESSION)
+                    .where(EMAIL_SUPPRESSION.RECIPIENT.eq(EMAIL_OUTBOX.RECIPIENT))))
+            .as("suppressed");
+
+    static final Field<Integer> LIMIT = DSL.param("limit", Integer.class);
+    static final Field<String[]> SKIPPED_DOMAINS = DSL.param("skipped_domains", String[].class);
+    static final Field<OffsetDateTime> AFTER_TIME = DSL.param("after_time", OffsetDateTime.class);
+    static final Field<Long> AFTER_SEQ = DSL.param("after_seq", Long.class);
+    static final Field<UUID[]> IDS = DSL.param("ids", UUID[].class);
+    static final Field<UUID[]> LEASES = DSL.param("leases", UUID[].class);
+
+    private static final Condition IS_DUE = EMAIL_OUTBOX.NEXT_ATTEMPT_AT.le(currentInstant());
+    private static final Condition HAS_KNOWN_VERSION = EMAIL_OUTBOX.VERSION.le(NewMail.VERSION);
+
+    /** It does not matter which email has which lease, because all of them belong to publishers. */
+    private static final Condition IS_PUBLISHED = EMAIL_OUTBOX
+            .ID
+            .eq(DSL.any(IDS))
+            .and(EMAIL_OUTBOX.PUBLISHED_AT.isNotNull().or(EMAIL_OUTBOX.LEASE.eq(DSL.any(LEASES))));
+
+    static final SqlTemplate LOCK_URGENT = lock(isReady().andNot(EMAIL_OUTBOX.BULK));
+    static final SqlTemplate LOCK_BULK = lock(isReady().and(EMAIL_OUTBOX.BULK));
+    static final SqlTemplate LOCK_ABANDONED = lock(IS_DUE.and(EMAIL_OUTBOX.LEASE.isNotNull()));
+    static final SqlTemplate LOCK_PUBLISHED = lock(IS_PUBLISHED);
+    static final SqlTemplate FIND_PUBLISHED =
+            new SqlTemplate(SQL.select(EMAIL_OUTBOX.ID).from(EMAIL_OUTBOX).where(IS_PUBLISHED, HAS_KNOWN_VERSION));
+
+    private ClaimQueries() {}
+
+    private static Condition isReady() {
+        return IS_DUE.and(EMAIL_OUTBOX.LEASE.isNull())
+                .andNot(EMAIL_OUTBOX.DEAD)
+                .and(JooqOutboxRepository.isFirstOfItsGroup())
+                .and(DSL.splitPart(EMAIL_OUTBOX.RECIPIENT, "@", 2).ne(DSL.all(SKIPPED_DOMAINS)))
+                .and(DSL.row(EMAIL_OUTBOX.NEXT_ATTEMPT_AT.coerce(AFTER_TIME), EMAIL_OUTBOX.SEQ)
+                        .gt(AFTER_TIME, AFTER_SEQ));
+    }
+
+    private static SqlTemplate lock(Condition condition) {
+        return new SqlTemplate(SQL.select(EMAIL_OUTBOX.fields())
+                .select(READ_AT, SUPPRESSED)
+                .from(EMAIL_OUTBOX)
+                .where(condition, HAS_KNOWN_VERSION)
+                .andNotExists(DSL.selectOne().from(OUTBOX_CONTROL).where(OUTBOX_CONTROL.PAUSED_SINCE.isNotNull()))
+                .orderBy(EMAIL_OUTBOX.NEXT_ATTEMPT_AT, EMAIL_OUTBOX.SEQ)
+                .limit(LIMIT)
+                .forUpdate()
+                .of(EMAIL_OUTBOX)
+                .skipLocked());
+    }
+}
