@@ -117,7 +117,7 @@ final class SmtpConnectionPool implements AutoCloseable {
                 account = new Relay(
                         relay.host(), relay.port(), relay.security(), relay.user(), oauth.get(send.deadline()));
             } catch (IOException e) {
-                return new Unreachable(new Reply(0, String.valueOf(e.getMessage())), RelayState.PASSWORD_REFUSED);
+                return OAuthTokens.outcomeOf(e);
             }
         }
         try {

@@ -42,7 +42,11 @@ final class RelayReports {
             relay.endPause();
         }
         if (told != null && told != state) {
-            log.info("The sending state is now {}", state);
+            if (state == RelayState.REACHABLE || report.lastError() == null) {
+                log.info("The sending state is now {}", state);
+            } else {
+                log.warn("The sending state is now {}: {}", state, report.lastError());
+            }
         }
         told = state;
         toldSlowSends = report.slowSends();

@@ -104,7 +104,7 @@ final class OutboxWorkers implements AutoCloseable {
         Runnable task = () -> {
             try {
                 job.run();
-            } catch (IOException | RuntimeException e) {
+            } catch (IOException | RuntimeException | Error e) {
                 if (!timer.isShutdown()) {
                     log.warn("Outbox maintenance failed and will be retried", e);
                 }
