@@ -20,7 +20,7 @@
       <p>${page.text("group.none")}</p>
     @else
       <table>
-        <thead><tr><th>${page.text("group.member")}</th><th>${page.text("group.state")}</th></tr></thead>
+        <thead><tr><th class="attendee">${page.text("group.member")}</th><th>${page.text("group.state")}</th></tr></thead>
         <tbody>
           @for(var booked : group.bookings())
             !{var booking = booked.booking();}
