@@ -202,8 +202,10 @@ final class Chromium {
 
     /** What every page has to keep. */
     private Chromium check() {
+        // A form may still be submitting, so the address must not be older than the log.
+        List<LogEntry> log = DRIVER.manage().logs().get(LogType.BROWSER).getAll();
         String page = DRIVER.getCurrentUrl().replaceFirst("#.*", "");
-        assertThat(DRIVER.manage().logs().get(LogType.BROWSER)).as("what went wrong on %s", page)
+        assertThat(log).as("what went wrong on %s", page)
                 .filteredOn(entry -> entry.getLevel().intValue() >= Level.WARNING.intValue())
                 .map(LogEntry::getMessage)
                 .filteredOn(message -> !message.startsWith(page + " - Failed to load")) // forms that were refused

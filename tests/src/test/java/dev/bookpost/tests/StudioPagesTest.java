@@ -2,12 +2,14 @@ package dev.bookpost.tests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.bootstrap.DemoWeek;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.notice.Notice;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.text.Texts;
@@ -19,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
@@ -63,7 +66,9 @@ class StudioPagesTest {
                 page = new Chromium(language.equals("en") ? 1280 : 390, true).as(owner);
                 staffPages(owner, database);
                 memberPages(owner, database);
-                emails(service, new Database(pool).transactions(() -> {}));
+                Transactions transactions = new Database(pool).transactions(() -> {});
+                changePages(owner, transactions);
+                emails(service, transactions);
             }
         }
     }
@@ -85,6 +90,15 @@ class StudioPagesTest {
         visit("member", owner, "/studio/members/" + member);
         visit("attendance", owner, classList(database, "booking where attendance = 'NO_SHOW'"));
         visit("class", owner, classList(database, "waitlist_entry"));
+        page.open(owner, "/studio/day").press(texts.get("schedule.new"));
+        page.type("who", "Visitor").enter();
+        save("desk");
+        visit(
+                "settings",
+                owner,
+                "/studio/resources/" + database.value("select resource_id from waitlist_entry limit 1"));
+        visit("console", owner, "/console");
+        visit("home", owner, "/");
     }
 
     private void memberPages(Client owner, Sql database) throws IOException {
@@ -102,10 +116,60 @@ class StudioPagesTest {
         database.execute("delete from waitlist_entry where seq < (select max(seq) from waitlist_entry)");
         owner.send("PATCH", "/api" + resource, "{'capacity': 13, 'freeCancelHours': 500}")
                 .expect(200);
+        visit("day-offer", owner, "/studio/day");
         visit("offer", owner, "/bookings/" + database.value("select id from booking where offered"));
         page.press(texts.get("waitlist.accept")).press(texts.get("booking.cancel.CONFIRMED"));
         assertThat(page.text()).contains(texts.get("cancel.recorded"));
         save("late");
+    }
+
+    private void changePages(Client owner, Transactions transactions) throws IOException {
+        Texts texts = new Texts(Locale.of(language));
+        Client visitor = new Client(owner.url(), null);
+        String credentials = "'email': 'late@mail.example', 'password': 'long enough'";
+        visitor.post("/api/members", "{'name': 'Lee Min-ji', " + credentials + "}")
+                .expect(201);
+        Client member = new Client(
+                owner.url(),
+                visitor.post("/api/sessions", "{" + credentials + "}").text("token"));
+        String room = owner.post("/api/resources", """
+     {'names': {'en': 'Private lesson', 'ko': '개인 레슨'}, 'approval': 'manual', 'freeCancelHours': 500,
+      'lengths': [50], 'everyMinutes': 180}""").text("id");
+        JsonNode slots = owner.get("/api/resources/" + room + "/slots").json().path("items");
+        String booking = member.post(
+                        "/api/bookings",
+                        "{'resourceId': '%s', 'start': %s, 'end': %s}"
+                                .formatted(room, slots.at("/9/start"), slots.at("/9/end")))
+                .expect(201)
+                .text("id");
+        String token = transactions.call(tx -> {
+            Member account = tx.members()
+                    .find(new EmailAddress("late@mail.example"))
+                    .orElseThrow()
+                    .member();
+            return tx.members()
+                    .issue(account, Token.Purpose.CONFIRM, account.emailText(), Instant.now())
+                    .text();
+        });
+        page.as(member).open(member, "/confirm?token=" + token).press(texts.get("confirm.button"));
+        save("confirmed");
+
+        owner.post("/api/bookings/" + booking + "/approve", "").expect(200);
+        visit(
+                "late-move",
+                member,
+                "/resources/%s/book?minutes=50&move=%s&start=%s"
+                        .formatted(room, booking, slots.at("/10/start").asText()));
+        assertThat(page.text()).contains(texts.get("move.late"));
+        page.as(owner);
+        visit("staff-cancel", owner, "/bookings/" + booking + "/cancel");
+        page.open(owner, "/bookings/" + booking).press(texts.get("booking.move"));
+        save("staff-move");
+        String closure = "{'closures': [{'from': '%s', 'to': '%s'}]}";
+        LocalDate today = LocalDate.now(ZoneOffset.UTC);
+        owner.send("PATCH", "/api/resources/" + room, closure.formatted(today, today.plusWeeks(1)))
+                .expect(200);
+        visit("week-closed", owner, "/studio/week");
     }
 
     private void emails(TestService service, Transactions transactions) throws IOException {
@@ -120,7 +184,12 @@ class StudioPagesTest {
                     .map(hour -> Slot.of(Program.at(hour), Duration.ofMinutes(50)))
                     .toList();
             transactions.run(tx -> new Notice.Draft(
-                            kind, reader.id(), tx.resources().all().getFirst(), dates, "/")
+                            kind,
+                            reader.id(),
+                            tx.resources().all().getFirst(),
+                            dates,
+                            "/",
+                            dates.size() > 1 ? Instant.now() : null)
                     .send(tx.outbox(), reader, "[detail]"));
             Eventually.until(() -> service.recipients().contains(reader.emailText()));
             var email = service.emails().stream()

@@ -7,9 +7,11 @@ import dev.bookpost.tests.setup.EmptyInstallation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.DayOfWeek;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import java.time.temporal.TemporalAdjusters;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -43,6 +45,7 @@ class StudioWeekTest {
             page.open(service, empty.setupLink);
             setUp();
             takeBookings();
+            movePrivateBooking();
             handleChanges();
             manage();
         }
@@ -103,12 +106,24 @@ class StudioWeekTest {
         finished("fill a class and start its waitlist", 3, "Number 1 in line");
     }
 
+    private void movePrivateBooking() {
+        String monday =
+                now.toLocalDate().with(TemporalAdjusters.next(DayOfWeek.MONDAY)).toString();
+        page.press("Book for a member")
+                .type("who", "Guest 200")
+                .set("start", monday + "T12:00")
+                .enter();
+        page.open(service, "/studio/day?day=" + monday);
+        click("Guest 200", "Reschedule", "15:00");
+        finished("move a private booking", 3, "15:00 – ");
+    }
+
     private void handleChanges() {
         click(lesson(later, 3), "Cancel: Guest 102", "Record a late cancellation");
         finished("cancel late", 3, "Cancelled late");
 
         assertThat(page.text()).contains("Guest 103", "Spot offered");
-        assertThat(click("Approve").text()).doesNotContain("Spot offered");
+        assertThat(click("Accept for the member").text()).doesNotContain("Spot offered");
         finished("accept an offer for a member", 1, "3 of 3");
 
         click(lesson(soon, 1), "No-show: Visitor");
