@@ -54,7 +54,8 @@ record DeskForm(UseCases useCases, Member operator, Form form) {
         if (form.refusal() == null || form.refusal().code() != Code.PASS_REQUIRED) {
             return Optional.empty();
         }
-        List<Member> found = search(form.typed(form.has("email") ? "email" : form.has("walkIn") ? "name" : "who"));
+        String name = form.typed(form.has("walkIn") ? "name" : "who");
+        List<Member> found = search(form.has("email") ? form.typed("email") : name);
         return chosen().or(() -> found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty());
     }
 
