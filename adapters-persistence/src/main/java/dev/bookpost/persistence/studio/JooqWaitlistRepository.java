@@ -7,6 +7,7 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
 import dev.bookpost.domain.waitlist.WaitlistRepository;
 import dev.bookpost.persistence.generated.tables.records.WaitlistEntryRecord;
+import dev.bookpost.persistence.jdbc.SqlTemplate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,14 @@ import org.jspecify.annotations.Nullable;
 
 @NullMarked
 record JooqWaitlistRepository(DSLContext db) implements WaitlistRepository {
+
+    private static final Field<UUID[]> RESOURCE_IDS = DSL.param("resource_ids", UUID[].class);
+    private static final SqlTemplate ANY_ENTRY = new SqlTemplate(SqlTemplate.SQL
+            .select(WAITLIST_ENTRY.RESOURCE_ID)
+            .from(WAITLIST_ENTRY)
+            .where(WAITLIST_ENTRY.RESOURCE_ID.eq(DSL.any(RESOURCE_IDS)))
+            .limit(DSL.inline(1)));
+
     @Override
     public WaitlistEntry add(UUID resourceId, UUID memberId, Slot slot, String note) {
         db.insertInto(WAITLIST_ENTRY)
@@ -42,7 +51,11 @@ record JooqWaitlistRepository(DSLContext db) implements WaitlistRepository {
 
     @Override
     public boolean isAnyoneWaiting(Collection<UUID> resourceIds) {
-        return db.fetchExists(WAITLIST_ENTRY, WAITLIST_ENTRY.RESOURCE_ID.in(resourceIds));
+        return ANY_ENTRY
+                .on(db)
+                .bind(RESOURCE_IDS, resourceIds.toArray(UUID[]::new))
+                .fetchFirst(row -> row.get(WAITLIST_ENTRY.RESOURCE_ID))
+                .isPresent();
     }
 
     @Override
