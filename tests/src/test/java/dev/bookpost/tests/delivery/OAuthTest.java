@@ -10,10 +10,12 @@ import com.icegreen.greenmail.util.ServerSetupTest;
 import dev.bookpost.domain.outbox.BounceReport;
 import dev.bookpost.domain.outbox.BounceSource;
 import dev.bookpost.domain.outbox.MailFlow;
+import dev.bookpost.domain.outbox.RelayCheck;
 import dev.bookpost.smtp.outbox.ImapBounceSource;
 import dev.bookpost.smtp.outbox.OAuthTokens;
 import dev.bookpost.smtp.outbox.Relay;
 import dev.bookpost.smtp.outbox.SmtpOptions;
+import dev.bookpost.smtp.outbox.SmtpRelayCheck;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -89,6 +91,23 @@ class OAuthTest extends OutboxFixture {
             assertThat(db.fetch("select log, last_error from email, outbox_dispatcher")
                             .formatCSV())
                     .doesNotContain("access-1", credentials("access-1"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, OAUTH_UNAVAILABLE", "429, OAUTH_UNAVAILABLE", "503, OAUTH_UNAVAILABLE", "400, OAUTH_REFUSED"})
+    void an_unavailable_endpoint_is_not_reported_as_rejected_credentials(int status, String finding)
+            throws IOException {
+        try (MockEndpoint endpoint = new MockEndpoint(number -> "{}")) {
+            endpoint.status = status;
+            SmtpOptions options =
+                    SmtpOptions.DEFAULT.withOAuth(OAuthTokens.refreshToken(endpoint.url(), "id", "secret", "refresh"));
+            if (status == 0) {
+                endpoint.stop();
+            }
+            RelayCheck.Result result = new SmtpRelayCheck(provider.relay(), SENDER, MINUTE, options).run(SENDER);
+            assertThat(result.finding()).hasToString(finding);
+            assertThat(result.reply().text()).contains("OAuth token");
         }
     }
 
