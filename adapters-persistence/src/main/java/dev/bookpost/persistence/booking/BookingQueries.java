@@ -34,8 +34,9 @@ final class BookingQueries {
     static final SqlTemplate LOCK_RESOURCES = lockWithShared(RESOURCE.ID.eq(DSL.any(RESOURCE_IDS)));
     static final SqlTemplate INSERT = new SqlTemplate(SQL.insertInto(BOOKING).set(parameters(BOOKING.fields())));
     static final SqlTemplate FIND =
-            new SqlTemplate(SQL.selectFrom(BOOKING).where(BOOKING.ID.eq(parameter(BOOKING.ID))));
-    static final SqlTemplate UPCOMING_OF_MEMBER = new SqlTemplate(SQL.selectFrom(BOOKING)
+            new SqlTemplate(SQL.select(BOOKING.fields()).from(BOOKING).where(BOOKING.ID.eq(parameter(BOOKING.ID))));
+    static final SqlTemplate UPCOMING_OF_MEMBER = new SqlTemplate(SQL.select(BOOKING.fields())
+            .from(BOOKING)
             .where(BOOKING.MEMBER_ID.eq(parameter(BOOKING.MEMBER_ID)), IS_LIVE, BOOKING.ENDS_AT.gt(NOW))
             .orderBy(BOOKING.STARTS_AT, BOOKING.ID));
     static final SqlTemplate OVERDUE = overdue(DSL.noCondition());
@@ -61,7 +62,8 @@ final class BookingQueries {
     }
 
     private static SqlTemplate overdue(Condition which) {
-        return new SqlTemplate(SQL.selectFrom(BOOKING)
+        return new SqlTemplate(SQL.select(BOOKING.fields())
+                .from(BOOKING)
                 .where(BOOKING.STATUS.eq(Status.PENDING.name()), BOOKING.HOLD_UNTIL.le(NOW), which)
                 .orderBy(BOOKING.HOLD_UNTIL)
                 .limit(LIMIT));

@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * small query, so use this for those that every request, booking or email needs, and ordinary jOOQ for all others.
  *
  * <p>Values that vary are named parameters, made with {@link #parameter} or {@link DSL#param}. All others are inlined.
+ * A SELECT must list its columns.
  */
 @NullMarked
 public final class SqlTemplate {
@@ -58,9 +59,9 @@ public final class SqlTemplate {
         this.query = query;
         rendered = render(query, SQL);
         if (query instanceof Select<?> select) {
-            List<Field<?>> fields = List.of(select.fields());
-            for (int i = 0; i < fields.size(); i++) {
-                columns.put(fields.get(i), i + 1);
+            int index = 1;
+            for (var selected : select.$select()) {
+                columns.put((Field<?>) selected, index++);
             }
         }
     }

@@ -35,7 +35,8 @@ import org.jooq.impl.DSL;
 public record JooqMemberRepository(DSLContext db) implements MemberRepository {
 
     private static final int MOST_TOKENS = 20;
-    private static final SqlTemplate LOCK = new SqlTemplate(SQL.selectFrom(MEMBER)
+    private static final SqlTemplate LOCK = new SqlTemplate(SQL.select(MEMBER.fields())
+            .from(MEMBER)
             .where(MEMBER.ID.eq(parameter(MEMBER.ID)))
             .and(MEMBER.NAME.ne("")) // erased
             .forNoKeyUpdate());
