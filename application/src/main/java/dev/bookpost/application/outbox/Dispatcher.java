@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +27,8 @@ public final class Dispatcher implements AutoCloseable {
     private static final Duration STUCK_AFTER = Duration.ofSeconds(20);
     private static final Duration BUSY_POLL = Duration.ofMillis(500);
     private static final Duration BUSY_DOMAIN_DELAY = Duration.ofSeconds(1);
+    private static final Duration GATHER_TIME = Duration.ofMillis(50);
+    private static final int COMMITS_IN_A_RUSH = 3;
     private static final Duration TIME_TO_SETTLE = Duration.ofSeconds(3);
 
     private final ClaimEmailsUseCase claim;
@@ -37,6 +40,7 @@ public final class Dispatcher implements AutoCloseable {
     private final RelayReports reports;
     private final BlockingQueue<SendResult> results = new LinkedBlockingQueue<>();
     private final Thread thread = Thread.ofPlatform().daemon().name("outbox").unstarted(this::run);
+    private final AtomicInteger recentCommits = new AtomicInteger();
     private volatile boolean closed;
     private volatile OptionalLong roundStart = OptionalLong.empty();
 
@@ -45,6 +49,8 @@ public final class Dispatcher implements AutoCloseable {
     private final List<SendResult> unsettled = new ArrayList<>();
     private List<ClaimedEmail> lastAbandoned = List.of();
     private long nextLookForLostMails;
+    private long settledAt = System.nanoTime();
+    private long commitsCountedSince = System.nanoTime();
     private boolean databaseFailed;
 
     public Dispatcher(
@@ -72,6 +78,7 @@ public final class Dispatcher implements AutoCloseable {
 
     /** To be called after a commit that enqueued mails; without it they wait for the next poll. */
     public void wakeUp() {
+        recentCommits.incrementAndGet();
         LockSupport.unpark(thread);
     }
 
@@ -134,6 +141,24 @@ public final class Dispatcher implements AutoCloseable {
         LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(poll * 3 / 4, poll * 5 / 4));
     }
 
+    /** In a rush, waits briefly after a partial batch, so that the next claim serves many commits at once. */
+    private void gatherCommits() {
+        long now = System.nanoTime();
+        boolean isRush = recentCommits.get() >= COMMITS_IN_A_RUSH;
+        if (isRush || now - commitsCountedSince > GATHER_TIME.toNanos()) {
+            recentCommits.set(0);
+            commitsCountedSince = now;
+        }
+        if (isRush) {
+            try {
+                Thread.sleep(GATHER_TIME);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+            LockSupport.unpark(thread); // in case the sleep used up a wake-up
+        }
+    }
+
     /** Returns whether more emails may be due. */
     private boolean round() {
         Set<String> busyDomains = queue.busyDomains();
@@ -146,7 +171,14 @@ public final class Dispatcher implements AutoCloseable {
         }
         claimAbandoned();
         int wanted = wanted();
-        return wanted > 0 && enqueue(claim.claimDue(wanted, busyDomains)).found() == wanted;
+        if (wanted == 0) {
+            return false;
+        }
+        boolean isFullBatch = enqueue(claim.claimDue(wanted, busyDomains)).found() == wanted;
+        if (!isFullBatch) {
+            gatherCommits();
+        }
+        return isFullBatch;
     }
 
     /** Returns emails that cannot start soon to the outbox, which makes room for others. */
@@ -164,6 +196,10 @@ public final class Dispatcher implements AutoCloseable {
     }
 
     private void settleResults() {
+        if (queue.room() == 0 && System.nanoTime() - settledAt < GATHER_TIME.toNanos()) {
+            return; // a sender wakes this thread when there is room, and a whole batch is settled then
+        }
+        settledAt = System.nanoTime();
         results.drainTo(unsettled);
         List<SendResult> pending = settle.settle(unsettled);
         unsettled.stream().filter(result -> !pending.contains(result)).forEach(result -> held.remove(result.claim()));
@@ -207,7 +243,7 @@ public final class Dispatcher implements AutoCloseable {
                 results.add(send.send(email));
                 Thread.interrupted(); // a gateway may leave the flag set, which must not end this sender
                 if (queue.room() > 0) {
-                    wakeUp();
+                    LockSupport.unpark(thread);
                 }
             }
         } catch (InterruptedException e) {
