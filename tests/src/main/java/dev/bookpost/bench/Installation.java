@@ -52,7 +52,8 @@ final class Installation implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(new Thread(this::stopProcesses));
     }
 
-    /** Starts a process and returns its HTTP port once it is ready. {@code -Dbench.jvm} adds a JVM option, such as a profiler. */
+    /** Starts a process and returns its HTTP port once it is ready. {@code -Dbench.jvm} adds a JVM option, such as a
+     * profiler, and {@code -Dbench.classpath} runs another build. */
     int serve(String... options) throws IOException {
         int port;
         try (ServerSocket free = new ServerSocket(0)) {
@@ -62,7 +63,7 @@ final class Installation implements AutoCloseable {
         Optional.ofNullable(System.getProperty("bench.jvm")).ifPresent(command::add);
         command.addAll(List.of(
                 "-cp",
-                System.getProperty("java.class.path"),
+                System.getProperty("bench.classpath", System.getProperty("java.class.path")),
                 Main.class.getName(),
                 "serve",
                 "--db-url=" + pool.getJdbcUrl(),
@@ -72,11 +73,11 @@ final class Installation implements AutoCloseable {
                 "--smtp-security=none",
                 "--smtp-port=" + sink.port(),
                 "--mail-from=" + Sample.SENDER.value(),
-                "--secret-key=a-key-that-is-only-used-for-benchmarks",
                 "--throttle-factor=10000"));
         command.addAll(List.of(options));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().keySet().removeIf(name -> name.startsWith("BOOKPOST_"));
+        builder.environment().put("BOOKPOST_SECRET_KEY", "a-key-that-is-only-used-for-benchmarks");
         Process process = builder.start();
         processes.add(process);
         StringBuilder output = new StringBuilder();

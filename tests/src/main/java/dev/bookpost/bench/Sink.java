@@ -40,9 +40,9 @@ final class Sink {
 
     /** Waits for so many mails, and returns when the last was accepted, on the clock of {@link System#nanoTime}. */
     long await(int mails) throws InterruptedException {
-        long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(10);
+        long start = System.nanoTime();
         while (accepted.get() < mails) {
-            if (System.nanoTime() > deadline) {
+            if (System.nanoTime() - Math.max(start, lastAcceptedAt) > TimeUnit.MINUTES.toNanos(1)) {
                 throw new IllegalStateException("Only " + accepted + " of " + mails + " emails arrived");
             }
             Thread.sleep(5);

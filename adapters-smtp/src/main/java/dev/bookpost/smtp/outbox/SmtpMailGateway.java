@@ -87,7 +87,7 @@ public final class SmtpMailGateway implements MailGateway, AutoCloseable {
                 transfer.run(message);
             } else {
                 EmailPopulatingBuilder described = ((EmailComposer) composer).describe(mail);
-                transfer.html = DeferredHtml.takeFrom(described);
+                transfer.body = EncodedBody.takeFrom(described).orElse(null);
                 Email email = described.buildEmail();
                 transfer.hasFixedId = email.getId() != null;
                 current.set(transfer);
@@ -110,7 +110,7 @@ public final class SmtpMailGateway implements MailGateway, AutoCloseable {
         private final EmailAddress recipient;
         private final BooleanSupplier mayKeepWaiting;
         private boolean hasFixedId;
-        private DeferredHtml html;
+        private EncodedBody body;
         private SendOutcome outcome;
 
         Transfer(Mail mail, BooleanSupplier mayKeepWaiting) {
@@ -133,9 +133,13 @@ public final class SmtpMailGateway implements MailGateway, AutoCloseable {
         @Override
         public void sendMessage(OperationalConfig config, Session session, Email email, MimeMessage message) {
             try {
-                current.get().html.restoreIn(message);
-                MessageHeaders.fixContentTypes(message);
-                current.get().run(message);
+                Transfer transfer = current.get();
+                if (transfer.body == null) {
+                    MessageHeaders.fixContentTypes(message);
+                } else {
+                    transfer.body.restoreIn(message);
+                }
+                transfer.run(message);
             } catch (IOException | MessagingException e) {
                 throw new IllegalStateException(e);
             }

@@ -102,6 +102,13 @@ public record CalendarEntry(
             return line;
         }
         int piece = bytes == line.length() ? MAX_LINE_BYTES - 1 : MAX_LINE_BYTES / 4; // a character has at most four
-        return line.replaceAll("(?s).{" + piece + "}(?=.)", "$0\r\n ");
+        StringBuilder folded = new StringBuilder();
+        int start = 0;
+        while (line.codePointCount(start, line.length()) > piece) {
+            int end = line.offsetByCodePoints(start, piece);
+            folded.append(line, start, end).append("\r\n ");
+            start = end;
+        }
+        return folded.append(line, start, line.length()).toString();
     }
 }

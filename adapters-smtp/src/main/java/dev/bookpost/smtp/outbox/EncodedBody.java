@@ -1,0 +1,138 @@
+package dev.bookpost.smtp.outbox;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import jakarta.activation.DataHandler;
+import jakarta.mail.MessagingException;
+import jakarta.mail.Part;
+import jakarta.mail.internet.MimeMessage;
+import jakarta.mail.util.ByteArrayDataSource;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+import org.simplejavamail.api.email.AttachmentResource;
+import org.simplejavamail.api.email.ContentTransferEncoding;
+import org.simplejavamail.api.email.EmailPopulatingBuilder;
+
+/**
+ * The one shortcut around Simple Java Mail: a body whose parts are all in Base64 is joined here, and the Mailer builds only
+ * the headers. Building and writing the parts as objects was the largest cost of a send; see docs/decisions.md. Every
+ * email that needs more than this, such as an encoded file name, is left entirely to the library.
+ *
+ * @param type the Content-Type
+ * @param otherHeaders further header lines of a nested part, each ending in CRLF
+ */
+@NullMarked
+record EncodedBody(String type, String otherHeaders, String content) {
+
+    private static final Pattern PLAIN_NAME = Pattern.compile("[\\w.-]{1,40}");
+    private static final Pattern PLAIN_TYPE = Pattern.compile("(image|application)/[\\w.+-]+");
+
+    /** Replaces the body of the email with a placeholder and returns it, or changes nothing if it does not qualify. */
+    static Optional<EncodedBody> takeFrom(EmailPopulatingBuilder email) throws IOException {
+        if (!qualifies(email)) {
+            return Optional.empty();
+        }
+        EncodedBody body = alternatives(email);
+        if (!email.getEmbeddedImages().isEmpty()) {
+            body = multipart(
+                    "related",
+                    ";\r\n\ttype=\"multipart/alternative\"",
+                    withFiles(body, email.getEmbeddedImages(), Part.INLINE));
+        }
+        if (!email.getAttachments().isEmpty()) {
+            body = multipart("mixed", "", withFiles(body, email.getAttachments(), Part.ATTACHMENT));
+        }
+        email.clearPlainText().clearHTMLText().clearEmbeddedImages().clearAttachments();
+        if (email.getTextCalendar() == null) {
+            email.withPlainText("-");
+        }
+        return Optional.of(body);
+    }
+
+    private static boolean qualifies(EmailPopulatingBuilder email) {
+        return email.getContentTransferEncoding() == ContentTransferEncoding.BASE_64
+                && email.getText() != null
+                && email.getTextHTML() != null
+                && email.getEmailToForward() == null
+                && email.getDkimConfig() == null
+                && email.getSmimeSigningConfig() == null
+                && email.getSmimeEncryptionConfig() == null
+                && email.getEmbeddedImages().stream().allMatch(EncodedBody::isPlain)
+                && email.getAttachments().stream().allMatch(EncodedBody::isPlain);
+    }
+
+    private static boolean isPlain(AttachmentResource file) {
+        return file.getName() != null
+                && file.getDescription() == null
+                && PLAIN_NAME.matcher(file.getName()).matches()
+                && PLAIN_TYPE.matcher(file.getDataSource().getContentType()).matches();
+    }
+
+    private static EncodedBody alternatives(EmailPopulatingBuilder email) {
+        List<EncodedBody> parts = new ArrayList<>();
+        parts.add(text("text/plain", requireNonNull(email.getText())));
+        parts.add(text("text/html", requireNonNull(email.getTextHTML())));
+        String calendar = email.getTextCalendar();
+        if (calendar != null) {
+            parts.add(text("text/calendar; method=\"" + email.getCalendarMethod() + "\"", calendar));
+        }
+        return multipart("alternative", "", parts);
+    }
+
+    private static List<EncodedBody> withFiles(EncodedBody first, List<AttachmentResource> files, String disposition)
+            throws IOException {
+        List<EncodedBody> parts = new ArrayList<>(List.of(first));
+        for (AttachmentResource file : files) {
+            String headers = "Content-Disposition: " + disposition + "; filename=" + file.getName() + "\r\n";
+            if (disposition.equals(Part.INLINE)) {
+                headers += "Content-ID: <" + file.getName() + ">\r\n";
+            }
+            try (InputStream content = file.getDataSource().getInputStream()) {
+                parts.add(encode(
+                        file.getDataSource().getContentType() + "; name=" + file.getName(),
+                        headers,
+                        content.readAllBytes()));
+            }
+        }
+        return parts;
+    }
+
+    private static EncodedBody text(String type, String text) {
+        return encode(type + "; charset=\"UTF-8\"", "", text.getBytes(UTF_8));
+    }
+
+    private static EncodedBody encode(String type, String headers, byte[] content) {
+        return new EncodedBody(
+                type,
+                headers + "Content-Transfer-Encoding: base64\r\n",
+                Base64.getMimeEncoder().encodeToString(content));
+    }
+
+    private static EncodedBody multipart(String subtype, String parameters, List<EncodedBody> parts) {
+        String boundary = "=_bookpost_" + subtype; // Base64 has no hyphens, so no content can imitate a delimiter.
+        StringJoiner content = new StringJoiner("\r\n");
+        for (EncodedBody part : parts) {
+            content.add("--" + boundary)
+                    .add("Content-Type: " + part.type())
+                    .add(part.otherHeaders())
+                    .add(part.content());
+        }
+        content.add("--" + boundary + "--\r\n");
+        return new EncodedBody(
+                "multipart/" + subtype + ";\r\n\tboundary=\"" + boundary + "\"" + parameters, "", content.toString());
+    }
+
+    /** Puts this body in place of the placeholder, in a message whose changes have been saved. */
+    void restoreIn(MimeMessage message) throws MessagingException {
+        message.setDataHandler(new DataHandler(new ByteArrayDataSource(content.getBytes(UTF_8), type)));
+        message.setHeader("Content-Type", type);
+    }
+}

@@ -1,0 +1,91 @@
+package dev.bookpost.smtp.outbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import jakarta.mail.Multipart;
+import jakarta.mail.Part;
+import jakarta.mail.internet.ContentType;
+import jakarta.mail.internet.MimeMessage;
+import jakarta.mail.internet.MimePart;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.simplejavamail.api.email.CalendarMethod;
+import org.simplejavamail.api.email.ContentTransferEncoding;
+import org.simplejavamail.api.email.EmailPopulatingBuilder;
+import org.simplejavamail.converter.EmailConverter;
+import org.simplejavamail.email.EmailBuilder;
+
+class EncodedBodyTest {
+
+    private static EmailPopulatingBuilder email() {
+        return EmailBuilder.startingBlank()
+                .from("studio@mail.example")
+                .to("ann@mail.example")
+                .withSubject("Booked")
+                .withPlainText("예약\r\n--=_bookpost_alternative--\r\n.\r\n".repeat(9))
+                .withHTMLText("<p>예약</p><img src=\"cid:logo\">")
+                .withContentTransferEncoding(ContentTransferEncoding.BASE_64);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false,false", "true,false", "false,true", "true,true"})
+    void has_the_same_parts_as_the_body_that_the_library_builds(boolean logo, boolean calendar) throws Exception {
+        EmailPopulatingBuilder email = email();
+        if (logo) {
+            email.withEmbeddedImage("logo", new byte[] {0, -1, 10}, "image/png");
+        }
+        if (calendar) {
+            email.withCalendarText(CalendarMethod.REQUEST, "BEGIN:VCALENDAR\r\n")
+                    .withAttachment("booking.ics", new byte[] {1, -2}, "application/ics");
+        }
+        MimeMessage expected = build(email);
+        MessageHeaders.fixContentTypes(expected);
+
+        EncodedBody body = EncodedBody.takeFrom(email).orElseThrow();
+        MimeMessage actual = build(email);
+        body.restoreIn(actual);
+
+        // Copying writes a message and parses it again.
+        assertThat(describe(new MimeMessage(actual))).isEqualTo(describe(new MimeMessage(expected)));
+        assertThat(actual.getEncoding()).isNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"영수증.pdf", "a b.pdf", "a\r\nBcc: b", "a\";b"})
+    void leaves_file_names_that_need_encoding_to_the_library(String name) throws Exception {
+        EmailPopulatingBuilder email = email().withAttachment(name, new byte[1], "application/pdf");
+
+        assertThat(EncodedBody.takeFrom(email)).isEmpty();
+        assertThat(email.getAttachments()).hasSize(1);
+        assertThat(email.getTextHTML()).isNotNull();
+    }
+
+    private static MimeMessage build(EmailPopulatingBuilder email) throws Exception {
+        MimeMessage message = EmailConverter.emailToMimeMessage(email.buildEmail());
+        message.saveChanges();
+        return message;
+    }
+
+    private static List<Object> describe(MimePart part) throws Exception {
+        ContentType type = new ContentType(part.getContentType());
+        List<Object> facts =
+                new ArrayList<>(Arrays.asList(type.getBaseType(), part.getDisposition(), part.getFileName()));
+        Stream.of("charset", "method", "type").map(type::getParameter).forEach(facts::add);
+        if (Part.INLINE.equals(part.getDisposition())) {
+            facts.add(part.getContentID());
+        }
+        if (part.getContent() instanceof Multipart parts) {
+            for (int i = 0; i < parts.getCount(); i++) {
+                facts.add(describe((MimePart) parts.getBodyPart(i)));
+            }
+        } else {
+            facts.add(Arrays.hashCode(part.getInputStream().readAllBytes()));
+        }
+        return facts;
+    }
+}
