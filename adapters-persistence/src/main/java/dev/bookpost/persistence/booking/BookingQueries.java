@@ -41,12 +41,10 @@ final class BookingQueries {
             .orderBy(BOOKING.STARTS_AT, BOOKING.ID));
     static final SqlTemplate OVERDUE = overdue(DSL.noCondition());
     static final SqlTemplate OVERDUE_OF_RESOURCE = overdue(OF_RESOURCE);
-    static final SqlTemplate TAKEN = new SqlTemplate(
-            SQL.select(BOOKING.ID, BOOKING.UNIT, BOOKING.STARTS_AT, BOOKING.FREE_AGAIN_AT, BOOKING.RESOURCE_ID)
-                    .from(BOOKING)
-                    .where(BOOKING.RESOURCE_ID.eq(DSL.any(RESOURCE_IDS)), IS_LIVE)
-                    .and(BOOKING.FREE_AGAIN_AT.gt(FROM))
-                    .and(BOOKING.STARTS_AT.lt(TO)));
+    static final SqlTemplate TAKEN = taken(BOOKING.RESOURCE_ID.eq(DSL.any(RESOURCE_IDS)));
+
+    /** PostgreSQL keeps its plan for one resource, but plans the query for an array each time. */
+    static final SqlTemplate TAKEN_OF_RESOURCE = taken(OF_RESOURCE);
 
     private BookingQueries() {}
 
@@ -67,5 +65,12 @@ final class BookingQueries {
                 .where(BOOKING.STATUS.eq(Status.PENDING.name()), BOOKING.HOLD_UNTIL.le(NOW), which)
                 .orderBy(BOOKING.HOLD_UNTIL)
                 .limit(LIMIT));
+    }
+
+    private static SqlTemplate taken(Condition which) {
+        return new SqlTemplate(
+                SQL.select(BOOKING.ID, BOOKING.UNIT, BOOKING.STARTS_AT, BOOKING.FREE_AGAIN_AT, BOOKING.RESOURCE_ID)
+                        .from(BOOKING)
+                        .where(which, IS_LIVE, BOOKING.FREE_AGAIN_AT.gt(FROM), BOOKING.STARTS_AT.lt(TO)));
     }
 }

@@ -201,8 +201,11 @@ public record JooqBookingRepository(DSLContext db) implements BookingRepository 
 
     @Override
     public List<Occupancy> occupancies(List<Resource> resources, Slot span) {
-        Map<UUID, List<Taken>> taken = BookingQueries.TAKEN.on(db)
-                .bind(BookingQueries.RESOURCE_IDS, resources.stream().map(Resource::id).toArray(UUID[]::new))
+        UUID[] ids = resources.stream().map(Resource::id).toArray(UUID[]::new);
+        SqlTemplate.Call query = ids.length == 1
+                ? BookingQueries.TAKEN_OF_RESOURCE.on(db).bind(BOOKING.RESOURCE_ID, ids[0])
+                : BookingQueries.TAKEN.on(db).bind(BookingQueries.RESOURCE_IDS, ids);
+        Map<UUID, List<Taken>> taken = query
                 .bind(BookingQueries.FROM, span.start())
                 .bind(BookingQueries.TO, span.end())
                 .fetch(row -> Map.entry(row.get(BOOKING.RESOURCE_ID), readTaken(row)))
