@@ -27,7 +27,11 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class BookingQueue {
 
-    private static final int MAX_WAITING = 200;
+    private static final int MAX_WAITING_PER_RESOURCE = 200;
+
+    /** Higher than the limit for one resource, so that a rush on one class leaves room for other bookings. */
+    private static final int MAX_WAITING = 250;
+
     private static final long MAX_WAIT_SECONDS = 10;
 
     /** Everything that decides whether a time is full, and which alternatives are offered. */
@@ -45,6 +49,7 @@ final class BookingQueue {
 
     private final Map<UUID, Line> lines = new HashMap<>();
     private final AtomicLong sequence = new AtomicLong();
+    private int waiting;
 
     /**
      * Runs the attempt when it is this request's turn.
@@ -100,16 +105,21 @@ final class BookingQueue {
     }
 
     private synchronized Line join(UUID resourceId) {
+        if (waiting >= MAX_WAITING) {
+            throw new Refusal(Refusal.Code.UNAVAILABLE);
+        }
         Line line = lines.computeIfAbsent(resourceId, id -> new Line());
-        if (line.length >= MAX_WAITING) {
+        if (line.length >= MAX_WAITING_PER_RESOURCE) {
             throw new Refusal(Refusal.Code.UNAVAILABLE);
         }
         line.length++;
+        waiting++;
         return line;
     }
 
     private synchronized void leave(UUID resourceId, Line line) {
         line.length--;
+        waiting--;
         if (line.length == 0) {
             lines.remove(resourceId);
         }

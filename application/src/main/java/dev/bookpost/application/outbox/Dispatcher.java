@@ -51,6 +51,7 @@ public final class Dispatcher implements AutoCloseable {
     private long nextLookForLostMails;
     private long settledAt = System.nanoTime();
     private long commitsCountedSince = System.nanoTime();
+    private boolean lastBatchWasFull;
     private boolean databaseFailed;
 
     public Dispatcher(
@@ -138,6 +139,9 @@ public final class Dispatcher implements AutoCloseable {
         if (!held.isEmpty()) { // leases need renewing, however rarely the outbox is polled
             poll = Math.min(poll, BUSY_POLL.toNanos());
         }
+        if (!results.isEmpty()) {
+            poll = Math.min(poll, GATHER_TIME.toNanos());
+        }
         LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(poll * 3 / 4, poll * 5 / 4));
     }
 
@@ -174,11 +178,11 @@ public final class Dispatcher implements AutoCloseable {
         if (wanted == 0) {
             return false;
         }
-        boolean isFullBatch = enqueue(claim.claimDue(wanted, busyDomains)).found() == wanted;
-        if (!isFullBatch) {
+        lastBatchWasFull = enqueue(claim.claimDue(wanted, busyDomains)).found() == wanted;
+        if (!lastBatchWasFull) {
             gatherCommits();
         }
-        return isFullBatch;
+        return lastBatchWasFull || !results.isEmpty(); // settling may unblock the next email of a group
     }
 
     /** Returns emails that cannot start soon to the outbox, which makes room for others. */
@@ -196,8 +200,9 @@ public final class Dispatcher implements AutoCloseable {
     }
 
     private void settleResults() {
-        if (queue.room() == 0 && System.nanoTime() - settledAt < GATHER_TIME.toNanos()) {
-            return; // a sender wakes this thread when there is room, and a whole batch is settled then
+        boolean isDraining = !closed && (queue.room() == 0 || lastBatchWasFull);
+        if (isDraining && System.nanoTime() - settledAt < GATHER_TIME.toNanos()) {
+            return; // another round follows, and one transaction then settles more emails
         }
         settledAt = System.nanoTime();
         results.drainTo(unsettled);

@@ -21,14 +21,15 @@ import org.junit.jupiter.api.Test;
 class BookingQueueTest {
 
     private final BookingQueue queue = new BookingQueue();
-    private final BookingQueue.Request request = new BookingQueue.Request(
-            UUID.randomUUID(), Slot.of(Instant.EPOCH, Duration.ofHours(1)), Role.MEMBER, BookingWindow.ENFORCED);
+    private UUID resource = UUID.randomUUID();
     private final CompletableFuture<Boolean> databaseAnswers = new CompletableFuture<>();
     private final AtomicInteger attempts = new AtomicInteger();
     private final List<Refusal.Code> answers = new CopyOnWriteArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
 
     private void arrive(int requests, boolean isRepeat) {
+        BookingQueue.Request request = new BookingQueue.Request(
+                resource, Slot.of(Instant.EPOCH, Duration.ofHours(1)), Role.MEMBER, BookingWindow.ENFORCED);
         for (int i = 0; i < requests; i++) {
             Thread thread = Thread.ofPlatform().start(() -> {
                 try {
@@ -75,6 +76,16 @@ class BookingQueueTest {
     @Test
     void a_full_line_refuses_at_once() throws InterruptedException {
         arrive(201, false);
+        assertThat(answers).containsExactly(Refusal.Code.UNAVAILABLE);
+        finish();
+    }
+
+    @Test
+    void a_full_line_leaves_limited_room_for_other_resources() throws InterruptedException {
+        arrive(200, false);
+        resource = UUID.randomUUID();
+        arrive(51, false);
+
         assertThat(answers).containsExactly(Refusal.Code.UNAVAILABLE);
         finish();
     }
