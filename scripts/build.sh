@@ -6,8 +6,15 @@ runs=$work/runs
 java_options=(
   --enable-native-access=ALL-UNNAMED -Dorg.jooq.no-logo=true -Dorg.jooq.no-tips=true
   -Djdk.console=java.base -Dstdout.encoding=UTF-8
+  # With less inlining, the JIT compiler finishes sooner. See docs/performance.md.
+  -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6
 )
-short_run=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC)
+# The serial collector costs least on a small heap. Java refuses to start if a second collector is selected.
+case "${JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in
+  *-XX:+Use*GC* | *@* | *-XX:Flags=* | *-XX:VMOptionsFile=*) ;;
+  *) java_options+=(-XX:+UseSerialGC) ;;
+esac
+short_run=(-XX:TieredStopAtLevel=1)
 
 # maven DIRECTORY ARGUMENT...
 maven() {

@@ -157,6 +157,16 @@ class LauncherTest {
     }
 
     @Test
+    void a_garbage_collector_chosen_by_the_user_replaces_the_default() throws Exception {
+        jdk("jdks/current", 21);
+        shell("mkdir -p 'my checkout/target/runs' && pwd > 'my checkout/target/runs/built'");
+        assertThat(launch(0, "serve")).contains("UseSerialGC");
+
+        environment.put("JAVA_OPTS", "-Xmx2g -XX:+UseG1GC");
+        assertThat(launch(0, "serve")).contains("UseG1GC").doesNotContain("UseSerialGC");
+    }
+
+    @Test
     void windows_users_are_pointed_to_wsl() throws Exception {
         platform("MINGW64_NT-10.0", "x86_64");
         assertThat(launch(1, "demo")).contains("WSL");
