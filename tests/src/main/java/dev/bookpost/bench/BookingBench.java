@@ -23,6 +23,7 @@ final class BookingBench {
     private static final int MEMBERS = 5_000;
     private static final int SEATS = 20;
     private static final int WARM_UP_ROUNDS = 3;
+    private static final Duration RETRY_AFTER = Duration.ofSeconds(5);
 
     private record Round(double reads, double refusals, double accepted, double idleMillis, double busyMillis) {}
 
@@ -57,6 +58,11 @@ final class BookingBench {
             run.report(
                     "Signed-in reads per second",
                     rounds.stream().map(Round::reads).toList());
+            run.report(
+                    "Accepted bookings per second",
+                    rounds.stream().map(Round::accepted).toList());
+            run.report(
+                    "Refusals per second", rounds.stream().map(Round::refusals).toList());
             run.report(
                     "Refusals for a full class, with 20 winners, against reads",
                     rounds.stream()
@@ -100,13 +106,12 @@ final class BookingBench {
         try (Installation site = new Installation(run, Duration.ZERO)) {
             BookingBench bench = new BookingBench(run, site);
             run.progress("warming up");
-            bench.bookFreeRooms(CONNECTIONS, 3 * bench.millis).await(201, 503);
+            bench.bookFreeRooms(CONNECTIONS, 6 * bench.millis).await(201, 503);
             int before = site.sink.surplus();
             run.progress("800 connections");
-            Load load = new Load(bench.port, 800, 2 * bench.millis, (http, i) -> {
+            Load load = new Load(bench.port, 800, 4 * bench.millis, (http, i) -> {
                         int status = bench.bookFreeRoom(http);
-                        LockSupport.parkNanos(
-                                status == 201 ? 0 : TimeUnit.SECONDS.toNanos(1)); // a client that backs off
+                        LockSupport.parkNanos(status == 201 ? 0 : RETRY_AFTER.toNanos());
                         return status;
                     })
                     .await(201, 503);
@@ -120,7 +125,9 @@ final class BookingBench {
             } else {
                 run.report(
                         "Milliseconds until a 503",
-                        load.millis(503).stream().map(time -> time - 1_000).toList());
+                        load.millis(503).stream()
+                                .map(time -> time - RETRY_AFTER.toMillis())
+                                .toList());
             }
         }
     }

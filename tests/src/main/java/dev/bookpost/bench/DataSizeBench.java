@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Compares response times with ten times the members and bookings. Every day is equally busy, so the history is ten
- * times as long, and so is that of the member who reads the pages.
+ * times as long, and so is that of the member who reads the pages. Both keep 30 days of email history.
  */
 @NullMarked
 final class DataSizeBench {
@@ -29,6 +29,14 @@ final class DataSizeBench {
             lateral (select date_trunc('day', now()) + interval '14 days' - i / 20 * interval '2 h' as at) start
             order by at""";
 
+    private static final String ADD_EMAIL_HISTORY = """
+            insert into email_history (id, seq, kind, reference, group_key, recipient, locale, enqueued_at, due_at,
+                                       finished_at, attempt_count, uncertain, state, log)
+            select gen_random_uuid(), row_number() over (order by at), 'booking-confirmed', booking.id, booking.id,
+                   email, 'en', at, at, at, 0, false, 'SENT', '[]'
+            from booking join member on member.id = member_id, lateral (select starts_at - interval '14 days' as at) sent
+            where at > now() - interval '30 days'""";
+
     private record Call(int member, String path) {}
 
     private record Site(int port, UUID room) {}
@@ -41,6 +49,8 @@ final class DataSizeBench {
             new Call(REGULAR, "/api/bookings"),
             new Call(REGULAR, "/api/resources/ID/slots"),
             new Call(OPERATOR, "/studio/day"),
+            new Call(OPERATOR, "/studio/week"),
+            new Call(OPERATOR, "/studio/members"),
             new Call(OPERATOR, "/console"),
             new Call(OPERATOR, "/api/bookings?resourceId=ID"),
             new Call(OPERATOR, "/api/bookings?status=PENDING"),
@@ -69,6 +79,7 @@ final class DataSizeBench {
         site.addMembers(members);
         List<UUID> rooms = Stream.generate(() -> site.addResource(1)).limit(20).toList();
         site.sql.execute(ADD_BOOKINGS, members, 50 * members);
+        site.sql.execute(ADD_EMAIL_HISTORY);
         site.sql.execute("vacuum analyze");
         return new Site(site.serve(), rooms.getFirst());
     }

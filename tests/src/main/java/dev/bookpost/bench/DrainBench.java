@@ -34,11 +34,11 @@ final class DrainBench {
             MailGateway gateway = site.bookingGateway();
             run.progress("warming up the peers");
             sendDirectly(site, gateway, emails);
-            peer.drain(gateway, 2 * emails);
+            peer.drain(gateway, emails);
             site.serve();
             run.progress("first emails after a start");
             double cold = sendBacklog(site, emails);
-            sendBacklog(site, 2 * emails);
+            sendBacklog(site, emails);
             List<Double> warm = new ArrayList<>();
             List<Double> scheduler = new ArrayList<>();
             List<Double> direct = new ArrayList<>();
@@ -62,7 +62,7 @@ final class DrainBench {
         try (Installation site = new Installation(run, Duration.ZERO)) {
             site.serve();
             run.progress("warming up");
-            sendBacklog(site, 3 * emails);
+            sendBacklog(site, 2 * emails);
             double before = sendBacklog(site, emails);
             double third;
             try (Connection backup = site.pool.getConnection()) {
@@ -81,7 +81,7 @@ final class DrainBench {
     }
 
     static void scale(BenchRun run) throws IOException, InterruptedException {
-        try (Installation site = new Installation(run, Duration.ofMillis(50))) {
+        try (Installation site = new Installation(run, Duration.ZERO)) {
             compareOneAndFour(run, site, "dispatchers", "--roles=dispatcher");
             Path folder = Files.createTempDirectory("bookpost-bench");
             try (KafkaServer kafka = KafkaServer.start(folder)) {
@@ -101,16 +101,23 @@ final class DrainBench {
             throws IOException, InterruptedException {
         run.progress(name + ": one, then four");
         site.serve(options);
-        sendBacklog(site, run.size(300));
+        warmUpThenSlowDown(site, run.size(3_000));
         double one = sendBacklog(site, run.size(1_500));
         for (int i = 1; i < 4; i++) {
             site.serve(options);
         }
-        sendBacklog(site, run.size(3_000));
+        warmUpThenSlowDown(site, run.size(12_000));
         double four = sendBacklog(site, run.size(6_000));
         site.stopProcesses();
         BenchRun.check(site.sink.surplus() == 0, "Some emails were sent twice");
+        run.report("Emails per second with one process", List.of(one));
         run.report("Four " + name + " against one, with no duplicates", List.of(four / one));
+    }
+
+    private static void warmUpThenSlowDown(Installation site, int emails) throws InterruptedException {
+        site.sink.setLatency(Duration.ZERO);
+        sendBacklog(site, emails);
+        site.sink.setLatency(Duration.ofMillis(50));
     }
 
     private static double sendBacklog(Installation site, int emails) throws InterruptedException {

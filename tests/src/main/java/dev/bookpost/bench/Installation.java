@@ -13,6 +13,7 @@ import dev.bookpost.smtp.outbox.Relay;
 import dev.bookpost.smtp.outbox.SmtpMailGateway;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -60,6 +61,9 @@ final class Installation implements AutoCloseable {
             port = free.getLocalPort();
         }
         List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-Xmx256m"));
+        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .filter(option -> option.startsWith("-XX:")) // the launcher's, which the peers in this JVM use too
+                .forEach(command::add);
         Optional.ofNullable(System.getProperty("bench.jvm")).ifPresent(command::add);
         command.addAll(List.of(
                 "-cp",

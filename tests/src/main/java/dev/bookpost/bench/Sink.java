@@ -19,7 +19,7 @@ final class Sink {
     private final ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
     private final ExecutorService threads = Executors.newCachedThreadPool(Thread.ofPlatform().daemon().factory());
     private final AtomicInteger accepted = new AtomicInteger();
-    private final Duration latency;
+    private volatile Duration latency;
     private volatile long firstAcceptedAt;
     private volatile long lastAcceptedAt;
 
@@ -32,6 +32,10 @@ final class Sink {
                 threads.submit(() -> serve(client));
             }
         });
+    }
+
+    void setLatency(Duration latency) {
+        this.latency = latency;
     }
 
     int port() {

@@ -7,6 +7,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.locks.LockSupport;
 import org.jooq.DSLContext;
 
 /** They sign up and book all the time, and remember what they were promised. */
@@ -29,7 +30,7 @@ final class Visitors {
             try {
                 visit(services.client(visitor % 2, null), "visitor" + visitor + "@mail.example");
             } catch (RuntimeException | AssertionError e) {
-                Thread.yield(); // nobody was promised anything
+                LockSupport.parkNanos(20_000_000); // leaves the CPU to the service that is restarting
             }
         }
     }
