@@ -75,10 +75,11 @@ public record Database(DataSource dataSource, String schema) {
 
     public OutboxTransactions outboxTransactions() {
         ClaimCursor cursor = new ClaimCursor();
+        JdbcTransactions transactions = JdbcTransactions.forQueue(dataSource, schema);
         return new OutboxTransactions() {
             @Override
             public <R> R call(Function<OutboxRepository, R> work) {
-                return inTransaction(db -> work.apply(new JooqOutboxRepository(db, cursor, Set.of())));
+                return transactions.call(db -> work.apply(new JooqOutboxRepository(db, cursor, Set.of())));
             }
         };
     }

@@ -52,6 +52,16 @@ public final class JdbcTransactions {
     }
 
     /**
+     * Returns transactions that plan each query for the current size of its tables. A queue is empty for hours and then
+     * full, and a plan that PostgreSQL cached while it was empty would scan the whole table for each row.
+     */
+    public static JdbcTransactions forQueue(DataSource dataSource, @Nullable String schema) {
+        JdbcTransactions transactions = new JdbcTransactions(dataSource, schema);
+        transactions.settings.add("set local plan_cache_mode = force_custom_plan");
+        return transactions;
+    }
+
+    /**
      * Commits when the work returns and rolls back when it throws. After a deadlock the work runs again.
      *
      * @throws DataAccessException if the commit was not confirmed; after a lost connection it may still have happened

@@ -40,7 +40,7 @@ final class ClaimQueries {
     private static final Condition IS_PUBLISHED = EMAIL_OUTBOX
             .ID
             .eq(DSL.any(IDS))
-            .and(EMAIL_OUTBOX.PUBLISHED_AT.isNotNull().or(EMAIL_OUTBOX.LEASE.eq(DSL.any(LEASES))));
+            .and(withoutIndex(EMAIL_OUTBOX.PUBLISHED_AT.isNotNull().or(EMAIL_OUTBOX.LEASE.eq(DSL.any(LEASES)))));
 
     static final SqlTemplate LOCK_URGENT = lock(isReady().andNot(EMAIL_OUTBOX.BULK));
     static final SqlTemplate LOCK_BULK = lock(isReady().and(EMAIL_OUTBOX.BULK));
@@ -50,6 +50,14 @@ final class ClaimQueries {
             new SqlTemplate(SQL.select(EMAIL_OUTBOX.ID).from(EMAIL_OUTBOX).where(IS_PUBLISHED, HAS_KNOWN_VERSION));
 
     private ClaimQueries() {}
+
+    /**
+     * Keeps a lookup by id on the primary key. The index of leased emails always looks empty to the planner, but during a
+     * backup it has an entry for every email sent since the backup began.
+     */
+    static Condition withoutIndex(Condition condition) {
+        return DSL.condition(DSL.coalesce(DSL.field(condition), DSL.inline(false)));
+    }
 
     private static Condition isReady() {
         return IS_DUE.and(EMAIL_OUTBOX.LEASE.isNull())

@@ -46,7 +46,7 @@ public final class JooqOutboxStore implements OutboxTransactions {
     private final ClaimCursor cursor = new ClaimCursor();
 
     public JooqOutboxStore(DataSource dataSource, String schema) {
-        transactions = new JdbcTransactions(dataSource, schema);
+        transactions = JdbcTransactions.forQueue(dataSource, schema);
         // On the caller's connection, names are qualified, because even SET LOCAL would affect the caller's own SQL.
         qualifiedNames = new Settings()
                 .withRenderMapping(new RenderMapping()

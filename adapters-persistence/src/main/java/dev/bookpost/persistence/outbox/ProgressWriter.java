@@ -28,7 +28,7 @@ import org.jooq.impl.SQLDataType;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the progress of emails. Any number that have the same progress take one statement. */
+/** Locks leased emails and writes their progress. Any number that have the same progress take one statement. */
 @NullMarked
 final class ProgressWriter {
 
@@ -40,7 +40,7 @@ final class ProgressWriter {
 
     private static final SqlTemplate LOCK_LEASED = new SqlTemplate(SQL.select(EMAIL_OUTBOX.ID, EMAIL_OUTBOX.LEASE)
             .from(EMAIL_OUTBOX)
-            .where(IS_IN_BATCH, EMAIL_OUTBOX.LEASE.isNotNull())
+            .where(IS_IN_BATCH, ClaimQueries.withoutIndex(EMAIL_OUTBOX.LEASE.isNotNull()))
             .forUpdate()
             .skipLocked());
     private static final SqlTemplate UPDATE = update(Map.of(EMAIL_OUTBOX.PUBLISHED_AT, DSL.inline((Instant) null)));
