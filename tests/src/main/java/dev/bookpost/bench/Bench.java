@@ -40,6 +40,9 @@ public final class Bench {
             System.err.println("Usage: ./bookpost bench [--quick] [" + String.join(" ", scenarios.keySet()) + "]");
             System.exit(2);
         }
+        System.out.printf(
+                "Java %s, %s, %d cores%n",
+                Runtime.version(), System.getProperty("os.name"), Runtime.getRuntime().availableProcessors());
         try (LocalPostgres server =
                 LocalPostgres.temporary("fsync=on", "synchronous_commit=on", "full_page_writes=on")) {
             for (String name : names.isEmpty() ? scenarios.keySet() : names) {

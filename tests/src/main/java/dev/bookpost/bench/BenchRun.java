@@ -25,9 +25,11 @@ record BenchRun(LocalPostgres server, boolean quick) {
 
     /** Prints the median and the range. */
     void report(String what, List<Double> values) {
-        System.out.printf(
-                "  %-62s %9.2f (%.2f to %.2f)%n",
-                what, median(values), Collections.min(values), Collections.max(values));
+        String range = values.size() == 1
+                ? ""
+                : " (%.2f to %.2f, %d samples)"
+                        .formatted(Collections.min(values), Collections.max(values), values.size());
+        System.out.printf("  %-66s %9.2f%s%n", what, median(values), range);
     }
 
     void reportRatio(String what, List<Double> values, List<Double> baseline) {

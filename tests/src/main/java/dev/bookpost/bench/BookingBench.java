@@ -51,7 +51,7 @@ final class BookingBench {
             BookingBench bench = new BookingBench(run, site);
             List<Round> rounds = new ArrayList<>();
             for (int round = 1 - WARM_UP_ROUNDS; round <= run.rounds(); round++) {
-                run.progress(round > 0 ? "round " + round : "warming up");
+                run.progress(round > 0 ? "round " + round : "warm-up round " + (round + WARM_UP_ROUNDS));
                 rounds.add(bench.round());
             }
             rounds.subList(0, WARM_UP_ROUNDS).clear();
@@ -62,19 +62,20 @@ final class BookingBench {
                     "Accepted bookings per second",
                     rounds.stream().map(Round::accepted).toList());
             run.report(
-                    "Refusals per second", rounds.stream().map(Round::refusals).toList());
+                    "Refused bookings for a full class, per second",
+                    rounds.stream().map(Round::refusals).toList());
             run.report(
-                    "Refusals for a full class, with 20 winners, against reads",
+                    "Rate of refused bookings / rate of reads",
                     rounds.stream()
                             .map(round -> round.refusals() / round.reads())
                             .toList());
             run.report(
-                    "Booking another room during the rush, median against idle",
+                    "Time to book another room: during the rush / when idle",
                     rounds.stream()
                             .map(round -> round.busyMillis() / round.idleMillis())
                             .toList());
             run.report(
-                    "Accepted bookings across 31 rooms, against reads",
+                    "Rate of accepted bookings across 31 rooms / rate of reads",
                     rounds.stream()
                             .map(round -> round.accepted() / round.reads())
                             .toList());

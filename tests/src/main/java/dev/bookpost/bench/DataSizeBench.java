@@ -63,6 +63,7 @@ final class DataSizeBench {
         try (Installation small = new Installation(run, Duration.ZERO);
                 Installation large = new Installation(run, Duration.ZERO)) {
             List<Site> sites = List.of(fill(run, small, 1), fill(run, large, 10));
+            run.progress("response time: large database / small database");
             for (Call call : CALLS) {
                 List<Double> ratios = new ArrayList<>();
                 for (int round = 0; round <= run.rounds(); round++) {

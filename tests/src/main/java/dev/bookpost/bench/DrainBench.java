@@ -49,10 +49,10 @@ final class DrainBench {
                 direct.add(sendDirectly(site, gateway, emails));
             }
             run.report("Emails per second, warm", warm);
-            run.reportRatio("against db-scheduler", warm, scheduler);
-            run.reportRatio("against our client with no database", warm, direct);
+            run.reportRatio("Our rate / rate of db-scheduler", warm, scheduler);
+            run.reportRatio("Our rate / rate of our SMTP client with no database", warm, direct);
             run.report(
-                    "First batch after a start, against warm",
+                    "Rate after a start / warm rate",
                     warm.stream().map(rate -> cold / rate).toList());
         }
     }
@@ -75,7 +75,7 @@ final class DrainBench {
                 third = sendBacklog(site, emails);
             }
             run.report(
-                    "Third batch under a snapshot, against none before and after",
+                    "Send rate: with an old snapshot open / without",
                     List.of(third / before, third / sendBacklog(site, emails)));
         }
     }
@@ -110,8 +110,8 @@ final class DrainBench {
         double four = sendBacklog(site, run.size(6_000));
         site.stopProcesses();
         BenchRun.check(site.sink.surplus() == 0, "Some emails were sent twice");
-        run.report("Emails per second with one process", List.of(one));
-        run.report("Four " + name + " against one, with no duplicates", List.of(four / one));
+        run.report("Emails per second at 50 ms each, for one of the " + name, List.of(one));
+        run.report("Send rate: four " + name + " / one (no duplicates)", List.of(four / one));
     }
 
     private static void warmUpThenSlowDown(Installation site, int emails) throws InterruptedException {

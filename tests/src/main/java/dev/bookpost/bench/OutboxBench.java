@@ -58,7 +58,7 @@ final class OutboxBench {
                 dispatcher.wakeUp();
                 millis.add((site.sink.await(1) - committedAt) / 1e6);
             }
-            run.report("Milliseconds from commit to accepted, when idle", millis);
+            run.report("Milliseconds from commit until the mail server accepts, when idle", millis);
         }
     }
 
@@ -74,7 +74,7 @@ final class OutboxBench {
                 site.sql.execute("vacuum analyze");
             }
             run.report(
-                    "A claim among them, against none",
+                    "Time of a claim: among them / without them",
                     Stream.generate(() -> timeClaim(crowded) / timeClaim(empty))
                             .limit(200)
                             .toList());
@@ -99,8 +99,7 @@ final class OutboxBench {
             for (int round = 0; round <= run.rounds(); round++) {
                 ratios.add(compareWithInsert(outbox, connection, run.size(3_000)));
             }
-            run.report(
-                    "Library enqueue and commit, against a plain INSERT and commit", ratios.subList(1, ratios.size()));
+            run.report("Time with commit: library enqueue / plain INSERT", ratios.subList(1, ratios.size()));
         }
     }
 
