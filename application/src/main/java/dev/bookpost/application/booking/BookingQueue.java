@@ -34,6 +34,8 @@ final class BookingQueue {
 
     private static final long MAX_WAIT_SECONDS = 10;
 
+    private static final String FULL = new Refusal(Refusal.Code.SLOT_TAKEN).detail();
+
     /** Everything that decides whether a time is full, and which alternatives are offered. */
     record Request(UUID resourceId, Slot slot, Role role, BookingWindow window) {}
 
@@ -86,7 +88,8 @@ final class BookingQueue {
         try {
             return attempt.get();
         } catch (Refusal refusal) {
-            if (refusal.code() == Refusal.Code.SLOT_TAKEN) {
+            // A more specific explanation, such as a seat reserved for the waitlist, may not apply to other members.
+            if (refusal.detail().equals(FULL)) {
                 line.lastFull = new Full(request, checkedAt, refusal);
             }
             throw refusal;

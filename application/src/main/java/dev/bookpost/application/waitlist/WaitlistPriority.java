@@ -32,19 +32,26 @@ public record WaitlistPriority() implements BookingListener {
     @Override
     public BookingDetails beforeWrite(BookingEvent event, BookingLocks locks) {
         Booking booking = event.booking();
-        boolean takesSeat = event instanceof BookingEvent.Created || event instanceof BookingEvent.Moved;
+        boolean takesSeat = event instanceof BookingEvent.Created
+                || (event instanceof BookingEvent.Moved moved && needsOtherTime(moved));
         if (takesSeat) {
             WantedSeat seat = new WantedSeat(
                     booking.id(), booking.memberId(), locks.resource(booking.resourceId()), booking.slot());
             List<WaitlistEntry> entries = overlapping(locks, seat);
             if (isReserved(locks, seat, entries)) {
-                throw new Refusal(Code.SLOT_TAKEN);
+                throw Refusal.because(Code.SLOT_TAKEN, "fault.waitlist.reserved");
             }
             entries.stream()
                     .filter(seat::fulfils)
                     .forEach(entry -> waitlist(locks).remove(entry.id()));
         }
         return booking.details();
+    }
+
+    private static boolean needsOtherTime(BookingEvent.Moved moved) {
+        Slot before = moved.before().slot();
+        Slot after = moved.booking().slot();
+        return after.start().isBefore(before.start()) || after.end().isAfter(before.end());
     }
 
     /** Like {@link Seats#objectionTo}, but a seat that is reserved for the waitlist counts as taken. */

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 class BookingQueueTest {
 
     private final BookingQueue queue = new BookingQueue();
+    private Refusal answer = new Refusal(Refusal.Code.SLOT_TAKEN);
     private UUID resource = UUID.randomUUID();
     private final CompletableFuture<Boolean> databaseAnswers = new CompletableFuture<>();
     private final AtomicInteger attempts = new AtomicInteger();
@@ -48,7 +49,7 @@ class BookingQueueTest {
     private Booking findFull() {
         attempts.incrementAndGet();
         databaseAnswers.join();
-        throw new Refusal(Refusal.Code.SLOT_TAKEN);
+        throw answer;
     }
 
     private void finish() throws InterruptedException {
@@ -88,5 +89,14 @@ class BookingQueueTest {
 
         assertThat(answers).containsExactly(Refusal.Code.UNAVAILABLE);
         finish();
+    }
+
+    @Test
+    void a_reserved_seat_is_checked_for_each_member() throws InterruptedException {
+        answer = Refusal.because(Refusal.Code.SLOT_TAKEN, "fault.waitlist.reserved");
+        arrive(5, false);
+        finish();
+
+        assertThat(attempts).hasValue(5);
     }
 }

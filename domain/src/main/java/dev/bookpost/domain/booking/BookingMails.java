@@ -70,7 +70,7 @@ public final class BookingMails {
         return about(booking, before, resource, member, confirmation, false);
     }
 
-    /** The same, and says so if the member got the seat from the waitlist. */
+    /** Describes the booking, and mentions it if the member got the seat from the waitlist. */
     public static NewMail about(
             Booking booking, Slot before, Resource resource, Member member, Token confirmation, boolean fromWaitlist) {
         String kind = switch (booking.state().status()) {

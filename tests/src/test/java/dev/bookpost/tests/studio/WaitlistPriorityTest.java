@@ -61,6 +61,20 @@ class WaitlistPriorityTest extends StudioFixture {
         other.book(lesson, 40, 41).expect(409);
     }
 
+    @Test
+    void shortening_a_booking_needs_no_further_seat() {
+        change("{'capacity': 2}");
+        String booking = book(other, lesson, 40);
+        issue(first, "'visits': 1");
+        issue(second, "'visits': 1");
+
+        Client.Answer shortened = OWNER.post(
+                "/api/bookings/" + booking + "/reschedule",
+                "{'start': '2027-03-02T16:00:00Z', 'end': '2027-03-02T16:30:00Z'}");
+
+        assertThat(shortened.expect(200).text("end")).isEqualTo("2027-03-02T16:30:00Z");
+    }
+
     private void change(String fields) {
         OWNER.send("PATCH", "/api/resources/" + lesson, fields).expect(200);
     }
