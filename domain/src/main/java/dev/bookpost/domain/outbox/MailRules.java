@@ -101,9 +101,9 @@ public record MailRules(
                 && mail.log().stream().noneMatch(attempt -> statusOf(attempt.text()).equals(status));
     }
 
-    /** Returns the codes at the start of a reply, such as "450 4.2.0". The rest can differ on every attempt. */
+    /** Returns the start of a reply, such as "450 4.2.0 Greylisted". The rest can differ on every attempt. */
     private static String statusOf(String reply) {
-        return String.valueOf(reply).split("[^\\d .-]", 2)[0].strip();
+        return String.valueOf(reply).replaceFirst("(?s)^([\\d .-]*(\\p{Alpha}+\\b)?).*", "$1");
     }
 
     private MailProgress retryOrDie(MailProgress counted) {

@@ -75,13 +75,14 @@ class ProviderLimitsTest extends OutboxFixture {
         await(3, "state = 'DEAD' and attempt_count = 3");
     }
 
-    @Test
-    void the_greylisting_hour_does_not_include_earlier_rejections() {
+    @ParameterizedTest
+    @ValueSource(strings = {"550 5.4.5 Daily limit exceeded", "450 4.2.0 Too much mail"})
+    void the_greylisting_hour_does_not_include_earlier_rejections(String earlier) {
         provider.answer("RCPT", "450 4.2.0 Greylisted");
         enqueue(1, "mail.example");
         db.execute("""
                 update email_outbox set failing_since = now() - interval '2 hours',
-                    log = '[{"at": "2026-01-01T00:00:00Z", "code": 550, "text": "550 5.4.5 Daily limit exceeded"}]'""");
+                    log = '[{"at": "2026-01-01T00:00:00Z", "code": 550, "text": "%s"}]'""".formatted(earlier));
         start();
         await(1, "jsonb_array_length(log) > 3");
         assertThat(count("attempt_count = 0")).isOne();
