@@ -28,7 +28,8 @@ public final class Dispatcher implements AutoCloseable {
     private static final Duration BUSY_POLL = Duration.ofMillis(500);
     private static final Duration BUSY_DOMAIN_DELAY = Duration.ofSeconds(1);
     private static final Duration GATHER_TIME = Duration.ofMillis(50);
-    private static final int COMMITS_IN_A_RUSH = 3;
+    private static final Duration SETTLE_INTERVAL = Duration.ofMillis(50);
+    private static final int BURST_THRESHOLD = 3;
     private static final Duration TIME_TO_SETTLE = Duration.ofSeconds(3);
 
     private final ClaimEmailsUseCase claim;
@@ -140,7 +141,7 @@ public final class Dispatcher implements AutoCloseable {
             poll = Math.min(poll, BUSY_POLL.toNanos());
         }
         if (!results.isEmpty()) {
-            poll = Math.min(poll, GATHER_TIME.toNanos());
+            poll = Math.min(poll, SETTLE_INTERVAL.toNanos());
         }
         LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(poll * 3 / 4, poll * 5 / 4));
     }
@@ -148,7 +149,7 @@ public final class Dispatcher implements AutoCloseable {
     /** In a rush, waits briefly after a partial batch, so that the next claim serves many commits at once. */
     private void gatherCommits() {
         long now = System.nanoTime();
-        boolean isRush = recentCommits.get() >= COMMITS_IN_A_RUSH;
+        boolean isRush = recentCommits.get() >= BURST_THRESHOLD;
         if (isRush || now - commitsCountedSince > GATHER_TIME.toNanos()) {
             recentCommits.set(0);
             commitsCountedSince = now;
@@ -201,7 +202,8 @@ public final class Dispatcher implements AutoCloseable {
 
     private void settleResults() {
         boolean isDraining = !closed && (queue.room() == 0 || lastBatchWasFull);
-        if (isDraining && System.nanoTime() - settledAt < GATHER_TIME.toNanos()) {
+        boolean hasFewResults = results.size() < 2 * settings.batch(); // a crash would send them again
+        if (isDraining && hasFewResults && System.nanoTime() - settledAt < SETTLE_INTERVAL.toNanos()) {
             return; // another round follows, and one transaction then settles more emails
         }
         settledAt = System.nanoTime();
