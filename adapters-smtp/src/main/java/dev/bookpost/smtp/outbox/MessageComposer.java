@@ -82,6 +82,12 @@ public final class MessageComposer implements EmailComposer {
                 .withPlainText(content.text())
                 .withHTMLText(content.html())
                 .fixingSentDate(Date.from(mail.dueAt()));
+        String text = content.text();
+        if (text != null && content.html() != null) {
+            // Base64 lets the email use EncodedBody. Unlike the default encoding, it does not convert line endings.
+            email.withContentTransferEncoding(ContentTransferEncoding.BASE_64)
+                    .withPlainText(text.replaceAll("\r\n?|\n", "\r\n"));
+        }
         if (content.replyTo() != null) {
             email.withReplyTo(new Recipient(null, content.replyTo(), null));
         }

@@ -11,6 +11,8 @@ import java.util.Optional;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -23,6 +25,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 /** Enqueues emails in the current Spring transaction, whether JPA or JDBC manages it. */
 @NullMarked
 public class TransactionalOutbox {
+
+    private static final Logger log = LoggerFactory.getLogger(TransactionalOutbox.class);
 
     private final MailOutbox outbox;
     private final DataSource dataSource;
@@ -152,8 +156,13 @@ public class TransactionalOutbox {
             }
             try {
                 // Work done in an afterCommit callback is on the same connection, and nothing else would commit it.
-                if (mayCommit && !enqueuedBeforeCommit && !connection.getAutoCommit()) {
+                boolean isUncommitted = !enqueuedBeforeCommit && !connection.getAutoCommit();
+                if (isUncommitted && mayCommit) {
                     connection.commit();
+                } else if (isUncommitted) {
+                    log.warn(
+                            "An email was enqueued in afterCommit() behind other uncommitted writes. It is sent only if"
+                                    + " they are committed. Use @TransactionalEventListener instead.");
                 }
             } catch (SQLException e) {
                 throw new UncategorizedSQLException("Committing an email", null, e);
