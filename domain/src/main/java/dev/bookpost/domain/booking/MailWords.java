@@ -1,5 +1,7 @@
 package dev.bookpost.domain.booking;
 
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.member.MemberMails;
 import dev.bookpost.domain.text.Texts;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,14 @@ public record MailWords(String subject, String first, String second) {
                         kind + ".text" + cause, booking ? texts.get("mail.hello", "{name}") : "{studio}",
                         "{before}", "{until}", "{name}"),
                 texts.get(kind + ".more"));
+    }
+
+    /** The studio's own invitation is written for members, so staff get a standard one that names their role. */
+    public static MailWords staffInvitation(Member staff) {
+        Texts texts = new Texts(staff.locale());
+        MailWords usual = usual(MemberMails.INVITATION, texts);
+        String text = texts.get("staff.invitation", "{studio}", texts.get("role." + staff.role()));
+        return new MailWords(usual.subject(), text, usual.second());
     }
 
     /** Those that the words have, and for a booking also its title and place. */

@@ -5,7 +5,6 @@ import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.booking.Studio.Letterhead;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.NewMail;
-import dev.bookpost.domain.text.Texts;
 import java.time.Instant;
 
 /** The mails about membership. They name nobody: a stranger may have typed the name, and the address. */
@@ -60,16 +59,8 @@ public final class MemberMails {
         String secret = token == null ? null : token.text();
         Instant expiresAt = token == null ? null : token.expiresAt();
         boolean invitesStaff = text.equals(INVITATION) && token != null && member.role() != Role.MEMBER;
-        MailWords words = invitesStaff ? staffInvitation(member) : studio.words(text, member.locale());
+        MailWords words = invitesStaff ? MailWords.staffInvitation(member) : studio.words(text, member.locale());
         Contents contents = new Contents(studio.letterhead(member.locale()), text, words, page, secret);
         return new NewMail(kind, member.id(), null, recipient, member.locale(), contents, null, expiresAt);
-    }
-
-    /** The studio's own invitation is written for members, so staff get a standard one that names their role. */
-    private static MailWords staffInvitation(Member staff) {
-        Texts texts = new Texts(staff.locale());
-        MailWords usual = MailWords.usual(INVITATION, texts);
-        String text = texts.get("staff.invitation", "{studio}", texts.get("role." + staff.role()));
-        return new MailWords(usual.subject(), text, usual.second());
     }
 }
