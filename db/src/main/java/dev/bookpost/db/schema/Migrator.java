@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class Migrator {
 
-    private static final int MAX_DEADLOCKS = 10;
+    private static final int MAX_DEADLOCK_RETRIES = 9;
     private static final String DEADLOCK = "40P01";
     private static final String LOCK_NOT_AVAILABLE = "55P03";
     private static final int MAX_PAUSE_SECONDS = 30;
@@ -60,7 +60,7 @@ public final class Migrator {
                 if (hasState(e, LOCK_NOT_AVAILABLE)) {
                     pause(pauseSeconds);
                     pauseSeconds = Math.min(2 * pauseSeconds, MAX_PAUSE_SECONDS);
-                } else if (hasState(e, DEADLOCK) && deadlocks < MAX_DEADLOCKS) {
+                } else if (hasState(e, DEADLOCK) && deadlocks < MAX_DEADLOCK_RETRIES) {
                     deadlocks++;
                 } else {
                     throw new FlywayException("Could not migrate the database: " + e.getMessage(), e);
