@@ -33,14 +33,13 @@ final class ClaimQueries {
     static final Field<UUID[]> IDS = DSL.param("ids", UUID[].class);
     static final Field<UUID[]> LEASES = DSL.param("leases", UUID[].class);
 
+    static final Condition IS_IN_BATCH = EMAIL_OUTBOX.ID.eq(DSL.any(IDS));
     private static final Condition IS_DUE = EMAIL_OUTBOX.NEXT_ATTEMPT_AT.le(currentInstant());
     private static final Condition HAS_KNOWN_VERSION = EMAIL_OUTBOX.VERSION.le(NewMail.VERSION);
 
     /** It does not matter which email has which lease, because all of them belong to publishers. */
-    private static final Condition IS_PUBLISHED = EMAIL_OUTBOX
-            .ID
-            .eq(DSL.any(IDS))
-            .and(withoutIndex(EMAIL_OUTBOX.PUBLISHED_AT.isNotNull().or(EMAIL_OUTBOX.LEASE.eq(DSL.any(LEASES)))));
+    private static final Condition IS_PUBLISHED = IS_IN_BATCH.and(
+            withoutIndex(EMAIL_OUTBOX.PUBLISHED_AT.isNotNull().or(EMAIL_OUTBOX.LEASE.eq(DSL.any(LEASES)))));
 
     static final SqlTemplate LOCK_URGENT = lock(isReady().andNot(EMAIL_OUTBOX.BULK));
     static final SqlTemplate LOCK_BULK = lock(isReady().and(EMAIL_OUTBOX.BULK));

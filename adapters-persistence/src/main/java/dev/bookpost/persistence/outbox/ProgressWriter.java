@@ -4,6 +4,8 @@ import static dev.bookpost.persistence.generated.tables.EmailOutbox.EMAIL_OUTBOX
 import static dev.bookpost.persistence.jdbc.SqlTemplate.SQL;
 import static dev.bookpost.persistence.jdbc.SqlTemplate.parameter;
 import static dev.bookpost.persistence.jdbc.SqlTemplate.parameters;
+import static dev.bookpost.persistence.outbox.ClaimQueries.IDS;
+import static dev.bookpost.persistence.outbox.ClaimQueries.IS_IN_BATCH;
 import static dev.bookpost.persistence.outbox.JooqOutboxRepository.currentInstant;
 
 import dev.bookpost.domain.outbox.Mail;
@@ -19,7 +21,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.JSONB;
@@ -32,11 +33,9 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class ProgressWriter {
 
-    private static final Field<UUID[]> IDS = DSL.param("ids", UUID[].class);
     private static final Field<String> DELAY = DSL.param("delay", String.class);
     private static final Field<JSONB> LOGS = DSL.param("logs", JSONB.class);
     private static final Field<JSONB> PUBLICATIONS = DSL.param("publications", JSONB.class);
-    private static final Condition IS_IN_BATCH = EMAIL_OUTBOX.ID.eq(DSL.any(IDS));
 
     private static final SqlTemplate LOCK_LEASED = new SqlTemplate(SQL.select(EMAIL_OUTBOX.ID, EMAIL_OUTBOX.LEASE)
             .from(EMAIL_OUTBOX)
