@@ -47,7 +47,7 @@ final class BookingBench {
     }
 
     static void rush(BenchRun run) throws IOException, ExecutionException, InterruptedException {
-        try (Installation site = new Installation(run, Duration.ZERO)) {
+        try (Installation site = new Installation(run)) {
             BookingBench bench = new BookingBench(run, site);
             List<Round> rounds = new ArrayList<>();
             for (int round = 1 - WARM_UP_ROUNDS; round <= run.rounds(); round++) {
@@ -104,7 +104,7 @@ final class BookingBench {
     }
 
     static void overload(BenchRun run) throws IOException, ExecutionException, InterruptedException {
-        try (Installation site = new Installation(run, Duration.ZERO)) {
+        try (Installation site = new Installation(run)) {
             BookingBench bench = new BookingBench(run, site);
             run.progress("warming up");
             bench.bookFreeRooms(CONNECTIONS, 6 * bench.millis).await(201, 503);

@@ -1,7 +1,6 @@
 package dev.bookpost.bench;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -60,8 +59,8 @@ final class DataSizeBench {
     private DataSizeBench() {}
 
     static void run(BenchRun run) throws IOException, ExecutionException, InterruptedException {
-        try (Installation small = new Installation(run, Duration.ZERO);
-                Installation large = new Installation(run, Duration.ZERO)) {
+        try (Installation small = new Installation(run);
+                Installation large = new Installation(run)) {
             List<Site> sites = List.of(fill(run, small, 1), fill(run, large, 10));
             run.progress("response time: large database / small database");
             for (Call call : CALLS) {

@@ -29,7 +29,7 @@ final class DrainBench {
 
     static void drain(BenchRun run) throws IOException, InterruptedException {
         int emails = run.size(BATCH);
-        try (Installation site = new Installation(run, Duration.ZERO)) {
+        try (Installation site = new Installation(run)) {
             SchedulerPeer peer = new SchedulerPeer(site);
             MailGateway gateway = site.bookingGateway();
             run.progress("warming up the peers");
@@ -59,7 +59,7 @@ final class DrainBench {
 
     static void snapshot(BenchRun run) throws IOException, InterruptedException, SQLException {
         int emails = run.size(BATCH);
-        try (Installation site = new Installation(run, Duration.ZERO)) {
+        try (Installation site = new Installation(run)) {
             site.serve();
             run.progress("warming up");
             sendBacklog(site, 2 * emails);
@@ -81,7 +81,7 @@ final class DrainBench {
     }
 
     static void scale(BenchRun run) throws IOException, InterruptedException {
-        try (Installation site = new Installation(run, Duration.ZERO)) {
+        try (Installation site = new Installation(run)) {
             compareOneAndFour(run, site, "dispatchers", "--roles=dispatcher");
             Path folder = Files.createTempDirectory("bookpost-bench");
             try (KafkaServer kafka = KafkaServer.start(folder)) {

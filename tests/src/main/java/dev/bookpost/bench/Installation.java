@@ -15,7 +15,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.ServerSocket;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -42,14 +41,14 @@ final class Installation implements AutoCloseable {
     final Sink sink;
     private final List<Process> processes = new CopyOnWriteArrayList<>();
 
-    Installation(BenchRun run, Duration mailServerLatency) throws IOException {
+    Installation(BenchRun run) throws IOException {
         String name = "bench" + System.nanoTime();
         DSL.using(run.server().dataSource("postgres"), SQLDialect.POSTGRES)
                 .createDatabase(name)
                 .execute();
         pool.setJdbcUrl(run.server().url(name));
         Migrations.migrate(pool);
-        sink = new Sink(mailServerLatency);
+        sink = new Sink();
         Runtime.getRuntime().addShutdownHook(new Thread(this::stopProcesses));
     }
 

@@ -40,7 +40,7 @@ final class OutboxBench {
     private OutboxBench() {}
 
     static void latency(BenchRun run) throws IOException, InterruptedException {
-        try (Installation site = new Installation(run, Duration.ZERO);
+        try (Installation site = new Installation(run);
                 Dispatcher dispatcher = new Dispatcher(
                         new Database(site.pool).outboxTransactions(),
                         site.bookingGateway(),
@@ -63,8 +63,8 @@ final class OutboxBench {
     }
 
     static void claims(BenchRun run) throws IOException {
-        try (Installation empty = new Installation(run, Duration.ZERO);
-                Installation crowded = new Installation(run, Duration.ZERO)) {
+        try (Installation empty = new Installation(run);
+                Installation crowded = new Installation(run)) {
             int others = run.size(1_000_000);
             run.progress("adding %,d each of dead, finished and scheduled emails".formatted(others));
             crowded.addLaterAndDeadEmails(others);
@@ -89,7 +89,7 @@ final class OutboxBench {
     }
 
     static void enqueue(BenchRun run) throws IOException, SQLException {
-        try (Installation site = new Installation(run, Duration.ZERO);
+        try (Installation site = new Installation(run);
                 MailOutbox outbox = MailOutbox.builder(site.pool)
                         .from(Sample.SENDER.value())
                         .build();

@@ -19,13 +19,11 @@ final class Sink {
     private final ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
     private final ExecutorService threads = Executors.newCachedThreadPool(Thread.ofPlatform().daemon().factory());
     private final AtomicInteger accepted = new AtomicInteger();
-    private volatile Duration latency;
+    private volatile Duration latency = Duration.ZERO;
     private volatile long firstAcceptedAt;
     private volatile long lastAcceptedAt;
 
-    /** @param latency how long it takes to accept one email */
-    Sink(Duration latency) throws IOException {
-        this.latency = latency;
+    Sink() throws IOException {
         threads.submit(() -> {
             while (true) {
                 Socket client = server.accept();
@@ -34,6 +32,7 @@ final class Sink {
         });
     }
 
+    /** Sets how long it takes to accept one email. */
     void setLatency(Duration latency) {
         this.latency = latency;
     }
