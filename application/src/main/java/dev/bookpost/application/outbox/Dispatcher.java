@@ -156,6 +156,7 @@ public final class Dispatcher implements AutoCloseable {
         }
         if (isRush) {
             try {
+                // Sleeps instead of parking, because each new commit unparks this thread and would end the wait.
                 Thread.sleep(GATHER_TIME);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
