@@ -36,6 +36,7 @@ final class Pacer {
     private final RateMeter accepted = new RateMeter();
     private double rate;
     private long lastStart;
+    private long acceptedAt;
     private long rateLoweredAt;
     private OptionalLong rejectingSince = OptionalLong.empty();
     private long rejectedAt;
@@ -51,6 +52,7 @@ final class Pacer {
         rate = maxRate;
         long longAgo = clock.getAsLong() - TimeUnit.DAYS.toNanos(1);
         lastStart = longAgo;
+        acceptedAt = longAgo;
         rateLoweredAt = longAgo;
         connectionsLoweredAt = longAgo;
         throttledAt = longAgo;
@@ -76,6 +78,10 @@ final class Pacer {
         }
         long rejectingFor = rejectedAt - rejectingSince.getAsLong();
         long retry = Math.clamp(rejectingFor / 4, Math.min(regular, FIRST_RETRY), SLOWEST_RETRY);
+        long untilRegularTurn = acceptedAt + regular - lastStart;
+        if (untilRegularTurn > 0) { // the rejected send was too early for the lowered rate
+            retry = untilRegularTurn;
+        }
         return Math.max(retry, (long) (SECOND / maxRate));
     }
 
@@ -92,6 +98,7 @@ final class Pacer {
         long now = clock.getAsLong();
         if (outcome instanceof Delivered) {
             accepted.add(now);
+            acceptedAt = now;
             rejectingSince = OptionalLong.empty();
             rate = Math.min(maxRate, rate + RATE_INCREASE);
         } else if (outcome instanceof Rejected rejected && !rejected.atRecipient()) {

@@ -70,6 +70,12 @@ class PacerTest {
     }
 
     @Test
+    void a_limit_of_one_per_second_is_used_in_full() {
+        BooleanSupplier accepts = () -> accepted.isEmpty() || now - accepted.getLast() >= SECOND;
+        assertThat(secondsToSend(41, Double.POSITIVE_INFINITY, accepts)).isBetween(40.0, 42.0);
+    }
+
+    @Test
     void a_configured_limit_is_never_exceeded() {
         assertThat(secondsToSend(101, 10, () -> true)).isBetween(10.0, 10.1);
     }

@@ -124,13 +124,18 @@ public record MailRules(
         };
     }
 
-    /** Retries without counting, after a tenth of the time for which the email has been failing. */
+    /**
+     * Retries without counting, after a tenth of the time for which the email has been failing. If the whole sender
+     * slows down too, it is a hundredth, so that the last emails of a burst do not wait while the server is idle.
+     */
     private MailProgress defer(Mail mail, MailProgress progress, Rejected rejected) {
         Duration failing = failingFor(mail, progress);
         if (failing.compareTo(GIVE_UP_AFTER) > 0) {
             return progress.ended(MailState.DEAD, Reason.GIVEN_UP);
         }
-        long millis = Math.max(failing.dividedBy(10).toMillis(), shortestDeferral(rejected).toMillis());
+        boolean isPaced = !rejected.atRecipient()
+                && (rejected.cause() == RejectionCause.RATE_LIMIT || rejected.cause() == RejectionCause.CONNECTION_LIMIT);
+        long millis = Math.max(failing.dividedBy(isPaced ? 100 : 10).toMillis(), shortestDeferral(rejected).toMillis());
         return progress.waitingFor(Duration.ofMillis(Math.min(millis, LONGEST_DELAY.toMillis())));
     }
 

@@ -109,6 +109,15 @@ class MailRulesTest {
         assertThat(progress.reason()).isEqualTo(Reason.ATTEMPTS);
     }
 
+    @Test
+    void a_throttled_email_is_due_again_sooner_when_the_sender_is_paced() {
+        MailProgress failing = leased(0).failingFrom(NOW.minusSeconds(20));
+        Rejected forThisRecipient = new Rejected(REPLY, null, false, false, RejectionCause.RATE_LIMIT, true);
+
+        assertThat(after(failing, Rejected.because(RejectionCause.RATE_LIMIT, REPLY)).delay()).hasMillis(200);
+        assertThat(after(failing, forThisRecipient).delay()).hasSeconds(2);
+    }
+
     private MailProgress claimed(MailProgress progress) {
         return rules.onClaim(mail(progress, null, false), LEASE);
     }
