@@ -61,8 +61,9 @@ record Refusals(Pages pages) {
         if (refusal.code() == Code.UNAVAILABLE) {
             ctx.header("Retry-After", "5");
         }
-        if (refusal.code() == Code.PAYLOAD_TOO_LARGE || refusal.code() == Code.UNSUPPORTED_MEDIA_TYPE) {
-            ctx.header("Connection", "close"); // the body was not read, so the connection cannot be reused
+        if (refusal.code() == Code.PAYLOAD_TOO_LARGE || refusal.code() == Code.UNSUPPORTED_MEDIA_TYPE
+                || ctx.isMultipart()) {
+            ctx.header("Connection", "close"); // the body may be unread, so the connection cannot be reused
         }
         if (refusal.code() == Code.UNAUTHENTICATED && !Pages.isFor(ctx)) {
             ctx.header("WWW-Authenticate", "Bearer realm=\"bookpost\"");

@@ -49,7 +49,8 @@ class HttpTest {
         assertThat(NOBODY.sendForm("/api/members", "email=a").problem()).isEqualTo("unsupported-media-type");
         assertThat(sendPart("; name=\"password\"\r\n\r\n" + "a".repeat(300_000)).expect(400).response().body())
                 .contains("Something is missing"); // and not what the page says of the token
-        assertThat(sendPart(";".repeat(9_000) + "\r\n\r\na").status()).isEqualTo(400);
+        assertThat(sendPart(";".repeat(9_000) + "\r\n\r\na").expect(400).response().headers().firstValue("Connection"))
+                .contains("close");
         assertThat(Client.send(NOBODY.request("/api/members")
                         .header("Content-Type", "application/json; charset=nonsense")
                         .POST(BodyPublishers.ofString("{")))
