@@ -10,7 +10,10 @@ import org.jooq.Field;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 
-/** Matches members regardless of case, accents, punctuation, name order and phone number format. */
+/**
+ * Matches members regardless of case, accents, punctuation, name order and phone number format. The index
+ * {@code member_search} is used only while its expressions are identical to these.
+ */
 @NullMarked
 final class MemberSearch {
     private static final String ACCENTS_AND_SEPARATORS = "[\\u0300-\\u036f\\u2010-\\u2015 .,'’-]";
@@ -21,8 +24,8 @@ final class MemberSearch {
     private MemberSearch() {}
 
     static Condition matches(MemberQuery query) {
-        return MEMBER.EMAIL
-                .containsIgnoreCase(query.text())
+        return DSL.lower(MEMBER.EMAIL)
+                .contains(DSL.lower(query.text()))
                 .andNot(MEMBER.EMAIL.endsWith("@" + Member.NO_EMAIL_DOMAIN))
                 .or(byName(query.words()))
                 .or(byPhone(query.phoneDigits()));
@@ -30,8 +33,7 @@ final class MemberSearch {
 
     private static Condition byName(List<String> words) {
         return words.stream()
-                .map(word ->
-                        DSL.position(fold(MEMBER.NAME), fold(DSL.val(word))).gt(0))
+                .map(word -> fold(MEMBER.NAME).contains(fold(DSL.val(word))))
                 .reduce(Condition::and)
                 .orElse(DSL.falseCondition());
     }
@@ -41,16 +43,19 @@ final class MemberSearch {
             return DSL.falseCondition();
         }
         String ending = digits.substring(Math.max(0, digits.length() - SUBSCRIBER_DIGITS));
-        return DSL.regexpReplaceAll(normalize(MEMBER.PHONE, "nfkc"), "[^0-9]", "")
-                .contains(ending);
+        return remove(normalize(MEMBER.PHONE, "nfkc"), "[^0-9]").contains(ending);
     }
 
     /** Recomposes at the end so that Hangul is compared by syllable. */
     private static Field<String> fold(Field<String> text) {
-        return DSL.lower(normalize(DSL.regexpReplaceAll(normalize(text, "nfkd"), ACCENTS_AND_SEPARATORS, ""), "nfc"));
+        return DSL.lower(normalize(remove(normalize(text, "nfkd"), ACCENTS_AND_SEPARATORS), "nfc"));
     }
 
     private static Field<String> normalize(Field<String> text, String form) {
         return DSL.field("normalize({0}, {1})", String.class, text, DSL.keyword(form));
+    }
+
+    private static Field<String> remove(Field<String> text, String pattern) {
+        return DSL.regexpReplaceAll(text, DSL.inline(pattern), DSL.inline(""));
     }
 }
