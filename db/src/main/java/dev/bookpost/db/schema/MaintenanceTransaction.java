@@ -11,11 +11,13 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A transaction for migrations, backups and restores, whose statements may take any time. It uses one connection and
- * leaves no session state behind. Closing it rolls back uncommitted work.
+ * A transaction for migrations, backups and restores, whose statements may take any time, or for a quick check before
+ * them. It uses one connection and leaves no session state behind. Closing it rolls back uncommitted work.
  */
 @NullMarked
 public final class MaintenanceTransaction implements AutoCloseable {
+
+    private static final int DEFAULT_NETWORK_TIMEOUT_MILLIS = 30_000;
 
     private final Connection connection;
     private final boolean autoCommit;
@@ -29,20 +31,28 @@ public final class MaintenanceTransaction implements AutoCloseable {
 
     /** Begins a transaction that may change the schema, after all other such transactions have ended. */
     public static MaintenanceTransaction exclusive(DataSource database) throws SQLException {
-        return begin(database, "read committed", "select pg_advisory_xact_lock(hashtext('dev.bookpost.migrations'))");
+        return beginWithoutTimeout(
+                database, "read committed", "select pg_advisory_xact_lock(hashtext('dev.bookpost.migrations'))");
     }
 
     /** Begins a read-only transaction in which every query sees the same snapshot. */
     public static MaintenanceTransaction snapshot(DataSource database) throws SQLException {
         // With row security off, a policy that would hide rows raises an error instead.
-        return begin(database, "repeatable read, read only", "set local row_security = off");
+        return beginWithoutTimeout(database, "repeatable read, read only", "set local row_security = off");
     }
 
-    private static MaintenanceTransaction begin(DataSource database, String isolation, String firstStatement)
-            throws SQLException {
+    /** Begins a read-only transaction that fails if the database stops answering. */
+    public static MaintenanceTransaction check(DataSource database) throws SQLException {
+        return begin(database, "read committed, read only");
+    }
+
+    private static MaintenanceTransaction begin(DataSource database, String isolation) throws SQLException {
         Connection connection = database.getConnection();
         try {
             MaintenanceTransaction transaction = new MaintenanceTransaction(connection);
+            if (transaction.networkTimeout == 0) {
+                connection.setNetworkTimeout(Runnable::run, DEFAULT_NETWORK_TIMEOUT_MILLIS);
+            }
             connection.setAutoCommit(false);
             transaction.execute("set transaction isolation level " + isolation);
             // The idle timeout only runs between statements. It releases the locks of a frozen process.
@@ -53,11 +63,22 @@ public final class MaintenanceTransaction implements AutoCloseable {
                     set local client_min_messages = warning;
                     select set_config(name, '0', true) from pg_settings where name = 'transaction_timeout'
                     """);
-            connection.setNetworkTimeout(Runnable::run, 0);
-            transaction.execute(firstStatement);
             return transaction;
         } catch (SQLException e) {
             connection.close();
+            throw e;
+        }
+    }
+
+    private static MaintenanceTransaction beginWithoutTimeout(
+            DataSource database, String isolation, String firstStatement) throws SQLException {
+        MaintenanceTransaction transaction = begin(database, isolation);
+        try {
+            transaction.connection.setNetworkTimeout(Runnable::run, 0);
+            transaction.execute(firstStatement);
+            return transaction;
+        } catch (SQLException e) {
+            transaction.connection.close();
             throw e;
         }
     }

@@ -6,6 +6,7 @@ import javax.sql.DataSource;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.logging.LogFactory;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Runs schema changes atomically and one at a time, however many processes start together. */
 @NullMarked
@@ -33,6 +34,9 @@ public final class Migrator {
 
     /** Applies one part of the migrations to the given schema, which is created if it is missing. */
     public static void migrateInSchema(DataSource database, String schema, SchemaPart part) {
+        if (isUpToDate(database, schema, part)) {
+            return;
+        }
         run(database, transaction -> {
             String quoted = MaintenanceTransaction.quote(schema);
             // IF NOT EXISTS would need the CREATE privilege even when the schema exists.
@@ -42,6 +46,23 @@ public final class Migrator {
             transaction.execute("set local search_path = " + quoted);
             part.migrate(transaction);
         });
+    }
+
+    /**
+     * Returns whether there is nothing to migrate. Unlike a migration, this has a timeout and does not take the
+     * migration lock, so an ordinary start cannot hang or block other processes.
+     *
+     * @param schema null for the default schema
+     */
+    public static boolean isUpToDate(DataSource database, @Nullable String schema, SchemaPart part) {
+        try (MaintenanceTransaction transaction = MaintenanceTransaction.check(database)) {
+            if (schema != null) {
+                transaction.execute("set local search_path = " + MaintenanceTransaction.quote(schema));
+            }
+            return part.isUpToDate(transaction);
+        } catch (SQLException e) {
+            throw new FlywayException("Could not read the database's schema version: " + e.getMessage(), e);
+        }
     }
 
     /**

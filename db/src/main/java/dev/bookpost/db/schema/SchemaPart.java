@@ -41,6 +41,11 @@ public enum SchemaPart {
                         migration.getState().isResolved() && version.equals(String.valueOf(migration.getVersion())));
     }
 
+    /** Returns whether every migration of this release has been applied, unchanged, to the current schema. */
+    boolean isUpToDate(MaintenanceTransaction transaction) throws SQLException {
+        return version(transaction).isPresent() && flyway(transaction).load().validateWithResult().validationSuccessful;
+    }
+
     /** Applies all pending migrations to the current schema. */
     public void migrate(MaintenanceTransaction transaction) throws SQLException {
         migrateTo(transaction, "latest");

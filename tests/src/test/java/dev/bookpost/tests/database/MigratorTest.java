@@ -9,8 +9,11 @@ import dev.bookpost.db.schema.MaintenanceTransaction;
 import dev.bookpost.db.schema.Migrator;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.upgrade.ReleasedDatabase;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jooq.DSLContext;
@@ -95,5 +98,39 @@ class MigratorTest {
             upgrade.get(1, TimeUnit.MINUTES);
         }
         assertThat(old.tables()).contains("email_bounce");
+    }
+
+    @Test
+    void a_start_with_nothing_to_migrate_does_not_wait_for_a_stuck_process() throws Exception {
+        try (HikariDataSource pool = Cli.pool(Sql.sampleDatabase().url(), 2)) {
+            Migrator.migrateOutbox(pool, "Mail Room");
+            try (MaintenanceTransaction stuck = MaintenanceTransaction.exclusive(pool)) {
+                assertThat(stuck.hasTable("booking")).isTrue();
+                assertThat(CompletableFuture.runAsync(() -> {
+                            Migrations.migrate(pool);
+                            Migrator.migrateOutbox(pool, "Mail Room");
+                        }))
+                        .succeedsWithin(Duration.ofSeconds(20));
+            }
+        }
+    }
+
+    @Test
+    void a_start_with_nothing_to_migrate_times_out_when_the_database_stops_answering() throws Exception {
+        try (HikariDataSource pool = Cli.pool(Sql.sampleDatabase().url() + "&socketTimeout=1", 2);
+                MaintenanceTransaction blocker = MaintenanceTransaction.exclusive(pool)) {
+            blocker.execute("lock table flyway_outbox");
+            assertThat(CompletableFuture.runAsync(() -> Migrations.migrate(pool)))
+                    .failsWithin(Duration.ofSeconds(20))
+                    .withThrowableOfType(ExecutionException.class)
+                    .withRootCauseInstanceOf(SocketTimeoutException.class);
+        }
+    }
+
+    @Test
+    void a_changed_migration_is_still_reported_when_nothing_is_pending() {
+        Sql current = Sql.sampleDatabase();
+        current.execute("update flyway_outbox set checksum = 1 where version = '2'");
+        assertThat(Cli.on(current.url(), "migrate").failed(1)).contains("checksum mismatch");
     }
 }
