@@ -2,7 +2,9 @@ package dev.bookpost.tests;
 
 import dev.bookpost.bootstrap.Main;
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 
 /** Two processes of the service, side by side. */
@@ -19,8 +21,8 @@ final class ChaosServices implements AutoCloseable {
             commands[i] = new ProcessBuilder(
                             ProcessHandle.current().info().command().orElseThrow(), "-Xmx256m",
                             "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Main.class.getName(), "serve")
-                    .redirectOutput(Redirect.DISCARD)
-                    .redirectError(Redirect.DISCARD);
+                    .redirectOutput(Path.of("target", "chaos-" + port + ".log").toFile())
+                    .redirectErrorStream(true);
             commands[i].environment().putAll(Map.ofEntries(
                     Map.entry("BOOKPOST_ROLES", roles), Map.entry("BOOKPOST_HTTP_PORT", port),
                     Map.entry("BOOKPOST_PUBLIC_URL", urls[i]), Map.entry("BOOKPOST_DB_URL", databaseUrl),
@@ -44,6 +46,27 @@ final class ChaosServices implements AutoCloseable {
     void kill(int service) throws IOException {
         processes[service].destroyForcibly().onExit().join();
         processes[service] = commands[service].start();
+    }
+
+    /**
+     * A process exits if the database crashes during its startup, and a service manager then starts it again. One that
+     * exits after it was ready stays down, because that would be a bug.
+     */
+    void retryFailedStarts() {
+        try {
+            for (int i = 0; i < processes.length; i++) {
+                if (!processes[i].isAlive() && !wasReady(i)) {
+                    processes[i] = commands[i].start();
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private boolean wasReady(int service) throws IOException {
+        Path log = commands[service].redirectOutput().file().toPath();
+        return Files.readAllLines(log).stream().anyMatch(line -> line.matches("Bookpost +at .*"));
     }
 
     /** Until the next freeze, as a container that is moved. */

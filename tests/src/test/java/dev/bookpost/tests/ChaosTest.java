@@ -30,6 +30,7 @@ class ChaosTest {
     @ValueSource(strings = {"http,dispatcher", "http,publisher,consumer"})
     void no_mail_is_lost_and_none_comes_from_nothing(String roles, @TempDir Path folder) throws Exception {
         long seed = Long.getLong("chaos.seed", System.nanoTime());
+        System.out.printf("chaos (%s): seed %d, service logs in tests/target%n", roles, seed);
         try (ChaosDatabase database = ChaosDatabase.start();
                 ChaosRelay relay = new ChaosRelay();
                 KafkaServer kafka = KafkaServer.start(folder);
@@ -43,6 +44,7 @@ class ChaosTest {
             services.resume();
             visitors.leave();
             Eventually.within(Duration.ofMinutes(2), () -> {
+                services.retryFailedStarts();
                 // What was refused or lost too often is for an operator to decide.
                 db.execute("update email_outbox set dead = false, reason = null, attempt_count = 0 where dead");
                 return db.fetchValue("select count(*) from email_outbox where due_at < now()").equals(0L);

@@ -86,7 +86,8 @@ class ConsoleTest {
         String mail = "/console/mails/" + DB.fetchValue("select id from email_outbox");
         assertThat(operator.open(mail)).contains("Booking confirmed", "552 5.2.2 Mailbox full", "Resend");
         assertThat(operator.send(mail, "do=discard"))
-                .contains("Discarded", "1 email discarded by owner@studio.example", "Content is deleted once an email is sent");
+                .contains("Discarded", "1 email discarded by owner@studio.example",
+                        "Content is deleted once an email is sent, withdrawn, discarded or expired");
     }
 
     @Test

@@ -41,7 +41,10 @@ class StaffBrowserTest {
         Eventually.within(Duration.ofSeconds(5), () -> page.text().contains("The mail server has been rejecting the password since"));
         assertThat(page.text()).contains("535 ", "BOOKPOST_SMTP_PASSWORD");
 
-        pretend("Accepts all emails");
+        // Not by clicking: on a busy machine that takes so long that the pause between attempts outgrows the wait below.
+        Browser inbox = new Browser(OPERATOR);
+        inbox.open("/inbox?secret=" + Program.INBOX_SECRET);
+        inbox.send("/inbox", "fault=NONE");
         page.open("/console");
         Eventually.until(() -> page.text().contains("Sending normally"));
         Program.mails(guest, 1);
