@@ -75,7 +75,7 @@ public record Database(DataSource dataSource, String schema) {
 
     public OutboxTransactions outboxTransactions() {
         ClaimCursor cursor = new ClaimCursor();
-        JdbcTransactions transactions = JdbcTransactions.forQueue(dataSource, schema);
+        JdbcTransactions transactions = JdbcTransactions.forDispatcher(dataSource, schema);
         return new OutboxTransactions() {
             @Override
             public <R> R call(Function<OutboxRepository, R> work) {

@@ -62,6 +62,21 @@ public final class JdbcTransactions {
     }
 
     /**
+     * Returns transactions for claiming and settling, where planning each query would take a quarter of the database's
+     * time. Plans are cached, and forced onto indexes so that they suit a table of any size. Every query must be written
+     * so that only the right index can serve it; QueryPlansTest checks this.
+     */
+    public static JdbcTransactions forDispatcher(DataSource dataSource, @Nullable String schema) {
+        JdbcTransactions transactions = new JdbcTransactions(dataSource, schema);
+        transactions.settings.add("set local plan_cache_mode = force_generic_plan");
+        transactions.settings.add("set local enable_seqscan = off");
+        transactions.settings.add("set local enable_bitmapscan = off");
+        // Before PostgreSQL 18, a disabled scan that cannot be avoided looks expensive enough to be compiled.
+        transactions.settings.add("set local jit = off");
+        return transactions;
+    }
+
+    /**
      * Commits when the work returns and rolls back when it throws. After a deadlock the work runs again.
      *
      * @throws DataAccessException if the commit was not confirmed; after a lost connection it may still have happened

@@ -21,9 +21,12 @@ import org.jspecify.annotations.NullMarked;
 final class ClaimQueries {
 
     static final Field<Instant> READ_AT = currentInstant().as("read_at");
-    static final Field<Boolean> SUPPRESSED = DSL.field(DSL.exists(DSL.selectOne()
-                    .from(EMAIL_SUPPRESSION)
-                    .where(EMAIL_SUPPRESSION.RECIPIENT.eq(EMAIL_OUTBOX.RECIPIENT))))
+
+    /** A scalar subquery, because the planner may answer EXISTS by hashing the whole table. */
+    static final Field<Boolean> SUPPRESSED = DSL.field(DSL.field(DSL.selectOne()
+                            .from(EMAIL_SUPPRESSION)
+                            .where(EMAIL_SUPPRESSION.RECIPIENT.eq(EMAIL_OUTBOX.RECIPIENT)))
+                    .isNotNull())
             .as("suppressed");
 
     static final Field<Integer> LIMIT = DSL.param("limit", Integer.class);

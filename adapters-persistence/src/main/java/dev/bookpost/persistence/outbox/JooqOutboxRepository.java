@@ -35,6 +35,7 @@ import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.JSONB;
+import org.jooq.impl.DSL;
 import org.jooq.impl.SQLDataType;
 import org.jooq.types.DayToSecond;
 
@@ -93,12 +94,13 @@ public record JooqOutboxRepository(DSLContext db, ClaimCursor cursor, Set<String
                 .fetch(row -> new ClaimCursor.Found(toMail(row), ClaimCursor.Position.of(row))));
     }
 
+    /** The OR prevents a join, and the row comparison fits only the group index, so each email takes one lookup. */
     static Condition isFirstOfItsGroup() {
         EmailOutbox earlier = EMAIL_OUTBOX.as("earlier");
-        return notExists(selectOne()
+        return EMAIL_OUTBOX.GROUP_KEY.isNull().orNotExists(selectOne()
                 .from(earlier)
                 .where(earlier.GROUP_KEY.eq(EMAIL_OUTBOX.GROUP_KEY))
-                .and(earlier.SEQ.lt(EMAIL_OUTBOX.SEQ))
+                .and(DSL.row(earlier.GROUP_KEY, earlier.SEQ).lt(EMAIL_OUTBOX.GROUP_KEY, EMAIL_OUTBOX.SEQ))
                 .and(not(earlier.DEAD)));
     }
 

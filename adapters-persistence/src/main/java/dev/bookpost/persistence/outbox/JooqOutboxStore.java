@@ -41,12 +41,14 @@ import org.jspecify.annotations.Nullable;
 public final class JooqOutboxStore implements OutboxTransactions {
 
     private final JdbcTransactions transactions;
+    private final JdbcTransactions dispatcherTransactions;
     private final Settings qualifiedNames;
     private final String insert;
     private final ClaimCursor cursor = new ClaimCursor();
 
     public JooqOutboxStore(DataSource dataSource, String schema) {
         transactions = JdbcTransactions.forQueue(dataSource, schema);
+        dispatcherTransactions = JdbcTransactions.forDispatcher(dataSource, schema);
         // On the caller's connection, names are qualified, because even SET LOCAL would affect the caller's own SQL.
         qualifiedNames = new Settings()
                 .withRenderMapping(new RenderMapping()
@@ -57,7 +59,7 @@ public final class JooqOutboxStore implements OutboxTransactions {
 
     @Override
     public <R> R call(Function<OutboxRepository, R> work) {
-        return transactions.call(db -> work.apply(new JooqOutboxRepository(db, cursor, Set.of())));
+        return dispatcherTransactions.call(db -> work.apply(new JooqOutboxRepository(db, cursor, Set.of())));
     }
 
     /** Runs an operator's query or action in a transaction of its own. */

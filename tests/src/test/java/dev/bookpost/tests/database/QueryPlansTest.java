@@ -4,18 +4,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.bootstrap.Cli;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
+import dev.bookpost.domain.outbox.Reply;
+import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.persistence.Database;
 import dev.bookpost.persistence.outbox.JooqOutboxRepository;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jooq.DSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Counts what PostgreSQL reads when its statistics describe an idle outbox. */
 @Tag("slow")
@@ -24,6 +33,8 @@ class QueryPlansTest {
     private static final String ADD_EMAILS = """
             insert into email_outbox (kind, version, reference, group_key, recipient, locale, payload)
             select 'test', 1, gen_random_uuid(), i, 'ann@mail.example', 'en', '{}' from generate_series(1, 2000) i""";
+
+    private static final MailRules RULES = new MailRules(Duration.ofMinutes(1), 3, Duration.ofMinutes(1));
 
     private final Sql database = Sql.sampleDatabase();
     private final HikariDataSource pool = Cli.pool(database.url(), 1);
@@ -39,16 +50,40 @@ class QueryPlansTest {
         pool.close();
     }
 
-    @Test
-    void a_burst_after_an_idle_period_does_not_scan_the_table() {
-        database.execute("vacuum analyze email_outbox");
+    @ParameterizedTest
+    @CsvSource({"0, false", "0, true", "5, true", "300, true"})
+    void plans_made_for_a_small_outbox_also_suit_a_burst(int earlierEmails, boolean analyzed) {
+        database.execute(ADD_EMAILS + " limit " + earlierEmails);
+        if (analyzed) {
+            database.execute("vacuum analyze");
+        }
         for (int poll = 0; poll < 15; poll++) {
             rowsRead(outbox -> outbox.lockDue(20));
+            database.execute(ADD_EMAILS + " limit 1");
+            rowsRead(QueryPlansTest::claimAndSettle);
         }
         database.execute(ADD_EMAILS);
+        database.execute("update email_outbox set bulk = true, group_key = id");
+        database.execute(ADD_EMAILS);
+        database.execute("insert into email_suppression (recipient, reply) select id, '550' from email_outbox");
 
-        assertThat(rowsRead(outbox -> assertThat(outbox.lockDue(20)).hasSize(20)))
-                .isLessThan(200);
+        assertThat(rowsRead(QueryPlansTest::claimAndSettle)).isBetween(20L, 200L);
+    }
+
+    private static void claimAndSettle(OutboxRepository outbox) {
+        UUID lease = UUID.randomUUID();
+        List<Mail> emails = outbox.lockDue(20);
+        Map<UUID, UUID> leases = emails.stream().collect(Collectors.toMap(Mail::id, email -> lease));
+        outbox.save(emails.stream()
+                .map(email -> email.with(RULES.onClaim(email, lease)))
+                .toList());
+        assertThat(outbox.lockLost()).isEmpty();
+        assertThat(outbox.lockPublished(leases, 20)).hasSameSizeAs(emails);
+        assertThat(outbox.lockLeased(leases.keySet())).isEqualTo(leases);
+        SendOutcome sent = new SendOutcome.Delivered(new Reply(250, "OK"), false);
+        outbox.save(emails.stream()
+                .map(email -> email.with(RULES.onOutcome(email, sent, false)))
+                .toList());
     }
 
     @Test
@@ -65,8 +100,7 @@ class QueryPlansTest {
     }
 
     private long rowsRead(Consumer<OutboxRepository> work) {
-        String count =
-                "select seq_tup_read + idx_tup_fetch from pg_stat_xact_user_tables where relname = 'email_outbox'";
+        String count = "select sum(seq_tup_read + idx_tup_fetch) from pg_stat_xact_user_tables";
         return transactions.call(outbox -> {
             DSLContext db = ((JooqOutboxRepository) outbox).db();
             long before = db.fetchSingle(count).get(0, Long.class);
