@@ -54,7 +54,7 @@ public final class SmtpMailGateway implements MailGateway, AutoCloseable {
         this.sender = sender;
         this.composer = composer;
         this.options = options;
-        mailer = MailerBuilder.usingSession(Session.getInstance(new Properties()))
+        mailer = MailerBuilder.usingSession(Session.getInstance(new MailerProperties()))
                 .withCustomMailer(new StageTrackingMailer())
                 // Ignores a host application's simplejavamail.properties, which could add a Bcc or turn sending off.
                 .withEmailDefaults(EmailBuilder.startingBlank().buildEmail())
@@ -100,6 +100,16 @@ public final class SmtpMailGateway implements MailGateway, AutoCloseable {
             return new Unsendable(new Reply(0, "The email could not be composed or addressed. See the log."));
         } finally {
             current.remove();
+        }
+    }
+
+    /** For every email, the Mailer formats its whole configuration for a debug message, even if that is not logged. */
+    @SuppressWarnings("serial")
+    private static final class MailerProperties extends Properties {
+
+        @Override
+        public synchronized String toString() {
+            return "Bookpost's SMTP connections";
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.bookpost.domain.outbox;
 
+import java.util.regex.Pattern;
+
 /**
  * What the relay answered, or what happened instead.
  *
@@ -8,10 +10,11 @@ package dev.bookpost.domain.outbox;
 public record Reply(int code, String text) {
 
     private static final int MAX_LENGTH = 500;
+    private static final Pattern UNSTORABLE = Pattern.compile("[\\p{Cc}\\p{Cs}]+");
 
     /** Relays send anything: what cannot be stored becomes a blank, what is too long is cut. */
     public Reply {
-        text = text.substring(0, Math.min(text.length(), MAX_LENGTH)).replaceAll("[\\p{Cc}\\p{Cs}]+", " ").strip();
+        text = UNSTORABLE.matcher(text.substring(0, Math.min(text.length(), MAX_LENGTH))).replaceAll(" ").strip();
     }
 
     /** The text for places that outlive the email, where erasing a member could not find their address. */
