@@ -33,7 +33,7 @@ public record JooqDirectoryRepository(DSLContext db) implements DirectoryReposit
     public List<Member> byName(String query, int offset, int limit) {
         return db.selectFrom(MEMBER)
                 .where(NOT_ERASED)
-                .and(query.isBlank() ? DSL.noCondition() : MemberSearch.matches(new MemberQuery(query)))
+                .and(query.isBlank() ? DSL.noCondition() : MemberSearch.matches(db, new MemberQuery(query)))
                 .orderBy(DSL.lower(MEMBER.NAME), MEMBER.ID)
                 .limit(offset, limit)
                 .fetch(JooqMemberRepository::toMember);

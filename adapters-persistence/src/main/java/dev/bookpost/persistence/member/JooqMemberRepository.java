@@ -98,7 +98,7 @@ public record JooqMemberRepository(DSLContext db) implements MemberRepository {
     @Override
     public Page<Member> search(String query, Page.Request request) {
         Condition matches = query == null ? noCondition()
-                : MemberSearch.matches(new MemberQuery(query));
+                : MemberSearch.matches(db, new MemberQuery(query));
         return Page.of(
                 db.selectFrom(MEMBER)
                         .where(matches)

@@ -6,6 +6,7 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.MemberQuery;
 import java.util.List;
 import org.jooq.Condition;
+import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
@@ -16,19 +17,21 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class MemberSearch {
-    private static final String ACCENTS_AND_SEPARATORS = "[\\u0300-\\u036f\\u2010-\\u2015 .,'’-]";
+    private static final String ACCENTS_AND_SEPARATORS = "[\\u0300-\\u036f\\u2010-\\u2015 .,'\\u2019-]";
 
     /** A number ends in the same digits with a country code as with a national prefix. */
     private static final int SUBSCRIBER_DIGITS = 8;
 
     private MemberSearch() {}
 
-    static Condition matches(MemberQuery query) {
-        return DSL.lower(MEMBER.EMAIL)
+    static Condition matches(DSLContext db, MemberQuery query) {
+        Condition byEmail = DSL.lower(MEMBER.EMAIL)
                 .contains(DSL.lower(query.text()))
-                .andNot(MEMBER.EMAIL.endsWith("@" + Member.NO_EMAIL_DOMAIN))
-                .or(byName(query.words()))
-                .or(byPhone(query.phoneDigits()));
+                .andNot(MEMBER.EMAIL.endsWith("@" + Member.NO_EMAIL_DOMAIN));
+        if (!"UTF8".equals(db.fetchValue("show server_encoding"))) { // normalize() needs UTF-8
+            return byEmail.or(MEMBER.NAME.containsIgnoreCase(query.text())).or(MEMBER.PHONE.contains(query.text()));
+        }
+        return byEmail.or(byName(query.words())).or(byPhone(query.phoneDigits()));
     }
 
     private static Condition byName(List<String> words) {

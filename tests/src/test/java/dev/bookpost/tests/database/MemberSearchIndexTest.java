@@ -10,6 +10,8 @@ import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class MemberSearchIndexTest {
@@ -50,6 +52,24 @@ class MemberSearchIndexTest {
         database.execute(ADD_MEMBERS);
         try (var connection = DSL.using(database.url())) {
             assertThat(search(connection, "1234 zoe")).containsExactly("Zoë 1234");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SQL_ASCII", "LATIN1"})
+    void search_works_in_a_database_with_another_encoding(String encoding) {
+        Sql server = Sql.emptyDatabase();
+        String existing = server.value("select current_database()");
+        String name = "encoded" + System.nanoTime();
+        server.execute("create database %s template template0 encoding %s locale_provider libc locale 'C'"
+                .formatted(name, encoding));
+        String url = server.url().replace("/" + existing, "/" + name);
+        try (var connection = DSL.using(url)) {
+            Cli.on(url, "migrate").succeeded();
+            connection.execute(ADD_MEMBERS);
+            assertThat(search(connection, "zoë 1234")).containsExactly("Zoë 1234");
+        } finally {
+            server.execute("drop database " + name + " with (force)");
         }
     }
 
