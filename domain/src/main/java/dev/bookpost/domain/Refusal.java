@@ -78,4 +78,9 @@ public final class Refusal extends RuntimeException {
     public String detail() {
         return detail;
     }
+
+    /** Whether the detail says more than the code does. */
+    public boolean hasSpecificDetail() {
+        return !detail.equals("refusal." + code.text());
+    }
 }

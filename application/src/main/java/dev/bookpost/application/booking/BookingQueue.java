@@ -34,8 +34,6 @@ final class BookingQueue {
 
     private static final long MAX_WAIT_SECONDS = 10;
 
-    private static final String FULL = new Refusal(Refusal.Code.SLOT_TAKEN).detail();
-
     /** Everything that decides whether a time is full, and which alternatives are offered. */
     record Request(UUID resourceId, Slot slot, Role role, BookingWindow window) {}
 
@@ -89,7 +87,7 @@ final class BookingQueue {
             return attempt.get();
         } catch (Refusal refusal) {
             // A more specific explanation, such as a seat reserved for the waitlist, may not apply to other members.
-            if (refusal.detail().equals(FULL)) {
+            if (refusal.code() == Refusal.Code.SLOT_TAKEN && !refusal.hasSpecificDetail()) {
                 line.lastFull = new Full(request, checkedAt, refusal);
             }
             throw refusal;

@@ -33,7 +33,7 @@ public record WaitlistPriority() implements BookingListener {
     public BookingDetails beforeWrite(BookingEvent event, BookingLocks locks) {
         Booking booking = event.booking();
         boolean takesSeat = event instanceof BookingEvent.Created
-                || (event instanceof BookingEvent.Moved moved && needsOtherTime(moved));
+                || (event instanceof BookingEvent.Moved moved && extendsBeyondOldSlot(moved));
         if (takesSeat) {
             WantedSeat seat = new WantedSeat(
                     booking.id(), booking.memberId(), locks.resource(booking.resourceId()), booking.slot());
@@ -48,7 +48,7 @@ public record WaitlistPriority() implements BookingListener {
         return booking.details();
     }
 
-    private static boolean needsOtherTime(BookingEvent.Moved moved) {
+    private static boolean extendsBeyondOldSlot(BookingEvent.Moved moved) {
         Slot before = moved.before().slot();
         Slot after = moved.booking().slot();
         return after.start().isBefore(before.start()) || after.end().isAfter(before.end());

@@ -31,7 +31,7 @@ class ExplanationsTest extends StudioFixture {
     @Test
     void a_promotion_email_mentions_the_waitlist() {
         passSeatOn(40);
-        assertThat(payloads(waiting.email())).contains("off the waitlist");
+        assertThat(payloads(waiting.email())).contains("You were on the waitlist");
         assertThat(payloads(holder.email())).doesNotContain("waitlist", "late cancellation");
     }
 

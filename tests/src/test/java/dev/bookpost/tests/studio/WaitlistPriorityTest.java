@@ -3,6 +3,7 @@ package dev.bookpost.tests.studio;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.tests.Client;
+import dev.bookpost.tests.booking.TestStudio;
 import dev.bookpost.tests.booking.TestStudio.Person;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
@@ -73,6 +74,13 @@ class WaitlistPriorityTest extends StudioFixture {
                 "{'start': '2027-03-02T16:00:00Z', 'end': '2027-03-02T16:30:00Z'}");
 
         assertThat(shortened.expect(200).text("end")).isEqualTo("2027-03-02T16:30:00Z");
+    }
+
+    @Test
+    void the_booking_page_explains_a_reserved_seat() {
+        issue(first, "'visits': 1");
+        assertThat(other.submit("/resources/" + lesson + "/book?minutes=60&start=" + TestStudio.at(40), "note="))
+                .contains("reserved for someone on the waitlist");
     }
 
     private void change(String fields) {
