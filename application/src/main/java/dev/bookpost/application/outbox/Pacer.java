@@ -70,7 +70,10 @@ final class Pacer {
         return 0;
     }
 
-    /** A rejected email uses up no allowance, so the next try comes soon and then backs off until one is accepted. */
+    /**
+     * A rejected email uses up no allowance. The next try keeps the regular distance from the last accepted email, and
+     * further tries back off until one is accepted.
+     */
     private long interval() {
         long regular = (long) (SECOND / rate());
         if (!isRejecting()) {

@@ -18,6 +18,7 @@ public record MailRules(
     private static final Duration LONGEST_DELAY = Duration.ofHours(1);
     private static final Duration GIVE_UP_AFTER = Duration.ofDays(3);
     private static final Duration GREYLISTING_GRACE = Duration.ofHours(1);
+    private static final Duration QUICK_RETRIES_FOR = Duration.ofMinutes(5);
     private static final Duration SHORTEST_DELAY = Duration.ofSeconds(1);
 
     /** How often a publisher checks that the Kafka record of a waiting email can still be consumed. */
@@ -96,14 +97,19 @@ public record MailRules(
         if (rejected.cause() != RejectionCause.GREYLISTING) {
             return false;
         }
-        String status = statusOf(rejected.reply().text());
+        String prefix = replyPrefix(rejected.reply().text());
         return mail.readAt().isBefore(mail.dueAt().plus(GIVE_UP_AFTER))
-                && mail.log().stream().noneMatch(attempt -> statusOf(attempt.text()).equals(status));
+                && mail.log().stream().noneMatch(attempt -> replyPrefix(attempt.text()).equals(prefix));
     }
 
-    /** Returns the start of a reply, such as "450 4.2.0 Greylisted". The rest can differ on every attempt. */
-    private static String statusOf(String reply) {
-        return String.valueOf(reply).replaceFirst("(?s)^([\\d .-]*(\\p{Alpha}+\\b)?).*", "$1");
+    /**
+     * Returns the codes and first word of a reply, such as "450 4.2.0 Greylisted". The rest can differ on every attempt.
+     * The introduction that Postfix puts before every reason is skipped.
+     */
+    private static String replyPrefix(String reply) {
+        return String.valueOf(reply)
+                .replaceFirst("<[^>]*>: [\\w ]+ rejected: ", "")
+                .replaceFirst("(?s)^([\\d .-]*(\\p{Alpha}+\\b)?).*", "$1");
     }
 
     private MailProgress retryOrDie(MailProgress counted) {
@@ -126,7 +132,7 @@ public record MailRules(
 
     /**
      * Retries without counting, after a tenth of the time for which the email has been failing. If the whole sender
-     * slows down too, it is a hundredth, so that the last emails of a burst do not wait while the server is idle.
+     * slows down too, it is a hundredth at first, so that the last emails of a burst do not wait for an idle server.
      */
     private MailProgress defer(Mail mail, MailProgress progress, Rejected rejected) {
         Duration failing = failingFor(mail, progress);
@@ -135,7 +141,8 @@ public record MailRules(
         }
         boolean isPaced = !rejected.atRecipient()
                 && (rejected.cause() == RejectionCause.RATE_LIMIT || rejected.cause() == RejectionCause.CONNECTION_LIMIT);
-        long millis = Math.max(failing.dividedBy(isPaced ? 100 : 10).toMillis(), shortestDeferral(rejected).toMillis());
+        int divisor = isPaced && failing.compareTo(QUICK_RETRIES_FOR) < 0 ? 100 : 10;
+        long millis = Math.max(failing.dividedBy(divisor).toMillis(), shortestDeferral(rejected).toMillis());
         return progress.waitingFor(Duration.ofMillis(Math.min(millis, LONGEST_DELAY.toMillis())));
     }
 

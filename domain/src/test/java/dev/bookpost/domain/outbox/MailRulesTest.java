@@ -116,6 +116,9 @@ class MailRulesTest {
 
         assertThat(after(failing, Rejected.because(RejectionCause.RATE_LIMIT, REPLY)).delay()).hasMillis(200);
         assertThat(after(failing, forThisRecipient).delay()).hasSeconds(2);
+
+        MailProgress failingLong = leased(0).failingFrom(NOW.minus(Duration.ofHours(1)));
+        assertThat(after(failingLong, Rejected.because(RejectionCause.RATE_LIMIT, REPLY)).delay()).hasMinutes(6);
     }
 
     private MailProgress claimed(MailProgress progress) {

@@ -76,9 +76,13 @@ class ProviderLimitsTest extends OutboxFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"550 5.4.5 Daily limit exceeded", "450 4.2.0 Too much mail"})
-    void the_greylisting_hour_does_not_include_earlier_rejections(String earlier) {
-        provider.answer("RCPT", "450 4.2.0 Greylisted");
+    @CsvSource({
+        "550 5.4.5 Daily limit exceeded, 450 4.2.0 Greylisted",
+        "450 4.2.0 Too much mail, 450 4.2.0 Greylisted",
+        "450 4.7.1 <a@b>: Recipient address rejected: Rate limit, 450 4.7.1 <a@b>: Recipient address rejected: Greylisted"
+    })
+    void the_greylisting_hour_does_not_include_earlier_rejections(String earlier, String greylisted) {
+        provider.answer("RCPT", greylisted);
         enqueue(1, "mail.example");
         db.execute("""
                 update email_outbox set failing_since = now() - interval '2 hours',
