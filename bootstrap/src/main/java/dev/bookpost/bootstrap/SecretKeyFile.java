@@ -57,10 +57,10 @@ final class SecretKeyFile {
         String schema = settings.outboxSchema == null ? "" : MaintenanceTransaction.quote(settings.outboxSchema) + ".";
         String table = schema + "email_outbox";
         try (HikariDataSource pool = settings.pool();
-                MaintenanceTransaction check = MaintenanceTransaction.check(pool)) {
+                MaintenanceTransaction snapshot = MaintenanceTransaction.snapshot(pool)) {
             // Plain SQL, because the schema has not been migrated yet.
-            return check.exists("select where to_regclass(?) is not null", table)
-                    && check.exists("select from " + table + " where payload::text like ?", ENCRYPTED_PAYLOAD);
+            return snapshot.exists("select where to_regclass(?) is not null", table)
+                    && snapshot.exists("select from " + table + " where payload::text like ?", ENCRYPTED_PAYLOAD);
         } catch (SQLException e) {
             throw new IOException("Could not check the database for encrypted emails: " + e.getMessage(), e);
         }

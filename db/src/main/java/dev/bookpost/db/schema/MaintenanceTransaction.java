@@ -42,7 +42,7 @@ public final class MaintenanceTransaction implements AutoCloseable {
     }
 
     /** Begins a read-only transaction that fails if the database stops answering. */
-    public static MaintenanceTransaction check(DataSource database) throws SQLException {
+    public static MaintenanceTransaction readOnlyWithTimeout(DataSource database) throws SQLException {
         return begin(database, "read committed, read only");
     }
 
@@ -57,7 +57,7 @@ public final class MaintenanceTransaction implements AutoCloseable {
             transaction.execute("set transaction isolation level " + isolation);
             // The idle timeout only runs between statements. It releases the locks of a frozen process.
             transaction.execute("""
-                    set local statement_timeout = 0;
+                    set local statement_timeout = '30s';
                     set local lock_timeout = 0;
                     set local idle_in_transaction_session_timeout = '5min';
                     set local client_min_messages = warning;
@@ -74,6 +74,7 @@ public final class MaintenanceTransaction implements AutoCloseable {
             DataSource database, String isolation, String firstStatement) throws SQLException {
         MaintenanceTransaction transaction = begin(database, isolation);
         try {
+            transaction.execute("set local statement_timeout = 0");
             transaction.connection.setNetworkTimeout(Runnable::run, 0);
             transaction.execute(firstStatement);
             return transaction;

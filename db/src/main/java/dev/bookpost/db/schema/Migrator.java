@@ -55,7 +55,7 @@ public final class Migrator {
      * @param schema null for the default schema
      */
     public static boolean isUpToDate(DataSource database, @Nullable String schema, SchemaPart part) {
-        try (MaintenanceTransaction transaction = MaintenanceTransaction.check(database)) {
+        try (MaintenanceTransaction transaction = MaintenanceTransaction.readOnlyWithTimeout(database)) {
             if (schema != null) {
                 transaction.execute("set local search_path = " + MaintenanceTransaction.quote(schema));
             }
