@@ -25,6 +25,9 @@ final class DrainBench {
 
     private static final int BATCH = 20_000;
 
+    /** More than other scenarios take, because a shared machine can change speed between the parts of one round. */
+    private static final int DRAIN_ROUNDS = 7;
+
     private DrainBench() {}
 
     static void drain(BenchRun run) throws IOException, InterruptedException {
@@ -42,7 +45,7 @@ final class DrainBench {
             List<Double> warm = new ArrayList<>();
             List<Double> scheduler = new ArrayList<>();
             List<Double> direct = new ArrayList<>();
-            for (int round = 1; round <= run.rounds(); round++) {
+            for (int round = 1; round <= (run.quick() ? 1 : DRAIN_ROUNDS); round++) {
                 run.progress("round " + round);
                 warm.add(sendBacklog(site, emails));
                 scheduler.add(peer.drain(gateway, emails));
