@@ -55,7 +55,7 @@ public final class JdbcTransactions {
      * Returns transactions that plan each query for the current size of its tables. A queue is empty for hours and then
      * full, and a plan that PostgreSQL cached while it was empty would scan the whole table for each row.
      */
-    public static JdbcTransactions forQueue(DataSource dataSource, @Nullable String schema) {
+    public static JdbcTransactions withCustomPlans(DataSource dataSource, @Nullable String schema) {
         JdbcTransactions transactions = new JdbcTransactions(dataSource, schema);
         transactions.settings.add("set local plan_cache_mode = force_custom_plan");
         return transactions;
@@ -64,7 +64,7 @@ public final class JdbcTransactions {
     /**
      * Returns transactions for claiming and settling, where planning each query would take a quarter of the database's
      * time. Plans are cached, and forced onto indexes so that they suit a table of any size. Every query must be written
-     * so that only the right index can serve it; QueryPlansTest checks this.
+     * so that the planner picks the right index even for an empty table; QueryPlansTest checks this.
      */
     public static JdbcTransactions forDispatcher(DataSource dataSource, @Nullable String schema) {
         JdbcTransactions transactions = new JdbcTransactions(dataSource, schema);

@@ -47,7 +47,7 @@ public final class JooqOutboxStore implements OutboxTransactions {
     private final ClaimCursor cursor = new ClaimCursor();
 
     public JooqOutboxStore(DataSource dataSource, String schema) {
-        transactions = JdbcTransactions.forQueue(dataSource, schema);
+        transactions = JdbcTransactions.withCustomPlans(dataSource, schema);
         dispatcherTransactions = JdbcTransactions.forDispatcher(dataSource, schema);
         // On the caller's connection, names are qualified, because even SET LOCAL would affect the caller's own SQL.
         qualifiedNames = new Settings()

@@ -146,15 +146,15 @@ public final class Dispatcher implements AutoCloseable {
         LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(poll * 3 / 4, poll * 5 / 4));
     }
 
-    /** In a rush, waits briefly after a partial batch, so that the next claim serves many commits at once. */
+    /** In a burst, waits briefly after a partial batch, so that the next claim serves many commits at once. */
     private void gatherCommits() {
         long now = System.nanoTime();
-        boolean isRush = recentCommits.get() >= BURST_THRESHOLD;
-        if (isRush || now - commitsCountedSince > GATHER_TIME.toNanos()) {
+        boolean isBurst = recentCommits.get() >= BURST_THRESHOLD;
+        if (isBurst || now - commitsCountedSince > GATHER_TIME.toNanos()) {
             recentCommits.set(0);
             commitsCountedSince = now;
         }
-        if (isRush) {
+        if (isBurst) {
             try {
                 // Sleeps instead of parking, because each new commit unparks this thread and would end the wait.
                 Thread.sleep(GATHER_TIME);

@@ -161,7 +161,7 @@ public class TransactionalOutbox {
                     connection.commit();
                 } else if (isUncommitted) {
                     log.warn(
-                            "An email was enqueued in afterCommit() behind other uncommitted writes. It is sent only if"
+                            "An email was enqueued in afterCommit() on a connection that has uncommitted writes. It is sent only if"
                                     + " they are committed. Use @TransactionalEventListener instead.");
                 }
             } catch (SQLException e) {

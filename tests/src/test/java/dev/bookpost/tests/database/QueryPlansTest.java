@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.bootstrap.Cli;
+import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.OutboxRepository;
@@ -11,6 +12,7 @@ import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.persistence.Database;
+import dev.bookpost.persistence.outbox.JooqMailDesk;
 import dev.bookpost.persistence.outbox.JooqOutboxRepository;
 import java.time.Duration;
 import java.util.List;
@@ -99,13 +101,35 @@ class QueryPlansTest {
                 .isLessThan(200);
     }
 
+    @Test
+    void statistics_after_an_idle_period_do_not_scan_the_table_for_each_email() {
+        Transactions service = new Database(pool).transactions(() -> {});
+        database.execute("vacuum analyze");
+        for (int poll = 0; poll < 15; poll++) {
+            service.run(tx -> tx.mailDesk().stats());
+        }
+        database.execute(ADD_EMAILS);
+
+        service.run(tx -> {
+            DSLContext db = ((JooqMailDesk) tx.mailDesk()).db();
+            long before = rowsReadSoFar(db);
+            tx.mailDesk().stats();
+            assertThat(rowsReadSoFar(db) - before).isLessThan(30_000);
+        });
+    }
+
+    private static long rowsReadSoFar(DSLContext db) {
+        return db.fetchSingle("select sum(seq_tup_read + idx_tup_fetch) from pg_stat_xact_user_tables")
+                .get(0, Long.class);
+    }
+
     private long rowsRead(Consumer<OutboxRepository> work) {
-        String count = "select sum(seq_tup_read + idx_tup_fetch) from pg_stat_xact_user_tables";
+
         return transactions.call(outbox -> {
             DSLContext db = ((JooqOutboxRepository) outbox).db();
-            long before = db.fetchSingle(count).get(0, Long.class);
+            long before = rowsReadSoFar(db);
             work.accept(outbox);
-            return db.fetchSingle(count).get(0, Long.class) - before;
+            return rowsReadSoFar(db) - before;
         });
     }
 }
