@@ -1,8 +1,6 @@
 package dev.bookpost.bench;
 
-import dev.bookpost.application.outbox.DispatcherSettings;
 import dev.bookpost.bootstrap.KafkaServer;
-import dev.bookpost.domain.outbox.MailGateway;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,10 +9,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
@@ -32,12 +27,11 @@ final class DrainBench {
 
     static void drain(BenchRun run) throws IOException, InterruptedException {
         int emails = run.size(BATCH);
-        try (Installation site = new Installation(run)) {
-            SchedulerPeer peer = new SchedulerPeer(site);
-            MailGateway gateway = site.bookingGateway();
+        try (Installation site = new Installation(run);
+                Peers peers = new Peers(site)) {
             run.progress("warming up the peers");
-            sendDirectly(site, gateway, emails);
-            peer.drain(gateway, emails);
+            peers.sendDirectly(emails);
+            peers.sendWithScheduler(emails);
             site.serve();
             run.progress("first emails after a start");
             double cold = sendBacklog(site, emails);
@@ -48,8 +42,8 @@ final class DrainBench {
             for (int round = 1; round <= (run.quick() ? 1 : DRAIN_ROUNDS); round++) {
                 run.progress("round " + round);
                 warm.add(sendBacklog(site, emails));
-                scheduler.add(peer.drain(gateway, emails));
-                direct.add(sendDirectly(site, gateway, emails));
+                scheduler.add(peers.sendWithScheduler(emails));
+                direct.add(peers.sendDirectly(emails));
             }
             run.report("Emails per second, warm", warm);
             run.reportRatio("Our rate / rate of db-scheduler", warm, scheduler);
@@ -130,13 +124,6 @@ final class DrainBench {
         site.sql.execute("checkpoint");
         site.sql.execute("update outbox_control set paused_since = null");
         return rate(site, "email_outbox", emails);
-    }
-
-    private static double sendDirectly(Installation site, MailGateway gateway, int emails) throws InterruptedException {
-        try (ExecutorService senders = Executors.newFixedThreadPool(DispatcherSettings.DEFAULT.senders())) {
-            IntStream.range(0, emails).forEach(i -> senders.execute(() -> gateway.send(Sample.mail(Sample.JSON))));
-            return rate(site, "scheduled_tasks", emails);
-        }
     }
 
     /** Returns emails per second, from the first accepted email until the last result has been written. */

@@ -59,10 +59,7 @@ final class Installation implements AutoCloseable {
         try (ServerSocket free = new ServerSocket(0)) {
             port = free.getLocalPort();
         }
-        List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-Xmx256m"));
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .filter(option -> option.startsWith("-XX:")) // the launcher's, which the peers in this JVM use too
-                .forEach(command::add);
+        List<String> command = javaCommand();
         Optional.ofNullable(System.getProperty("bench.jvm")).ifPresent(command::add);
         command.addAll(List.of(
                 "-cp",
@@ -99,14 +96,24 @@ final class Installation implements AutoCloseable {
         throw new IOException("serve did not start:\n" + output);
     }
 
-    MailGateway gateway(Composer composer) {
-        Relay relay = new Relay("localhost", sink.port(), Relay.Security.NONE, null, null);
-        return new SmtpMailGateway(relay, Sample.SENDER, composer, DispatcherSettings.DEFAULT.sendDeadline());
+    /** Returns the start of a command line, with the launcher's JVM options. The service and its peers all use it. */
+    static List<String> javaCommand() {
+        List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-Xmx256m"));
+        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .filter(option -> option.startsWith("-XX:"))
+                .forEach(command::add);
+        return command;
     }
 
     MailGateway bookingGateway() {
-        return gateway(
-                new BookpostComposer(Sample.SENDER, Sample.SENDER.domain(), "https://hangang.example", () -> null));
+        return bookingGateway(sink.port());
+    }
+
+    static MailGateway bookingGateway(int smtpPort) {
+        Relay relay = new Relay("localhost", smtpPort, Relay.Security.NONE, null, null);
+        Composer composer =
+                new BookpostComposer(Sample.SENDER, Sample.SENDER.domain(), "https://hangang.example", () -> null);
+        return new SmtpMailGateway(relay, Sample.SENDER, composer, DispatcherSettings.DEFAULT.sendDeadline());
     }
 
     void enqueue(int emails) {
