@@ -12,6 +12,7 @@ import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /** Searches for free times, skipping long closures. It needs no lock. */
@@ -29,8 +30,12 @@ record FreeTimes(Transaction tx, Resource resource, Instant now) {
         TimeRules rules = resource.rules();
         Instant near = rules.nearestBookable(wanted.start(), now);
         int minutes = rules.nearestLength(wanted.length());
-        return freeOn(rules.daysToSearch(near.minus(Duration.ofDays(1)), 8, now), minutes)
+        List<LocalDate> days = rules.daysToSearch(near.minus(Duration.ofDays(1)), 8, now);
+        // Times come in order, so after enough later ones, no other can be nearer.
+        AtomicInteger later = new AtomicInteger();
+        return freeOn(days, minutes)
                 .map(FreeSlot::slot)
+                .takeWhile(slot -> slot.start().isBefore(near) || later.incrementAndGet() <= MOST_ALTERNATIVES)
                 .sorted(Comparator.comparing(slot -> Duration.between(near, slot.start()).abs()))
                 .limit(MOST_ALTERNATIVES)
                 .toList();
