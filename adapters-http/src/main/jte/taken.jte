@@ -22,7 +22,8 @@
           </div>
         @endif
         @if(choice.offersWaitlist())
-          <p><a class="btn" href="?start=${choice.wish().slot().start().toString()}&minutes=${choice.wish().slot().length().toMinutes()}">${page.text("waitlist.join")}</a></p>
+          <p><button name="waitlist" value="1" formaction="?start=${choice.wish().slot().start().toString()}&minutes=${choice.wish().slot().length().toMinutes()}">${page.text("waitlist.join")}</button></p>
+          <p class="soft small">${page.text("waitlist.text")}</p>
         @endif
         <p><a href="${page.base()}/resources/${resource.id().toString()}?day=${choice.wish().slot().start().atZone(times.zone()).toLocalDate().toString()}${choice.moving() != null ? "&move=" + choice.moving().booking().id() : ""}">${page.text("taken.week")}</a></p>
       </div>

@@ -31,7 +31,8 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
     record Choice(Form form, Resource resource, Wish wish, Booked moving, Optional<Booking> held, boolean full) {
 
         boolean offersWaitlist() {
-            return full && moving == null && held.isEmpty();
+            boolean wasTaken = form.refusal() != null && form.refusal().code() == Code.SLOT_TAKEN;
+            return (full || wasTaken) && moving == null && held.isEmpty();
         }
 
         boolean isLateMove() {

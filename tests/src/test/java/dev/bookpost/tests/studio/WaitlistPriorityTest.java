@@ -77,10 +77,13 @@ class WaitlistPriorityTest extends StudioFixture {
     }
 
     @Test
-    void the_booking_page_explains_a_reserved_seat() {
+    void the_booking_page_explains_a_reserved_seat_and_offers_the_waitlist() {
         issue(first, "'visits': 1");
-        assertThat(other.submit("/resources/" + lesson + "/book?minutes=60&start=" + TestStudio.at(40), "note="))
-                .contains("reserved for someone on the waitlist");
+        String page = "/resources/" + lesson + "/book?minutes=60&start=" + TestStudio.at(40);
+        assertThat(other.submit(page, "note=")).contains("reserved for someone on the waitlist", "name=\"waitlist\"");
+
+        other.submit(page, "note=", "waitlist=1");
+        assertThat(values(other.client(), "/api/waitlist", "position")).containsExactly("3");
     }
 
     private void change(String fields) {
