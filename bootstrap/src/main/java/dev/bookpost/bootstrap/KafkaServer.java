@@ -3,9 +3,12 @@ package dev.bookpost.bootstrap;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /** A Kafka broker of our own that keeps its data. It is a process of its own, to keep its libraries away from ours. */
 public record KafkaServer(Process process, String address) implements AutoCloseable {
@@ -47,6 +50,20 @@ public record KafkaServer(Process process, String address) implements AutoClosea
                 "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp", libraries, "kafka.Kafka", "server.properties");
         broker.directory(data.toFile()).redirectErrorStream(true).redirectOutput(data.resolve("broker.log").toFile());
         return new KafkaServer(broker.start(), address);
+    }
+
+    /** Keeps a normal start from being reported as an outage. After 30 seconds, it is one, and the service goes on. */
+    void awaitListening() {
+        URI broker = URI.create("tcp://" + address);
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+        while (System.nanoTime() - deadline < 0) {
+            try {
+                new Socket(broker.getHost(), broker.getPort()).close();
+                return;
+            } catch (IOException notYet) {
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
+            }
+        }
     }
 
     static String freeAddress() throws IOException {

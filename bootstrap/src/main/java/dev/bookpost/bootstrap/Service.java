@@ -115,7 +115,9 @@ final class Service {
 
     private void embedKafka() throws IOException {
         if (settings.useKafka() && settings.kafkaBootstrap == null) {
-            settings.kafkaBootstrap = running.add(KafkaServer.start(settings.dataDir)).address();
+            KafkaServer broker = running.add(KafkaServer.start(settings.dataDir));
+            broker.awaitListening();
+            settings.kafkaBootstrap = broker.address();
         }
     }
 

@@ -32,7 +32,9 @@ public final class PostgresMailOutbox implements MailOutbox {
     private static final EmailAddress APPLICATION = new EmailAddress("application@localhost.localdomain");
 
     static {
-        JooqLogger.globalThreshold(Log.Level.WARN); // silences the banner of our relocated jOOQ, not the host's
+        // Silences our relocated jOOQ, not the host's. It prints a banner, and warns about all but the newest
+        // PostgreSQL.
+        JooqLogger.globalThreshold(Log.Level.ERROR);
     }
 
     private final MailOutboxBuilder config;
