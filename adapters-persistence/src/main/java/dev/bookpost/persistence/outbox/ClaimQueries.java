@@ -42,10 +42,15 @@ final class ClaimQueries {
 
     /** It does not matter which email has which lease, because all of them belong to publishers. */
     private static final Condition IS_PUBLISHED = IS_IN_BATCH.and(
-            withoutIndex(EMAIL_OUTBOX.PUBLISHED_AT.isNotNull().or(EMAIL_OUTBOX.LEASE.eq(DSL.any(LEASES)))));
+            hiddenFromPlanner(EMAIL_OUTBOX.PUBLISHED_AT.isNotNull().or(EMAIL_OUTBOX.LEASE.eq(DSL.any(LEASES)))));
 
-    static final SqlTemplate LOCK_URGENT = lock(isReady().andNot(EMAIL_OUTBOX.BULK));
-    static final SqlTemplate LOCK_BULK = lock(isReady().and(EMAIL_OUTBOX.BULK));
+    private static final Condition IS_WAITING = EMAIL_OUTBOX.LEASE.isNull().andNot(EMAIL_OUTBOX.DEAD);
+
+    /** This must stay identical to the condition of the index {@code email_outbox_urgent_claim}. */
+    private static final Condition IS_WAITING_AND_URGENT = hiddenFromPlanner(IS_WAITING.andNot(EMAIL_OUTBOX.BULK));
+
+    static final SqlTemplate LOCK_URGENT = lock(isReady().and(IS_WAITING_AND_URGENT));
+    static final SqlTemplate LOCK_BULK = lock(isReady().and(IS_WAITING).and(EMAIL_OUTBOX.BULK));
     static final SqlTemplate LOCK_ABANDONED = lock(IS_DUE.and(EMAIL_OUTBOX.LEASE.isNotNull()));
     static final SqlTemplate LOCK_PUBLISHED = lock(IS_PUBLISHED);
     static final SqlTemplate FIND_PUBLISHED =
@@ -54,17 +59,15 @@ final class ClaimQueries {
     private ClaimQueries() {}
 
     /**
-     * Keeps a lookup by id on the primary key. The index of leased emails always looks empty to the planner, but during a
-     * backup it has an entry for every email sent since the backup began.
+     * Hides the parts of a condition, so that the planner does not choose an index for them. For example, the index of
+     * leased emails always looks empty, but during a backup it has an entry for every email sent since the backup began.
      */
-    static Condition withoutIndex(Condition condition) {
+    static Condition hiddenFromPlanner(Condition condition) {
         return DSL.condition(DSL.coalesce(DSL.field(condition), DSL.inline(false)));
     }
 
     private static Condition isReady() {
-        return IS_DUE.and(EMAIL_OUTBOX.LEASE.isNull())
-                .andNot(EMAIL_OUTBOX.DEAD)
-                .and(JooqOutboxRepository.isFirstOfItsGroup())
+        return IS_DUE.and(JooqOutboxRepository.isFirstOfItsGroup())
                 .and(DSL.splitPart(EMAIL_OUTBOX.RECIPIENT, "@", 2).ne(DSL.all(SKIPPED_DOMAINS)))
                 .and(DSL.row(EMAIL_OUTBOX.NEXT_ATTEMPT_AT.coerce(AFTER_TIME), EMAIL_OUTBOX.SEQ)
                         .gt(AFTER_TIME, AFTER_SEQ));

@@ -39,7 +39,7 @@ final class ProgressWriter {
 
     private static final SqlTemplate LOCK_LEASED = new SqlTemplate(SQL.select(EMAIL_OUTBOX.ID, EMAIL_OUTBOX.LEASE)
             .from(EMAIL_OUTBOX)
-            .where(IS_IN_BATCH, ClaimQueries.withoutIndex(EMAIL_OUTBOX.LEASE.isNotNull()))
+            .where(IS_IN_BATCH, ClaimQueries.hiddenFromPlanner(EMAIL_OUTBOX.LEASE.isNotNull()))
             .forUpdate()
             .skipLocked());
     private static final SqlTemplate UPDATE = update(Map.of(EMAIL_OUTBOX.PUBLISHED_AT, DSL.inline((Instant) null)));
