@@ -32,6 +32,12 @@ class OutboxApiTest {
     private final String kind = "kind-" + UUID.randomUUID();
     private final String recipient = UUID.randomUUID() + "@mail.example";
 
+    /** Nothing sends them, so after a minute the console would show other tests a backlog. */
+    @AfterEach
+    void removeEmailsOfNewerVersions() {
+        DB.execute("delete from email_outbox where version = 99");
+    }
+
     @AfterEach
     void resume() {
         OPERATOR.post("/api/outbox/resume", "").expect(200);

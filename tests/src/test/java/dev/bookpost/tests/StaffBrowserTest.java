@@ -41,7 +41,7 @@ class StaffBrowserTest {
         Eventually.within(Duration.ofSeconds(5), () -> page.text().contains("The mail server has been rejecting the password since"));
         assertThat(page.text()).contains("535 ", "BOOKPOST_SMTP_PASSWORD");
 
-        // Not by clicking: on a busy machine that takes so long that the pause between attempts outgrows the wait below.
+        // Not by clicking: on a busy machine the pause between attempts could meanwhile outgrow the wait below.
         Browser inbox = new Browser(OPERATOR);
         inbox.open("/inbox?secret=" + Program.INBOX_SECRET);
         inbox.send("/inbox", "fault=NONE");
