@@ -51,6 +51,7 @@ final class Chromium {
 
     private final int width;
     private final boolean scripts;
+    private String previousPage = "about:blank";
 
     Chromium(int width, boolean scripts) {
         this.width = width;
@@ -209,9 +210,12 @@ final class Chromium {
                 .filteredOn(entry -> entry.getLevel().intValue() >= Level.WARNING.intValue())
                 .map(LogEntry::getMessage)
                 .filteredOn(message -> !message.startsWith(page + " - Failed to load")) // forms that were refused
+                // The refusal of a slow form can be logged after that page was checked.
+                .filteredOn(message -> !(message.startsWith(previousPage + " - ") && message.contains("status of 4")))
                 .filteredOn(message -> !message.contains("/favicon.ico")) // which mails do not name
                 .filteredOn(message -> !message.contains("frame is sandboxed")) // these tests' own scripts on a mail
                 .isEmpty();
+        previousPage = page;
         for (int window : List.of(NARROWEST, width)) {
             resize(window, HEIGHT);
             assertThat(DRIVER.executeScript("return document.documentElement.scrollWidth"))
