@@ -3,18 +3,15 @@ package dev.bookpost.smtp.outbox;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import jakarta.activation.DataHandler;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Part;
 import jakarta.mail.internet.MimeMessage;
-import jakarta.mail.util.ByteArrayDataSource;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.simplejavamail.api.email.AttachmentResource;
@@ -28,12 +25,14 @@ import org.simplejavamail.api.email.EmailPopulatingBuilder;
  *
  * @param type the Content-Type
  * @param otherHeaders further header lines of a nested part, each ending in CRLF
+ * @param content in chunks, so that nesting copies nothing
  */
 @NullMarked
-record EncodedBody(String type, String otherHeaders, String content) {
+record EncodedBody(String type, String otherHeaders, List<byte[]> content) {
 
     private static final Pattern PLAIN_NAME = Pattern.compile("[\\w.-]{1,40}");
     private static final Pattern PLAIN_TYPE = Pattern.compile("(image|application)/[\\w.+-]+");
+    private static final byte[] CRLF = {'\r', '\n'};
 
     /** Replaces the body of the email with a placeholder and returns it, or changes nothing if it does not qualify. */
     static Optional<EncodedBody> takeFrom(EmailPopulatingBuilder email) throws IOException {
@@ -113,26 +112,27 @@ record EncodedBody(String type, String otherHeaders, String content) {
         return new EncodedBody(
                 type,
                 headers + "Content-Transfer-Encoding: base64\r\n",
-                Base64.getMimeEncoder().encodeToString(content));
+                List.of(Base64.getMimeEncoder().encode(content)));
     }
 
     private static EncodedBody multipart(String subtype, String parameters, List<EncodedBody> parts) {
         String boundary = "=_bookpost_" + subtype; // Base64 has no hyphens, so no content can imitate a delimiter.
-        StringJoiner content = new StringJoiner("\r\n");
+        List<byte[]> content = new ArrayList<>();
+        String delimiter = "--" + boundary;
         for (EncodedBody part : parts) {
-            content.add("--" + boundary)
-                    .add("Content-Type: " + part.type())
-                    .add(part.otherHeaders())
-                    .add(part.content());
+            String head = delimiter + "\r\nContent-Type: " + part.type() + "\r\n" + part.otherHeaders() + "\r\n";
+            content.add(head.getBytes(UTF_8));
+            content.addAll(part.content());
+            content.add(CRLF);
         }
-        content.add("--" + boundary + "--\r\n");
+        content.add((delimiter + "--\r\n").getBytes(UTF_8));
         return new EncodedBody(
-                "multipart/" + subtype + ";\r\n\tboundary=\"" + boundary + "\"" + parameters, "", content.toString());
+                "multipart/" + subtype + ";\r\n\tboundary=\"" + boundary + "\"" + parameters, "", content);
     }
 
     /** Puts this body in place of the placeholder, in a message whose changes have been saved. */
     void restoreIn(MimeMessage message) throws MessagingException {
-        message.setDataHandler(new DataHandler(new ByteArrayDataSource(content.getBytes(UTF_8), type)));
+        message.setDataHandler(new EncodedBodyHandler(this));
         message.setHeader("Content-Type", type);
     }
 }

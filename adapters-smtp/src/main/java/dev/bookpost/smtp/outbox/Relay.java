@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.util.Base64;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -29,14 +28,14 @@ public record Relay(String host, int port, Security security, String user, Strin
     }
 
     /** Tries one address after another. Each gets its share of the time, and one is left for what follows. */
-    Socket connect(long endNanos) throws IOException {
+    SmtpSocket connect(long endNanos) throws IOException {
         InetAddress[] addresses = lookUp(endNanos);
         long share = TimeUnit.NANOSECONDS.toMillis(endNanos - System.nanoTime()) / (addresses.length + 1);
         IOException failure = null;
         for (InetAddress address : addresses) {
             // Without a name the mail client would ask for one in reverse, and look for that in the certificate.
             InetAddress named = InetAddress.getByAddress(host, address.getAddress());
-            Socket socket = new Socket();
+            SmtpSocket socket = new SmtpSocket();
             try {
                 socket.connect(new InetSocketAddress(named, port), (int) Math.max(share, 1));
                 socket.setTcpNoDelay(true); // else each mail of more than 8 kB waits 40 ms for an acknowledgement

@@ -15,7 +15,7 @@ import jakarta.mail.Session;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
-import java.net.Socket;
+import java.io.OutputStream;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.regex.Pattern;
@@ -43,7 +43,8 @@ final class SmtpConnection extends SMTPTransport {
     private final Relay relay;
     private final boolean hasFixedSender;
     private EmailAddress sender;
-    private final Socket socket; // under any encryption
+    private final SmtpSocket socket; // under any encryption
+    private MessageStream messages;
     private volatile boolean aborted;
     private volatile boolean awaitsReply;
     private boolean proved;
@@ -57,7 +58,7 @@ final class SmtpConnection extends SMTPTransport {
     private int code; // of the last answer at this stage; 0: there was none
     private String reply = "";
 
-    SmtpConnection(Session session, Relay relay, EmailAddress sender, Socket socket) {
+    SmtpConnection(Session session, Relay relay, EmailAddress sender, SmtpSocket socket) {
         super(session, null);
         this.relay = relay;
         this.sender = sender;
@@ -94,6 +95,7 @@ final class SmtpConnection extends SMTPTransport {
             connect(relay.security() == Security.TLS
                     ? SocketFetcher.startTLS(socket, relay.host(), session.getProperties(), "mail.smtp")
                     : socket);
+            messages = new MessageStream(socket.applicationOutput(relay.security()));
         }
         stage = Stage.CONNECT; // forgets the last mail, or a failure before MAIL would count as its success
         code = 0;
@@ -223,7 +225,25 @@ final class SmtpConnection extends SMTPTransport {
         }
         awaitsReply = answersStage;
         inStep = false; // until there is an answer
-        super.sendCommand(command);
+        if (command.equals(".")) {
+            endMessage();
+        } else {
+            super.sendCommand(command);
+        }
+    }
+
+    @Override
+    protected OutputStream data() throws MessagingException {
+        super.data();
+        return messages;
+    }
+
+    private void endMessage() throws MessagingException {
+        try {
+            messages.endMessage();
+        } catch (IOException e) {
+            throw new MessagingException("Could not send the end of the message", e);
+        }
     }
 
     @Override

@@ -25,7 +25,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -63,10 +62,7 @@ final class SmtpConnectionPool implements AutoCloseable {
         properties.setProperty("mail.smtp.ssl.protocols", "TLSv1.3 TLSv1.2");
         properties.setProperty(
                 "mail.smtp.starttls.required", String.valueOf(relay.security() == Relay.Security.STARTTLS));
-        SSLContext tls = options.tls();
-        if (tls != null) {
-            properties.put("mail.smtp.ssl.socketFactory", tls.getSocketFactory());
-        }
+        properties.put("mail.smtp.ssl.socketFactory", new SmtpSocket.TlsFactory(options.tls()));
         if (options.oauth() != null) {
             properties.setProperty("mail.smtp.auth.mechanisms", "XOAUTH2");
         }

@@ -1,5 +1,6 @@
 package dev.bookpost.smtp.outbox;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.mail.Multipart;
@@ -7,10 +8,13 @@ import jakarta.mail.Part;
 import jakarta.mail.internet.ContentType;
 import jakarta.mail.internet.MimeMessage;
 import jakarta.mail.internet.MimePart;
+import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.eclipse.angus.mail.smtp.SMTPOutputStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -53,6 +57,25 @@ class EncodedBodyTest {
         // Copying writes a message and parses it again.
         assertThat(describe(new MimeMessage(actual))).isEqualTo(describe(new MimeMessage(expected)));
         assertThat(actual.getEncoding()).isNull();
+    }
+
+    @Test
+    void is_sent_unchecked_exactly_as_the_mail_client_would_send_it() throws Exception {
+        EmailPopulatingBuilder email = email().withEmbeddedImage(".logo", new byte[50_000], "image/png")
+                .withCalendarText(CalendarMethod.CANCEL, "\n.\n")
+                .withAttachment("empty.bin", new byte[0], "application/octet-stream");
+        EncodedBody body = EncodedBody.takeFrom(email).orElseThrow();
+        MimeMessage message = build(email);
+        body.restoreIn(message);
+        ByteArrayOutputStream checked = new ByteArrayOutputStream();
+        message.writeTo(new SMTPOutputStream(checked));
+
+        ByteArrayOutputStream unchecked = new ByteArrayOutputStream();
+        MessageStream stream = new MessageStream(unchecked);
+        message.writeTo(stream);
+        stream.endMessage();
+
+        assertThat(unchecked.toString(ISO_8859_1)).isEqualTo(checked.toString(ISO_8859_1) + ".\r\n");
     }
 
     @ParameterizedTest

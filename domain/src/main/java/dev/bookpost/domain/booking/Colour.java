@@ -1,14 +1,16 @@
 package dev.bookpost.domain.booking;
 
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** @param code such as {@code #0d5c75} */
 public record Colour(String code) {
 
+    private static final Pattern CODE = Pattern.compile("#[0-9a-f]{6}");
     public static final Colour WHITE = new Colour("#ffffff");
 
     public Colour {
-        if (!code.matches("#[0-9a-f]{6}")) {
+        if (!CODE.matcher(code).matches()) {
             throw new IllegalArgumentException("Not a colour: " + code);
         }
     }
