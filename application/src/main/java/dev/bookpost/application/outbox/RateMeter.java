@@ -14,31 +14,35 @@ final class RateMeter {
     private static final int WINDOW_TICKS = 60 * TICKS_PER_SECOND;
 
     private final NavigableMap<Long, Integer> countByTick = new TreeMap<>();
+    private int total;
 
     void add(long now) {
         long tick = now / TICK_NANOS;
+        total++;
         if (countByTick.merge(tick, 1, Integer::sum) == 1) {
-            countByTick.headMap(tick - WINDOW_TICKS).clear();
+            forgetBefore(tick - WINDOW_TICKS);
         }
     }
 
     int countInLastSecond(long now) {
-        return countSince(now / TICK_NANOS - TICKS_PER_SECOND);
+        return countByTick.tailMap(now / TICK_NANOS - TICKS_PER_SECOND).values().stream()
+                .mapToInt(Integer::intValue)
+                .sum();
     }
 
     /** Returns the average since the first event of the last minute. */
     double perSecond(long now) {
         long tick = now / TICK_NANOS;
-        Long first = countByTick.ceilingKey(tick - WINDOW_TICKS);
-        if (first == null) {
+        forgetBefore(tick - WINDOW_TICKS);
+        if (countByTick.isEmpty()) {
             return 0;
         }
-        return (double) countSince(first) * TICKS_PER_SECOND / Math.max(TICKS_PER_SECOND, tick - first);
+        return (double) total * TICKS_PER_SECOND / Math.max(TICKS_PER_SECOND, tick - countByTick.firstKey());
     }
 
-    private int countSince(long tick) {
-        return countByTick.tailMap(tick).values().stream()
-                .mapToInt(Integer::intValue)
-                .sum();
+    private void forgetBefore(long tick) {
+        while (!countByTick.isEmpty() && countByTick.firstKey() < tick) {
+            total -= countByTick.pollFirstEntry().getValue();
+        }
     }
 }
