@@ -88,7 +88,7 @@ final class DeliveryService {
     private DispatcherSettings dispatcherSettings(ProcessRole role) {
         DispatcherSettings base = settings.dispatching(role);
         if (role == ProcessRole.PUBLISHER) {
-            // Each record takes a thread, and a publisher holds two batches at most.
+            // Each record takes a thread, and a publisher usually holds two batches.
             int senders = Math.min(requireNonNullElse(settings.legacy.kafkaInFlight, base.senders()), 2 * base.batch());
             return new DispatcherSettings(senders, base.batch(), base.poll(), base.sendDeadline(), base.margin());
         }

@@ -45,7 +45,7 @@ final class PeerMain {
         }
     }
 
-    /** Uses its fastest polling strategy, the same number of senders, and twice as many claimed tasks. */
+    /** Uses its fastest polling strategy, the same number of senders, and up to 80 claimed tasks. */
     private static Scheduler scheduler(HikariDataSource pool, MailGateway gateway) {
         return Scheduler.create(
                         pool,

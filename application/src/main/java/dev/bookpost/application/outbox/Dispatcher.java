@@ -63,7 +63,7 @@ public final class Dispatcher implements AutoCloseable {
         claim = new ClaimEmailsUseCase(transactions, gateway, rules, observer);
         send = new SendEmailUseCase(gateway, rules, settings, observer);
         settle = new SettleEmailsUseCase(transactions, observer);
-        queue = new SendQueue(settings, send.pacer());
+        queue = new SendQueue(settings, send.pacer(), System::nanoTime);
         reports = new RelayReports(transactions, send.health());
         renewWhenLeft = rules.leaseLength().plus(settings.margin()).dividedBy(2);
     }

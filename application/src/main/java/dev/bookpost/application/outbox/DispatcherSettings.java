@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /**
  * @param senders how many mails are sent at the same time
- * @param batch the most mails of one claim; up to twice as many are in hand
+ * @param batch the most mails of one claim; up to twice as many wait for a sender, or three times at full speed
  * @param poll how often to look for due mails when nobody calls {@link Dispatcher#wakeUp}
  * @param sendDeadline no send takes longer
  * @param margin kept free between the end of a send and the end of its lease, to write the result

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
@@ -30,17 +31,24 @@ final class SendQueue {
 
     private static final int EXTRA_CONNECTIONS_PER_SENDER = 2;
 
+    /** Senders that start a whole batch in this time would run out of emails while the dispatcher settles. */
+    private static final long FAST_BATCH = TimeUnit.MILLISECONDS.toNanos(50);
+
     private final DispatcherSettings settings;
     private final Pacer pacer;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final Deque<ClaimedEmail> waiting = new ArrayDeque<>();
     private final Map<ClaimedEmail, Long> startTimes = new HashMap<>();
+    private final Deque<Long> latestStarts = new ArrayDeque<>();
+    private final LongSupplier clock;
     private boolean closed;
 
-    SendQueue(DispatcherSettings settings, Pacer pacer) {
+    /** Takes a monotonic clock in nanoseconds. */
+    SendQueue(DispatcherSettings settings, Pacer pacer, LongSupplier clock) {
         this.settings = settings;
         this.pacer = pacer;
+        this.clock = clock;
     }
 
     int maxConnections() {
@@ -68,8 +76,7 @@ final class SendQueue {
                 ClaimedEmail next = nextToStart();
                 long wait = next == null ? Long.MAX_VALUE : pacer.tryAcquire();
                 if (next != null && wait == 0) {
-                    waiting.remove(next);
-                    startTimes.put(next, System.nanoTime());
+                    start(next);
                     wakeSender();
                     return next;
                 }
@@ -81,6 +88,16 @@ final class SendQueue {
             return null;
         } finally {
             lock.unlock();
+        }
+    }
+
+    private void start(ClaimedEmail email) {
+        long now = clock.getAsLong();
+        waiting.remove(email);
+        startTimes.put(email, now);
+        latestStarts.addLast(now);
+        if (latestStarts.size() > settings.batch()) {
+            latestStarts.removeFirst();
         }
     }
 
@@ -108,7 +125,7 @@ final class SendQueue {
     }
 
     private int countSlow() {
-        long now = System.nanoTime();
+        long now = clock.getAsLong();
         int slow = 0;
         for (long start : startTimes.values()) {
             if (now - start > SLOW_AFTER) {
@@ -131,7 +148,7 @@ final class SendQueue {
             startTimes.forEach((email, start) -> {
                 String domain = email.mail().recipientDomain();
                 connections.merge(domain, 1, Integer::sum);
-                if (System.nanoTime() - start > SLOW_AFTER) {
+                if (clock.getAsLong() - start > SLOW_AFTER) {
                     slow.add(domain);
                 }
             });
@@ -143,7 +160,7 @@ final class SendQueue {
     /** Returns the emails in flight whose leases should be kept alive. */
     List<ClaimedEmail> inFlight() {
         return locked(() -> startTimes.entrySet().stream()
-                .filter(send -> System.nanoTime() - send.getValue() < MAX_SEND_TIME)
+                .filter(send -> clock.getAsLong() - send.getValue() < MAX_SEND_TIME)
                 .map(Map.Entry::getKey)
                 .toList());
     }
@@ -153,10 +170,17 @@ final class SendQueue {
         return locked(() -> {
             double perSecond = Math.ceil(pacer.rate());
             if (perSecond >= 2 * settings.batch()) {
-                return waiting.size() <= settings.batch() ? settings.batch() : 0;
+                return waiting.size() <= reserve() ? settings.batch() : 0;
             }
             return Math.clamp((long) perSecond - waiting.size(), 0, settings.batch());
         });
+    }
+
+    /** Returns how many emails should be waiting. More than needed would delay urgent emails and other processes. */
+    private int reserve() {
+        boolean isFast =
+                latestStarts.size() == settings.batch() && clock.getAsLong() - latestStarts.getFirst() < FAST_BATCH;
+        return isFast ? 2 * settings.batch() : settings.batch();
     }
 
     /** Removes the emails that would wait for more than two seconds because the pace has dropped. */

@@ -1,0 +1,69 @@
+package dev.bookpost.application.outbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bookpost.domain.outbox.Mail;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Runs on a simulated clock. */
+class SendQueueTest {
+
+    private long now;
+    private final SendQueue queue =
+            new SendQueue(DispatcherSettings.DEFAULT, new Pacer(Double.POSITIVE_INFINITY, () -> now), () -> now);
+
+    @Test
+    void slow_senders_get_two_batches() throws InterruptedException {
+        sendTwoBatches(Duration.ofMillis(10));
+
+        assertThat(fill()).isEqualTo(40);
+    }
+
+    @Test
+    void fast_senders_get_three_batches() throws InterruptedException {
+        sendTwoBatches(Duration.ofMillis(1));
+
+        assertThat(fill()).isEqualTo(60);
+    }
+
+    @Test
+    void senders_that_have_stalled_are_no_longer_fast() throws InterruptedException {
+        sendTwoBatches(Duration.ofMillis(1));
+        now += Duration.ofMillis(100).toNanos();
+
+        assertThat(fill()).isEqualTo(40);
+    }
+
+    private void sendTwoBatches(Duration each) throws InterruptedException {
+        ClaimedEmail previous = null;
+        for (int left = fill(); left > 0; left--) {
+            now += each.toNanos();
+            previous = queue.take(previous);
+        }
+    }
+
+    /** Claims as the dispatcher does, and returns how many emails the queue accepted. */
+    private int fill() {
+        int added = 0;
+        for (int room = queue.room(); room > 0; room = queue.room()) {
+            assertThat(room).isEqualTo(20);
+            queue.add(Stream.generate(SendQueueTest::email).limit(room).toList());
+            added += room;
+        }
+        return added;
+    }
+
+    private static ClaimedEmail email() {
+        UUID id = UUID.randomUUID();
+        Instant time = Instant.EPOCH;
+        Mail mail = new Mail(
+                id, "test", id, "ann@mail.example", Locale.ENGLISH, "{}", time, null, false, time, null, List.of());
+        return new ClaimedEmail(mail, Lease.begin(Duration.ofMinutes(1)));
+    }
+}
