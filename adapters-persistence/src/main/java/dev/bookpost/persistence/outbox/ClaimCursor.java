@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -48,16 +49,27 @@ public final class ClaimCursor {
     /** Urgent and bulk emails have separate queries. */
     private final Map<SqlTemplate, Scan> scans = new ConcurrentHashMap<>();
 
+    private final LongSupplier clock;
+
+    public ClaimCursor() {
+        this(System::nanoTime);
+    }
+
+    /** Takes a monotonic clock in nanoseconds. */
+    public ClaimCursor(LongSupplier clock) {
+        this.clock = clock;
+    }
+
     /** Continues the scan of a query. The function runs it, and locks up to {@code limit} emails after a position. */
     List<Mail> next(SqlTemplate query, int limit, Function<Position, List<Found>> lockAfter) {
         Scan scan = scans.remove(query);
         List<Found> found = List.of();
-        if (scan != null && System.nanoTime() - scan.startedAt() < RESTART_AFTER) {
+        if (scan != null && clock.getAsLong() - scan.startedAt() < RESTART_AFTER) {
             found = lockAfter.apply(scan.reached());
         }
         if (scan == null || found.size() < limit) {
             found = lockAfter.apply(Position.START);
-            scan = new Scan(Position.START, System.nanoTime());
+            scan = new Scan(Position.START, clock.getAsLong());
         }
         if (!found.isEmpty() && found.size() == limit) {
             scans.put(query, new Scan(found.getLast().position(), scan.startedAt()));
