@@ -128,11 +128,11 @@ public final class JdbcTransactions {
         /**
          * The driver's own commit can report success without committing, in two ways. It runs a prepared statement by
          * name, and behind a pooler that name may be another client's ROLLBACK. And PostgreSQL answers COMMIT in an
-         * aborted transaction with a rollback and no error. So COMMIT is sent as text, in one round trip with a SELECT
-         * that fails if the transaction is aborted.
+         * aborted transaction with a rollback and no error. So COMMIT is sent as text, in one round trip with a command
+         * that fails if the transaction is aborted. That command only does what COMMIT would, and needs no planning.
          */
         void commit() throws SQLException {
-            execute("select 1; commit");
+            execute("set constraints all immediate; commit");
             committed = true;
             connection.commit(); // Sends nothing, but pools and tracing wrappers expect the call.
         }

@@ -25,7 +25,12 @@ public final class ResultRow {
 
     /** Returns a selected value that cannot be null. */
     public <T> T get(Field<T> field) {
-        return requireNonNull(read(field, indexOf(field)));
+        return requireNonNull(getOrNull(field));
+    }
+
+    /** Returns a selected value. */
+    public <T> @Nullable T getOrNull(Field<T> field) {
+        return read(field, indexOf(field));
     }
 
     /** Fills a record of a table whose columns were all selected, in their own order. */

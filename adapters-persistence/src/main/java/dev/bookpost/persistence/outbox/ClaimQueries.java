@@ -44,7 +44,7 @@ final class ClaimQueries {
     private static final Condition IS_PUBLISHED = IS_IN_BATCH.and(
             hiddenFromPlanner(EMAIL_OUTBOX.PUBLISHED_AT.isNotNull().or(EMAIL_OUTBOX.LEASE.eq(DSL.any(LEASES)))));
 
-    private static final Condition IS_WAITING = EMAIL_OUTBOX.LEASE.isNull().andNot(EMAIL_OUTBOX.DEAD);
+    static final Condition IS_WAITING = EMAIL_OUTBOX.LEASE.isNull().andNot(EMAIL_OUTBOX.DEAD);
 
     /** This must stay identical to the condition of the index {@code email_outbox_urgent_claim}. */
     private static final Condition IS_WAITING_AND_URGENT = hiddenFromPlanner(IS_WAITING.andNot(EMAIL_OUTBOX.BULK));
@@ -74,8 +74,8 @@ final class ClaimQueries {
     }
 
     private static SqlTemplate lock(Condition condition) {
-        return new SqlTemplate(SQL.select(EMAIL_OUTBOX.fields())
-                .select(READ_AT, SUPPRESSED)
+        return new SqlTemplate(SQL.select(MailRows.COLUMNS)
+                .select(EMAIL_OUTBOX.NEXT_ATTEMPT_AT, EMAIL_OUTBOX.SEQ, READ_AT, SUPPRESSED)
                 .from(EMAIL_OUTBOX)
                 .where(condition, HAS_KNOWN_VERSION)
                 .andNotExists(DSL.selectOne().from(OUTBOX_CONTROL).where(OUTBOX_CONTROL.PAUSED_SINCE.isNotNull()))

@@ -35,7 +35,7 @@ import org.jooq.types.DayToSecond;
 public record JooqMailDesk(DSLContext db) implements MailDesk {
 
     private static final Condition IS_DEAD = EMAIL_OUTBOX.STATE.eq(nameOf(MailState.DEAD));
-    private static final Condition WAITS = EMAIL_OUTBOX.LEASE.isNull().and(not(EMAIL_OUTBOX.DEAD));
+    private static final Condition WAITS = ClaimQueries.IS_WAITING;
     private static final Condition IS_DUE = WAITS.and(EMAIL_OUTBOX.NEXT_ATTEMPT_AT.le(currentInstant()));
     private static final Condition IS_RETRIED = EMAIL_OUTBOX.FAILING_SINCE.isNotNull().and(not(EMAIL_OUTBOX.DEAD));
     private static final DayToSecond HOUR = DayToSecond.valueOf(Duration.ofHours(1));
@@ -110,7 +110,7 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
     @Override
     public Optional<Mail> findUnfinished(UUID id) {
         return db.fetchOptional(EMAIL_OUTBOX, EMAIL_OUTBOX.ID.eq(id))
-                .map(row -> JooqOutboxRepository.toMail(row, row.getDueAt(), false));
+                .map(row -> MailRows.toMail(row::get, row.getDueAt(), false));
     }
 
     @Override

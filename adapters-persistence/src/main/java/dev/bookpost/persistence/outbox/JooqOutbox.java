@@ -124,7 +124,7 @@ public record JooqOutbox(DSLContext db, AtomicBoolean newMail, PayloadCipher cip
                 row.getId(), row.getSeq(), row.getKind(), row.getReference(), row.getGroupKey(), row.getRecipient(),
                 Locale.forLanguageTag(row.getLocale()), MailState.valueOf(row.getState()),
                 row.get(EMAIL.REASON, Reason.class), row.getAttemptCount(), row.getUncertain(), row.getEnqueuedAt(),
-                row.getNextAttemptAt(), row.getFinishedAt(), JooqOutboxRepository.logOf(row.getLog()), 
+                row.getNextAttemptAt(), row.getFinishedAt(), MailRows.logOf(row.getLog()),
                 selected.get(JooqBounceRepository.OF_EMAIL), row.getDueAt(), row.getReferenceText());
     }
 }

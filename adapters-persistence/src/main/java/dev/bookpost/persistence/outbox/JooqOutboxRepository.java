@@ -4,19 +4,12 @@ import static dev.bookpost.persistence.generated.Tables.*;
 import static java.util.stream.Collectors.groupingBy;
 import static org.jooq.impl.DSL.*;
 
-import com.fasterxml.jackson.core.type.TypeReference;
-import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.MailProgress;
-import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OutboxRepository;
-import dev.bookpost.domain.outbox.Publication;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayState;
-import dev.bookpost.persistence.Json;
 import dev.bookpost.persistence.generated.tables.EmailOutbox;
-import dev.bookpost.persistence.generated.tables.records.EmailOutboxRecord;
 import dev.bookpost.persistence.jdbc.ResultRow;
 import dev.bookpost.persistence.jdbc.SqlTemplate;
 import java.time.Duration;
@@ -25,7 +18,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -34,15 +26,12 @@ import java.util.stream.Collectors;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
-import org.jooq.JSONB;
 import org.jooq.impl.DSL;
 import org.jooq.impl.SQLDataType;
 import org.jooq.types.DayToSecond;
 
 public record JooqOutboxRepository(DSLContext db, ClaimCursor cursor, Set<String> skippedDomains)
         implements OutboxRepository {
-
-    private static final TypeReference<List<Attempt>> ATTEMPTS = new TypeReference<>() {};
 
     public JooqOutboxRepository(DSLContext db) {
         this(db, new ClaimCursor(), Set.of());
@@ -164,29 +153,6 @@ public record JooqOutboxRepository(DSLContext db, ClaimCursor cursor, Set<String
     }
 
     private static Mail toMail(ResultRow row) {
-        return toMail(
-                row.into(new EmailOutboxRecord()), row.get(ClaimQueries.READ_AT), row.get(ClaimQueries.SUPPRESSED));
-    }
-
-    static Mail toMail(EmailOutboxRecord row, Instant readAt, boolean suppressed) {
-        MailProgress progress = new MailProgress(
-                row.getLease() == null ? MailState.PENDING : MailState.SENDING, null, row.getLease(), Duration.ZERO,
-                row.getAttemptCount(), row.getFailingSince(), row.getUncertain());
-        Publication publication = row.getPublishedAt() == null
-                ? null
-                : new Publication(row.getPublishedAt(), row.getPublishedPosition(), row.getRepublishCount());
-        return new Mail(
-                row.getId(), row.getKind(), row.getReference(), row.getRecipient(),
-                Locale.forLanguageTag(row.getLocale()), row.getPayload().data(), row.getDueAt(), row.getExpiresAt(),
-                suppressed, readAt, progress, logOf(row.getLog()), row.getTrackingId(), publication);
-    }
-
-    /** A damaged log is forgotten: one bad row must not stop every claim. */
-    static List<Attempt> logOf(JSONB log) {
-        try {
-            return Json.read(log, ATTEMPTS);
-        } catch (IllegalArgumentException e) {
-            return List.of();
-        }
+        return MailRows.toMail(row::getOrNull, row.get(ClaimQueries.READ_AT), row.get(ClaimQueries.SUPPRESSED));
     }
 }

@@ -12,6 +12,7 @@ import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.persistence.Json;
+import dev.bookpost.persistence.generated.tables.records.EmailOutboxRecord;
 import dev.bookpost.persistence.jdbc.SqlTemplate;
 import java.time.Instant;
 import java.util.Collection;
@@ -24,6 +25,7 @@ import java.util.stream.Collectors;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.JSONB;
+import org.jooq.UpdateSetMoreStep;
 import org.jooq.impl.DSL;
 import org.jooq.impl.SQLDataType;
 import org.jspecify.annotations.NullMarked;
@@ -36,14 +38,18 @@ final class ProgressWriter {
     private static final Field<String> DELAY = DSL.param("delay", String.class);
     private static final Field<JSONB> LOGS = DSL.param("logs", JSONB.class);
     private static final Field<JSONB> PUBLICATIONS = DSL.param("publications", JSONB.class);
+    private static final Map<Field<?>, Field<?>> NOT_PUBLISHED =
+            Map.of(EMAIL_OUTBOX.PUBLISHED_AT, DSL.inline((Instant) null));
 
     private static final SqlTemplate LOCK_LEASED = new SqlTemplate(SQL.select(EMAIL_OUTBOX.ID, EMAIL_OUTBOX.LEASE)
             .from(EMAIL_OUTBOX)
             .where(IS_IN_BATCH, ClaimQueries.hiddenFromPlanner(EMAIL_OUTBOX.LEASE.isNotNull()))
             .forUpdate()
             .skipLocked());
-    private static final SqlTemplate UPDATE = update(Map.of(EMAIL_OUTBOX.PUBLISHED_AT, DSL.inline((Instant) null)));
-    private static final SqlTemplate PUBLISH = update(publication());
+    private static final SqlTemplate LEASE =
+            new SqlTemplate(update(NOT_PUBLISHED).where(IS_IN_BATCH));
+    private static final SqlTemplate SETTLE = updateWithLog(NOT_PUBLISHED);
+    private static final SqlTemplate PUBLISH = updateWithLog(publication());
     private static final SqlTemplate FINISH = new SqlTemplate(History.moveQuery(
             SQL,
             IS_IN_BATCH,
@@ -55,8 +61,14 @@ final class ProgressWriter {
 
     private ProgressWriter() {}
 
-    private static SqlTemplate update(Map<Field<?>, Field<?>> publication) {
-        return new SqlTemplate(SQL.update(EMAIL_OUTBOX)
+    private static SqlTemplate updateWithLog(Map<Field<?>, Field<?>> publication) {
+        return new SqlTemplate(update(publication)
+                .set(EMAIL_OUTBOX.LOG, entry(LOGS, EMAIL_OUTBOX.ID))
+                .where(IS_IN_BATCH));
+    }
+
+    private static UpdateSetMoreStep<EmailOutboxRecord> update(Map<Field<?>, Field<?>> publication) {
+        return SQL.update(EMAIL_OUTBOX)
                 .set(parameters(
                         EMAIL_OUTBOX.LEASE,
                         EMAIL_OUTBOX.ATTEMPT_COUNT,
@@ -65,9 +77,7 @@ final class ProgressWriter {
                         EMAIL_OUTBOX.DEAD,
                         EMAIL_OUTBOX.REASON))
                 .set(EMAIL_OUTBOX.NEXT_ATTEMPT_AT, currentInstant().add(DELAY.cast(SQLDataType.INTERVAL)))
-                .set(EMAIL_OUTBOX.LOG, entry(LOGS, EMAIL_OUTBOX.ID))
-                .set(publication)
-                .where(IS_IN_BATCH));
+                .set(publication);
     }
 
     private static Map<Field<?>, Field<?>> publication() {
@@ -97,12 +107,12 @@ final class ProgressWriter {
 
     static void write(DSLContext db, MailProgress progress, List<Mail> mails) {
         SqlTemplate.Call call = switch (progress.state()) {
-            case PENDING, SENDING, DEAD -> UPDATE.on(db);
-            case PUBLISHED -> PUBLISH.on(db).bind(PUBLICATIONS, byId(mails, Mail::publication));
-            case SENT, WITHDRAWN, EXPIRED, DISCARDED -> FINISH.on(db);
+            case SENDING -> LEASE.on(db); // a lease is not an attempt, so the log stays as it is
+            case PENDING, DEAD -> withLogs(SETTLE, db, mails);
+            case PUBLISHED -> withLogs(PUBLISH, db, mails).bind(PUBLICATIONS, byId(mails, Mail::publication));
+            case SENT, WITHDRAWN, EXPIRED, DISCARDED -> withLogs(FINISH, db, mails);
         };
         call.bind(IDS, mails.stream().map(Mail::id).toArray(UUID[]::new))
-                .bind(LOGS, byId(mails, Mail::log))
                 .bind(DELAY, progress.delay().toString())
                 .bind(EMAIL_OUTBOX.STATE, progress.state().name())
                 .bind(EMAIL_OUTBOX.LEASE, progress.lease())
@@ -114,6 +124,10 @@ final class ProgressWriter {
                         EMAIL_OUTBOX.REASON,
                         progress.reason() == null ? null : progress.reason().name())
                 .execute();
+    }
+
+    private static SqlTemplate.Call withLogs(SqlTemplate template, DSLContext db, List<Mail> mails) {
+        return template.on(db).bind(LOGS, byId(mails, Mail::log));
     }
 
     private static JSONB byId(List<Mail> mails, Function<Mail, @Nullable Object> value) {

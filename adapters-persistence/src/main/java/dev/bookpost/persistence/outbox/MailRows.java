@@ -1,0 +1,110 @@
+package dev.bookpost.persistence.outbox;
+
+import static dev.bookpost.persistence.generated.tables.EmailOutbox.EMAIL_OUTBOX;
+import static java.util.Objects.requireNonNull;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import dev.bookpost.domain.outbox.Attempt;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MailProgress;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.Publication;
+import dev.bookpost.persistence.Json;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import org.jooq.Field;
+import org.jooq.JSONB;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Turns rows of {@code email_outbox} into emails. */
+@NullMarked
+final class MailRows {
+
+    /** What {@link #toMail} reads. */
+    static final List<Field<?>> COLUMNS = List.of(
+            EMAIL_OUTBOX.ID,
+            EMAIL_OUTBOX.KIND,
+            EMAIL_OUTBOX.REFERENCE,
+            EMAIL_OUTBOX.RECIPIENT,
+            EMAIL_OUTBOX.LOCALE,
+            EMAIL_OUTBOX.PAYLOAD,
+            EMAIL_OUTBOX.DUE_AT,
+            EMAIL_OUTBOX.EXPIRES_AT,
+            EMAIL_OUTBOX.LEASE,
+            EMAIL_OUTBOX.ATTEMPT_COUNT,
+            EMAIL_OUTBOX.FAILING_SINCE,
+            EMAIL_OUTBOX.UNCERTAIN,
+            EMAIL_OUTBOX.LOG,
+            EMAIL_OUTBOX.TRACKING_ID,
+            EMAIL_OUTBOX.PUBLISHED_AT,
+            EMAIL_OUTBOX.PUBLISHED_POSITION,
+            EMAIL_OUTBOX.REPUBLISH_COUNT);
+
+    private static final TypeReference<List<Attempt>> ATTEMPTS = new TypeReference<>() {};
+
+    /** A jOOQ record, or the current row of a template's result. */
+    interface Row {
+        <T> @Nullable T getOrNull(Field<T> column);
+
+        default <T> T get(Field<T> column) {
+            return requireNonNull(getOrNull(column));
+        }
+    }
+
+    private MailRows() {}
+
+    static Mail toMail(Row row, Instant readAt, boolean suppressed) {
+        return new Mail(
+                row.get(EMAIL_OUTBOX.ID),
+                row.get(EMAIL_OUTBOX.KIND),
+                row.get(EMAIL_OUTBOX.REFERENCE),
+                row.get(EMAIL_OUTBOX.RECIPIENT),
+                Locale.forLanguageTag(row.get(EMAIL_OUTBOX.LOCALE)),
+                row.get(EMAIL_OUTBOX.PAYLOAD).data(),
+                row.get(EMAIL_OUTBOX.DUE_AT),
+                row.getOrNull(EMAIL_OUTBOX.EXPIRES_AT),
+                suppressed,
+                readAt,
+                progress(row),
+                logOf(row.get(EMAIL_OUTBOX.LOG)),
+                row.getOrNull(EMAIL_OUTBOX.TRACKING_ID),
+                publication(row));
+    }
+
+    private static MailProgress progress(Row row) {
+        UUID lease = row.getOrNull(EMAIL_OUTBOX.LEASE);
+        return new MailProgress(
+                lease == null ? MailState.PENDING : MailState.SENDING,
+                null,
+                lease,
+                Duration.ZERO,
+                row.get(EMAIL_OUTBOX.ATTEMPT_COUNT),
+                row.getOrNull(EMAIL_OUTBOX.FAILING_SINCE),
+                row.get(EMAIL_OUTBOX.UNCERTAIN));
+    }
+
+    private static @Nullable Publication publication(Row row) {
+        Instant publishedAt = row.getOrNull(EMAIL_OUTBOX.PUBLISHED_AT);
+        if (publishedAt == null) {
+            return null;
+        }
+        return new Publication(
+                publishedAt, row.getOrNull(EMAIL_OUTBOX.PUBLISHED_POSITION), row.get(EMAIL_OUTBOX.REPUBLISH_COUNT));
+    }
+
+    /** A damaged log is read as empty, because one bad row must not stop every claim. */
+    static List<Attempt> logOf(JSONB log) {
+        if (log.data().equals("[]")) {
+            return List.of();
+        }
+        try {
+            return Json.read(log, ATTEMPTS);
+        } catch (IllegalArgumentException e) {
+            return List.of();
+        }
+    }
+}
