@@ -41,10 +41,13 @@ final class BookingQueries {
             .orderBy(BOOKING.STARTS_AT, BOOKING.ID));
     static final SqlTemplate OVERDUE = overdue(DSL.noCondition());
     static final SqlTemplate OVERDUE_OF_RESOURCE = overdue(OF_RESOURCE);
-    static final SqlTemplate TAKEN = taken(BOOKING.RESOURCE_ID.eq(DSL.any(RESOURCE_IDS)));
+    static final SqlTemplate TAKEN = taken(BOOKING.RESOURCE_ID
+            .eq(DSL.any(RESOURCE_IDS))
+            .and(BOOKING.FREE_AGAIN_AT.gt(FROM))
+            .and(BOOKING.STARTS_AT.lt(TO)));
 
     /** PostgreSQL keeps its plan for one resource, but plans the query for an array each time. */
-    static final SqlTemplate TAKEN_OF_RESOURCE = taken(OF_RESOURCE);
+    static final SqlTemplate TAKEN_OF_RESOURCE = taken(OF_RESOURCE.and(overlapsPeriod()));
 
     private BookingQueries() {}
 
@@ -71,6 +74,19 @@ final class BookingQueries {
         return new SqlTemplate(
                 SQL.select(BOOKING.ID, BOOKING.UNIT, BOOKING.STARTS_AT, BOOKING.FREE_AGAIN_AT, BOOKING.RESOURCE_ID)
                         .from(BOOKING)
-                        .where(which, IS_LIVE, BOOKING.FREE_AGAIN_AT.gt(FROM), BOOKING.STARTS_AT.lt(TO)));
+                        .where(which, IS_LIVE));
+    }
+
+    /**
+     * Uses the index of the constraint {@code no_double_booking}. The subquery hides the period from the planner, which
+     * would otherwise plan each call again, and that takes much longer than the query.
+     */
+    private static Condition overlapsPeriod() {
+        return DSL.condition(
+                "{0} && {1}", range(BOOKING.STARTS_AT, BOOKING.FREE_AGAIN_AT), DSL.field(DSL.select(range(FROM, TO))));
+    }
+
+    private static Field<Object> range(Field<Instant> start, Field<Instant> end) {
+        return DSL.function("tstzrange", Object.class, start, end);
     }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.domain.Transactions;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.OutboxRepository;
@@ -15,6 +17,7 @@ import dev.bookpost.persistence.Database;
 import dev.bookpost.persistence.outbox.JooqMailDesk;
 import dev.bookpost.persistence.outbox.JooqOutboxRepository;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -35,6 +38,15 @@ class QueryPlansTest {
     private static final String ADD_EMAILS = """
             insert into email_outbox (kind, version, reference, group_key, recipient, locale, payload)
             select 'test', 1, gen_random_uuid(), i, 'ann@mail.example', 'en', '{}' from generate_series(1, 2000) i""";
+
+    private static final String ADD_HOURLY_BOOKINGS = """
+            with ann as (
+                insert into member (id, email, name, locale, time_zone)
+                values (gen_random_uuid(), 'ann@plans.example', 'Ann', 'en', 'UTC') returning id)
+            insert into booking (id, resource_id, unit, member_id, note, starts_at, ends_at, free_again_at, status,
+                                 request, revision, status_fixed_at, created_at)
+            select gen_random_uuid(), '%s', 1, ann.id, '', at, at + '1 h', at + '1 h', 'CONFIRMED', 0, 0, now(), now()
+            from ann, generate_series(timestamptz '2040-01-01Z', '2040-05-01Z', '1 h') at""";
 
     private static final MailRules RULES = new MailRules(Duration.ofMinutes(1), 3, Duration.ofMinutes(1));
 
@@ -70,10 +82,11 @@ class QueryPlansTest {
         database.execute(ADD_EMAILS);
         database.execute("insert into email_suppression (recipient, reply) select id, '550' from email_outbox");
 
-        assertThat(rowsRead(QueryPlansTest::claimAndSettle)).isBetween(20L, 200L);
+        assertThat(rowsRead(outbox -> assertThat(claimAndSettle(outbox)).hasSize(20)))
+                .isLessThan(200);
     }
 
-    private static void claimAndSettle(OutboxRepository outbox) {
+    private static List<Mail> claimAndSettle(OutboxRepository outbox) {
         UUID lease = UUID.randomUUID();
         List<Mail> emails = outbox.lockDue(20);
         Map<UUID, UUID> leases = emails.stream().collect(Collectors.toMap(Mail::id, email -> lease));
@@ -87,6 +100,7 @@ class QueryPlansTest {
         outbox.save(emails.stream()
                 .map(email -> email.with(RULES.onOutcome(email, sent, false)))
                 .toList());
+        return emails;
     }
 
     @Test
@@ -119,13 +133,33 @@ class QueryPlansTest {
         });
     }
 
+    @Test
+    void looking_for_a_free_seat_uses_a_cached_plan_that_skips_other_times() {
+        UUID room = UUID.fromString(database.value("select id from resource order by position limit 1"));
+        database.execute(ADD_HOURLY_BOOKINGS.formatted(room));
+        database.execute("analyze");
+        Slot twoHours = Slot.of(Instant.parse("2040-02-01T00:00:00Z"), Duration.ofHours(2));
+
+        new Database(pool).transactions(() -> {}).run(tx -> {
+            DSLContext db = ((JooqMailDesk) tx.mailDesk()).db();
+            Resource resource = tx.resources().get(room);
+            for (int request = 0; request < 15; request++) {
+                long before = rowsReadSoFar(db);
+                assertThat(tx.bookings().occupancy(resource, twoHours).taken()).hasSize(2);
+                assertThat(rowsReadSoFar(db) - before).isLessThan(50);
+            }
+            assertThat(db.fetchValues(
+                            "select generic_plans > 0 from pg_prepared_statements where statement ~ 'tstzrange[(]'"))
+                    .isEqualTo(List.of(true));
+        });
+    }
+
     private static long rowsReadSoFar(DSLContext db) {
         return db.fetchSingle("select sum(seq_tup_read + idx_tup_fetch) from pg_stat_xact_user_tables")
                 .get(0, Long.class);
     }
 
     private long rowsRead(Consumer<OutboxRepository> work) {
-
         return transactions.call(outbox -> {
             DSLContext db = ((JooqOutboxRepository) outbox).db();
             long before = rowsReadSoFar(db);
