@@ -1,11 +1,10 @@
-@import dev.bookpost.domain.Refusal.Code
 @import dev.bookpost.http.pages.ChoicePages.Choice
 @param Choice choice
 !{var page = choice.moving() == null ? choice.form().page() : choice.moving().page();}
 !{var resource = choice.resource();}
 !{var others = choice.form().refusal().alternatives();}
 !{var times = page.times(resource.rules().zone());}
-!{var title = choice.form().refusal().code() == Code.SLOT_TAKEN && !choice.form().refusal().hasSpecificDetail() ? page.text("taken", times.clock(choice.wish().slot().start())) : choice.form().problem();}
+!{var title = choice.form().refusal().isSlotFull() ? page.text("taken", times.clock(choice.wish().slot().start())) : choice.form().problem();}
 @template.layout(page = page, title = title, content = @`
   <div class="stack loose">
     <div class="stack" role="alert"><h1>${title}</h1><p>${page.text(choice.moving() != null ? "taken.move" : "taken.text")}</p></div>

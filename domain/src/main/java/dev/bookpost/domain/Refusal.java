@@ -28,7 +28,7 @@ public final class Refusal extends RuntimeException {
     private final String detail;
 
     public Refusal(Code code, Map<String, String> faults, List<Slot> alternatives) {
-        this(code, faults, alternatives, "refusal." + code.text());
+        this(code, faults, alternatives, defaultDetail(code));
     }
 
     private Refusal(Code code, Map<String, String> faults, List<Slot> alternatives, String detail) {
@@ -79,8 +79,12 @@ public final class Refusal extends RuntimeException {
         return detail;
     }
 
-    /** Whether the detail says more than the code does. */
-    public boolean hasSpecificDetail() {
-        return !detail.equals("refusal." + code.text());
+    /** Whether the time is full for everyone. A seat that is reserved for the waitlist has its own explanation. */
+    public boolean isSlotFull() {
+        return code == Code.SLOT_TAKEN && detail.equals(defaultDetail(code));
+    }
+
+    private static String defaultDetail(Code code) {
+        return "refusal." + code.text();
     }
 }

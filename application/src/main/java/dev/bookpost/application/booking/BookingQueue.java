@@ -86,8 +86,7 @@ final class BookingQueue {
         try {
             return attempt.get();
         } catch (Refusal refusal) {
-            // A more specific explanation, such as a seat reserved for the waitlist, may not apply to other members.
-            if (refusal.code() == Refusal.Code.SLOT_TAKEN && !refusal.hasSpecificDetail()) {
+            if (refusal.isSlotFull()) {
                 line.lastFull = new Full(request, checkedAt, refusal);
             }
             throw refusal;

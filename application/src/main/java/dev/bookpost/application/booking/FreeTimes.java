@@ -9,10 +9,11 @@ import dev.bookpost.domain.booking.TimeRules;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /** Searches for free times, skipping long closures. It needs no lock. */
@@ -31,11 +32,17 @@ record FreeTimes(Transaction tx, Resource resource, Instant now) {
         Instant near = rules.nearestBookable(wanted.start(), now);
         int minutes = rules.nearestLength(wanted.length());
         List<LocalDate> days = rules.daysToSearch(near.minus(Duration.ofDays(1)), 8, now);
-        // Times come in order, so after enough later ones, no other can be nearer.
-        AtomicInteger later = new AtomicInteger();
-        return freeOn(days, minutes)
-                .map(FreeSlot::slot)
-                .takeWhile(slot -> slot.start().isBefore(near) || later.incrementAndGet() <= MOST_ALTERNATIVES)
+        List<Slot> candidates = new ArrayList<>();
+        Iterator<FreeSlot> free = freeOn(days, minutes).iterator();
+        int later = 0;
+        while (later < MOST_ALTERNATIVES && free.hasNext()) { // times come in order, so the rest cannot be nearer
+            Slot slot = free.next().slot();
+            candidates.add(slot);
+            if (!slot.start().isBefore(near)) {
+                later++;
+            }
+        }
+        return candidates.stream()
                 .sorted(Comparator.comparing(slot -> Duration.between(near, slot.start()).abs()))
                 .limit(MOST_ALTERNATIVES)
                 .toList();
