@@ -23,6 +23,8 @@ final class DrainBench {
     /** More than other scenarios take, because a shared machine can change speed between the parts of one round. */
     private static final int DRAIN_ROUNDS = 7;
 
+    private static final int SNAPSHOT_ROUNDS = 5;
+
     private DrainBench() {}
 
     static void drain(BenchRun run) throws IOException, InterruptedException {
@@ -60,20 +62,25 @@ final class DrainBench {
             site.serve();
             run.progress("warming up");
             sendBacklog(site, 2 * emails);
-            double before = sendBacklog(site, emails);
-            double third;
-            try (Connection backup = site.pool.getConnection()) {
-                backup.setAutoCommit(false);
-                DSL.using(backup)
-                        .execute("set transaction isolation level repeatable read; select count(*) from email");
-                run.progress("three batches under a snapshot");
-                sendBacklog(site, emails);
-                sendBacklog(site, emails);
-                third = sendBacklog(site, emails);
+            List<Double> with = new ArrayList<>();
+            List<Double> without = new ArrayList<>();
+            for (int round = 1; round <= (run.quick() ? 1 : SNAPSHOT_ROUNDS); round++) {
+                run.progress("round " + round);
+                without.add(sendBacklog(site, emails));
+                with.add(sendThirdBacklogDuringBackup(site, emails));
             }
-            run.report(
-                    "Send rate: with an old snapshot open / without",
-                    List.of(third / before, third / sendBacklog(site, emails)));
+            run.reportRatio("Send rate: with an old snapshot open / without", with, without);
+        }
+    }
+
+    private static double sendThirdBacklogDuringBackup(Installation site, int emails)
+            throws InterruptedException, SQLException {
+        try (Connection backup = site.pool.getConnection()) {
+            backup.setAutoCommit(false);
+            DSL.using(backup).execute("set transaction isolation level repeatable read; select count(*) from email");
+            sendBacklog(site, emails);
+            sendBacklog(site, emails);
+            return sendBacklog(site, emails);
         }
     }
 
