@@ -31,8 +31,8 @@ final class SendQueue {
 
     private static final int EXTRA_CONNECTIONS_PER_SENDER = 2;
 
-    /** Senders that start a whole batch in this time would run out of emails while the dispatcher settles. */
-    private static final long FAST_BATCH = TimeUnit.MILLISECONDS.toNanos(50);
+    /** Senders that finish a whole batch in this time would run out of emails while the dispatcher settles. */
+    private static final long FAST_BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final DispatcherSettings settings;
     private final Pacer pacer;
@@ -96,7 +96,7 @@ final class SendQueue {
         waiting.remove(email);
         startTimes.put(email, now);
         latestStarts.addLast(now);
-        if (latestStarts.size() > settings.batch()) {
+        if (latestStarts.size() > startsToCompare()) {
             latestStarts.removeFirst();
         }
     }
@@ -170,17 +170,22 @@ final class SendQueue {
         return locked(() -> {
             double perSecond = Math.ceil(pacer.rate());
             if (perSecond >= 2 * settings.batch()) {
-                return waiting.size() <= reserve() ? settings.batch() : 0;
+                return waiting.size() <= refillThreshold() ? settings.batch() : 0;
             }
             return Math.clamp((long) perSecond - waiting.size(), 0, settings.batch());
         });
     }
 
     /** Returns how many emails should be waiting. More than needed would delay urgent emails and other processes. */
-    private int reserve() {
-        boolean isFast =
-                latestStarts.size() == settings.batch() && clock.getAsLong() - latestStarts.getFirst() < FAST_BATCH;
+    private int refillThreshold() {
+        boolean isFast = latestStarts.size() == startsToCompare()
+                && clock.getAsLong() - latestStarts.getFirst() < FAST_BATCH_NANOS;
         return isFast ? 2 * settings.batch() : settings.batch();
+    }
+
+    /** That many starts mean that a batch has finished, even if all senders started at the same moment. */
+    private int startsToCompare() {
+        return settings.batch() + settings.senders();
     }
 
     /** Removes the emails that would wait for more than two seconds because the pace has dropped. */

@@ -15,8 +15,7 @@ import org.junit.jupiter.api.Test;
 class SendQueueTest {
 
     private long now;
-    private final SendQueue queue =
-            new SendQueue(DispatcherSettings.DEFAULT, new Pacer(Double.POSITIVE_INFINITY, () -> now), () -> now);
+    private SendQueue queue = queue(DispatcherSettings.DEFAULT);
 
     @Test
     void slow_senders_get_two_batches() throws InterruptedException {
@@ -38,6 +37,21 @@ class SendQueueTest {
         now += Duration.ofMillis(100).toNanos();
 
         assertThat(fill()).isEqualTo(40);
+    }
+
+    @Test
+    void senders_that_only_started_together_are_not_fast() throws InterruptedException {
+        Duration second = Duration.ofSeconds(1);
+        queue = queue(new DispatcherSettings(40, 20, second, second, second));
+        for (int left = fill(); left > 0; left--) {
+            queue.take(null);
+        }
+
+        assertThat(fill()).isEqualTo(40);
+    }
+
+    private SendQueue queue(DispatcherSettings settings) {
+        return new SendQueue(settings, new Pacer(Double.POSITIVE_INFINITY, () -> now), () -> now);
     }
 
     private void sendTwoBatches(Duration each) throws InterruptedException {
