@@ -78,12 +78,14 @@ final class BookingQueries {
     }
 
     /**
-     * Uses the index of the constraint {@code no_double_booking}. The subquery hides the period from the planner, which
-     * would otherwise plan each call again, and that takes much longer than the query.
+     * Fits the index of the constraint {@code no_double_booking}. The second condition skips the past if the planner
+     * prefers {@code booking_resource}. The subqueries hide the period from the planner, which would otherwise plan each
+     * call again, and that takes much longer than the query.
      */
     private static Condition overlapsPeriod() {
-        return DSL.condition(
-                "{0} && {1}", range(BOOKING.STARTS_AT, BOOKING.FREE_AGAIN_AT), DSL.field(DSL.select(range(FROM, TO))));
+        Field<Object> period = DSL.field(DSL.select(range(FROM, TO)));
+        return DSL.condition("{0} && {1}", range(BOOKING.STARTS_AT, BOOKING.FREE_AGAIN_AT), period)
+                .and(BOOKING.FREE_AGAIN_AT.gt(DSL.select(FROM)));
     }
 
     private static Field<Object> range(Field<Instant> start, Field<Instant> end) {
