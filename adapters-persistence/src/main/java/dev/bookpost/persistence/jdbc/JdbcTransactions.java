@@ -129,7 +129,7 @@ public final class JdbcTransactions {
          * The driver's own commit can report success without committing, in two ways. It runs a prepared statement by
          * name, and behind a pooler that name may be another client's ROLLBACK. And PostgreSQL answers COMMIT in an
          * aborted transaction with a rollback and no error. So COMMIT is sent as text, in one round trip with a command
-         * that fails if the transaction is aborted. That command only does what COMMIT would, and needs no planning.
+         * that fails if the transaction is aborted. It checks deferred constraints, as COMMIT would, and needs no plan.
          */
         void commit() throws SQLException {
             execute("set constraints all immediate; commit");

@@ -46,9 +46,9 @@ final class ProgressWriter {
             .where(IS_IN_BATCH, ClaimQueries.hiddenFromPlanner(EMAIL_OUTBOX.LEASE.isNotNull()))
             .forUpdate()
             .skipLocked());
-    private static final SqlTemplate LEASE =
+    private static final SqlTemplate UPDATE =
             new SqlTemplate(update(NOT_PUBLISHED).where(IS_IN_BATCH));
-    private static final SqlTemplate SETTLE = updateWithLog(NOT_PUBLISHED);
+    private static final SqlTemplate UPDATE_WITH_LOG = updateWithLog(NOT_PUBLISHED);
     private static final SqlTemplate PUBLISH = updateWithLog(publication());
     private static final SqlTemplate FINISH = new SqlTemplate(History.moveQuery(
             SQL,
@@ -106,9 +106,9 @@ final class ProgressWriter {
     }
 
     static void write(DSLContext db, MailProgress progress, List<Mail> mails) {
+        boolean anyLog = mails.stream().anyMatch(mail -> !mail.log().isEmpty()); // a first claim has none
         SqlTemplate.Call call = switch (progress.state()) {
-            case SENDING -> LEASE.on(db); // a lease is not an attempt, so the log stays as it is
-            case PENDING, DEAD -> withLogs(SETTLE, db, mails);
+            case PENDING, SENDING, DEAD -> anyLog ? withLogs(UPDATE_WITH_LOG, db, mails) : UPDATE.on(db);
             case PUBLISHED -> withLogs(PUBLISH, db, mails).bind(PUBLICATIONS, byId(mails, Mail::publication));
             case SENT, WITHDRAWN, EXPIRED, DISCARDED -> withLogs(FINISH, db, mails);
         };
