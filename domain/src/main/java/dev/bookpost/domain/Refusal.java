@@ -79,7 +79,7 @@ public final class Refusal extends RuntimeException {
         return detail;
     }
 
-    /** Whether the time is full for everyone. A seat that is reserved for the waitlist has its own explanation. */
+    /** Whether the slot is fully booked. A seat that is reserved for the waitlist has its own explanation. */
     public boolean isSlotFull() {
         return code == Code.SLOT_TAKEN && detail.equals(defaultDetail(code));
     }

@@ -23,7 +23,7 @@ final class MessageStream extends SMTPOutputStream {
         super(new BufferedOutputStream(connection, BUFFER_BYTES));
     }
 
-    /** Skips the check of every byte. Together, the chunks must be lines that end in CRLF and start with no dot. */
+    /** Skips the check of every byte. Together, the chunks must be lines that end in CRLF and do not start with a dot. */
     void writeUnchecked(List<byte[]> chunks) throws IOException {
         ensureAtBOL();
         for (byte[] chunk : chunks) {

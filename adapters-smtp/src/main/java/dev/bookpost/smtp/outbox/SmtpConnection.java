@@ -44,7 +44,7 @@ final class SmtpConnection extends SMTPTransport {
     private final boolean hasFixedSender;
     private EmailAddress sender;
     private final SmtpSocket socket; // under any encryption
-    private MessageStream messages;
+    private MessageStream messageStream;
     private volatile boolean aborted;
     private volatile boolean awaitsReply;
     private boolean proved;
@@ -95,7 +95,7 @@ final class SmtpConnection extends SMTPTransport {
             connect(relay.security() == Security.TLS
                     ? SocketFetcher.startTLS(socket, relay.host(), session.getProperties(), "mail.smtp")
                     : socket);
-            messages = new MessageStream(socket.applicationOutput(relay.security()));
+            messageStream = new MessageStream(socket.applicationOutput(relay.security()));
         }
         stage = Stage.CONNECT; // forgets the last mail, or a failure before MAIL would count as its success
         code = 0;
@@ -235,12 +235,12 @@ final class SmtpConnection extends SMTPTransport {
     @Override
     protected OutputStream data() throws MessagingException {
         super.data();
-        return messages;
+        return messageStream;
     }
 
     private void endMessage() throws MessagingException {
         try {
-            messages.endMessage();
+            messageStream.endMessage();
         } catch (IOException e) {
             throw new MessagingException("Could not send the end of the message", e);
         }

@@ -70,12 +70,20 @@ class EncodedBodyTest {
         ByteArrayOutputStream checked = new ByteArrayOutputStream();
         message.writeTo(new SMTPOutputStream(checked));
 
-        ByteArrayOutputStream unchecked = new ByteArrayOutputStream();
+        List<Integer> writes = new ArrayList<>();
+        ByteArrayOutputStream unchecked = new ByteArrayOutputStream() {
+            @Override
+            public synchronized void write(byte[] bytes, int offset, int length) {
+                writes.add(length);
+                super.write(bytes, offset, length);
+            }
+        };
         MessageStream stream = new MessageStream(unchecked);
         message.writeTo(stream);
         stream.endMessage();
 
         assertThat(unchecked.toString(ISO_8859_1)).isEqualTo(checked.toString(ISO_8859_1) + ".\r\n");
+        assertThat(writes).as("the image is not split into lines").anyMatch(length -> length > 50_000);
     }
 
     @ParameterizedTest
