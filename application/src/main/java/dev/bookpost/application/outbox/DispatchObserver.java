@@ -14,5 +14,6 @@ public interface DispatchObserver {
     /** Called by several threads. */
     default void attempted(SendOutcome outcome) {}
 
+    /** May be called by another thread than {@link #claimed}. */
     default void settled(Collection<Mail> mails, Duration time) {}
 }

@@ -4,7 +4,6 @@ import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
@@ -19,7 +18,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Schedules the three use cases of the outbox. One thread runs {@link ClaimEmailsUseCase} and
- * {@link SettleEmailsUseCase}, and a few run {@link SendEmailUseCase}. Any number of processes may do this at once.
+ * {@link SettleEmailsUseCase}, and a few run {@link SendEmailUseCase}. At full speed, settling gets a thread of its
+ * own. Any number of processes may do this at once.
  */
 public final class Dispatcher implements AutoCloseable {
 
@@ -34,7 +34,6 @@ public final class Dispatcher implements AutoCloseable {
 
     private final ClaimEmailsUseCase claim;
     private final SendEmailUseCase send;
-    private final SettleEmailsUseCase settle;
     private final DispatcherSettings settings;
     private final Duration renewWhenLeft;
     private final SendQueue queue;
@@ -47,7 +46,7 @@ public final class Dispatcher implements AutoCloseable {
 
     // Used only by the thread that talks to the database:
     private final Set<ClaimedEmail> held = new HashSet<>();
-    private final List<SendResult> unsettled = new ArrayList<>();
+    private final Settlements settlements;
     private List<ClaimedEmail> lastAbandoned = List.of();
     private long nextLookForLostMails;
     private long settledAt = System.nanoTime();
@@ -62,7 +61,7 @@ public final class Dispatcher implements AutoCloseable {
         this.settings = settings;
         claim = new ClaimEmailsUseCase(transactions, gateway, rules, observer);
         send = new SendEmailUseCase(gateway, rules, settings, observer);
-        settle = new SettleEmailsUseCase(transactions, observer);
+        settlements = new Settlements(new SettleEmailsUseCase(transactions, observer), held::remove);
         queue = new SendQueue(settings, send.pacer(), System::nanoTime);
         reports = new RelayReports(transactions, send.health());
         renewWhenLeft = rules.leaseLength().plus(settings.margin()).dividedBy(2);
@@ -126,6 +125,7 @@ public final class Dispatcher implements AutoCloseable {
                 waitForNextRound();
             }
         }
+        settlements.close();
         if (!databaseFailed) {
             reports.end();
         }
@@ -184,7 +184,8 @@ public final class Dispatcher implements AutoCloseable {
         if (!lastBatchWasFull) {
             gatherCommits();
         }
-        return lastBatchWasFull || !results.isEmpty(); // settling may unblock the next email of a group
+        // Settling may unblock the next email of a group.
+        return lastBatchWasFull || !results.isEmpty() || settlements.hasBackgroundWrite();
     }
 
     /** Returns emails that cannot start soon to the outbox, which makes room for others. */
@@ -202,16 +203,18 @@ public final class Dispatcher implements AutoCloseable {
     }
 
     private void settleResults() {
-        boolean isDraining = !closed && (queue.room() == 0 || lastBatchWasFull);
+        // After a failure, the results must be written before anything more is claimed.
+        boolean isDraining = !closed && !databaseFailed && (queue.room() == 0 || lastBatchWasFull);
         boolean hasFewResults = results.size() < 2 * settings.batch(); // a crash would send them again
         if (isDraining && hasFewResults && System.nanoTime() - settledAt < SETTLE_INTERVAL.toNanos()) {
             return; // another round follows, and one transaction then settles more emails
         }
         settledAt = System.nanoTime();
-        results.drainTo(unsettled);
-        List<SendResult> pending = settle.settle(unsettled);
-        unsettled.stream().filter(result -> !pending.contains(result)).forEach(result -> held.remove(result.claim()));
-        unsettled.retainAll(pending);
+        if (isDraining && queue.isFast()) {
+            settlements.writeInBackground(results); // the senders would run out of emails meanwhile
+        } else {
+            settlements.write(results);
+        }
     }
 
     /** How many due mails to claim. */

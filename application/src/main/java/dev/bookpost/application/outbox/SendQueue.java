@@ -178,9 +178,13 @@ final class SendQueue {
 
     /** Returns how many emails should be waiting. More than needed would delay urgent emails and other processes. */
     private int refillThreshold() {
-        boolean isFast = latestStarts.size() == startsToCompare()
-                && clock.getAsLong() - latestStarts.getFirst() < FAST_BATCH_NANOS;
-        return isFast ? 2 * settings.batch() : settings.batch();
+        return isFast() ? 2 * settings.batch() : settings.batch();
+    }
+
+    /** Whether the senders work so fast that the dispatcher can barely keep them supplied. */
+    boolean isFast() {
+        return locked(() -> latestStarts.size() == startsToCompare()
+                && clock.getAsLong() - latestStarts.getFirst() < FAST_BATCH_NANOS);
     }
 
     /** That many starts mean that a batch has finished, even if all senders started at the same moment. */
