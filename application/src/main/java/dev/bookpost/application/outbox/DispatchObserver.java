@@ -14,6 +14,6 @@ public interface DispatchObserver {
     /** Called by several threads. */
     default void attempted(SendOutcome outcome) {}
 
-    /** May be called by another thread than {@link #claimed}. */
+    /** May run on a different thread from {@link #claimed}, and at the same time. */
     default void settled(Collection<Mail> mails, Duration time) {}
 }

@@ -44,7 +44,7 @@ public final class Dispatcher implements AutoCloseable {
     private volatile boolean closed;
     private volatile OptionalLong roundStart = OptionalLong.empty();
 
-    // Used only by the thread that talks to the database:
+    // Used only by the dispatcher thread:
     private final Set<ClaimedEmail> held = new HashSet<>();
     private final Settlements settlements;
     private List<ClaimedEmail> lastAbandoned = List.of();

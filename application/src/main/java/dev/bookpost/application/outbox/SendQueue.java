@@ -187,7 +187,7 @@ final class SendQueue {
                 && clock.getAsLong() - latestStarts.getFirst() < FAST_BATCH_NANOS);
     }
 
-    /** That many starts mean that a batch has finished, even if all senders started at the same moment. */
+    /** Returns how many starts prove that a batch has finished, even if all senders started together. */
     private int startsToCompare() {
         return settings.batch() + settings.senders();
     }

@@ -22,7 +22,7 @@ final class Settlements implements AutoCloseable {
     private final List<SendResult> unwritten = new ArrayList<>();
     private final ExecutorService background = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("outbox-settler").factory());
-    private @Nullable CompletableFuture<List<SendResult>> running;
+    private @Nullable CompletableFuture<List<SendResult>> backgroundWrite;
 
     Settlements(SettleEmailsUseCase settle, Consumer<ClaimedEmail> onSettled) {
         this.settle = settle;
@@ -31,32 +31,32 @@ final class Settlements implements AutoCloseable {
 
     /** Takes all results from the queue and writes them. */
     void write(BlockingQueue<SendResult> results) {
-        awaitRunning();
+        awaitBackgroundWrite();
         results.drainTo(unwritten);
-        keepOnly(settle.settle(unwritten));
+        removeSettled(settle.settle(unwritten));
     }
 
-    /** Like {@link #write}, but returns once the write has started. The next call waits for it and reports a failure. */
+    /** Like {@link #write}, but returns once the write has started. The next call waits, and throws if it failed. */
     void writeInBackground(BlockingQueue<SendResult> results) {
-        awaitRunning();
+        awaitBackgroundWrite();
         results.drainTo(unwritten);
-        running = CompletableFuture.supplyAsync(() -> settle.settle(unwritten), background);
+        backgroundWrite = CompletableFuture.supplyAsync(() -> settle.settle(unwritten), background);
     }
 
     /** Whether a background write has not been waited for yet. */
     boolean hasBackgroundWrite() {
-        return running != null;
+        return backgroundWrite != null;
     }
 
-    private void awaitRunning() {
-        CompletableFuture<List<SendResult>> previous = running;
+    private void awaitBackgroundWrite() {
+        CompletableFuture<List<SendResult>> previous = backgroundWrite;
         if (previous != null) {
-            running = null;
-            keepOnly(previous.join());
+            backgroundWrite = null;
+            removeSettled(previous.join());
         }
     }
 
-    private void keepOnly(List<SendResult> pending) {
+    private void removeSettled(List<SendResult> pending) {
         unwritten.stream()
                 .filter(result -> !pending.contains(result))
                 .map(SendResult::claim)
