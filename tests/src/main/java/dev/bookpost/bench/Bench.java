@@ -43,6 +43,9 @@ public final class Bench {
         System.out.printf(
                 "Java %s, %s, %d cores%n",
                 Runtime.version(), System.getProperty("os.name"), Runtime.getRuntime().availableProcessors());
+        if (quick) {
+            System.out.println("A quick run only shows that the scenarios work. Do not rely on its figures.");
+        }
         try (LocalPostgres server =
                 LocalPostgres.temporary("fsync=on", "synchronous_commit=on", "full_page_writes=on")) {
             for (String name : names.isEmpty() ? scenarios.keySet() : names) {
