@@ -83,7 +83,7 @@ class QueryPlansTest {
         database.execute("insert into email_suppression (recipient, reply) select id, '550' from email_outbox");
 
         assertThat(rowsRead(outbox -> assertThat(claimAndSettle(outbox)).hasSize(20)))
-                .isLessThan(200);
+                .isBetween(20L, 199L);
     }
 
     private static List<Mail> claimAndSettle(OutboxRepository outbox) {
