@@ -2,12 +2,7 @@ package dev.bookpost.application.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.domain.outbox.Mail;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
-import java.util.Locale;
-import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -67,17 +62,9 @@ class SendQueueTest {
         int added = 0;
         for (int room = queue.room(); room > 0; room = queue.room()) {
             assertThat(room).isEqualTo(20);
-            queue.add(Stream.generate(SendQueueTest::email).limit(room).toList());
+            queue.add(Stream.generate(ClaimedEmails::create).limit(room).toList());
             added += room;
         }
         return added;
-    }
-
-    private static ClaimedEmail email() {
-        UUID id = UUID.randomUUID();
-        Instant time = Instant.EPOCH;
-        Mail mail = new Mail(
-                id, "test", id, "ann@mail.example", Locale.ENGLISH, "{}", time, null, false, time, null, List.of());
-        return new ClaimedEmail(mail, Lease.begin(Duration.ofMinutes(1)));
     }
 }

@@ -3,15 +3,11 @@ package dev.bookpost.application.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
@@ -76,13 +72,9 @@ class SettlementsTest {
     }
 
     private ClaimedEmail addResult() {
-        UUID id = UUID.randomUUID();
-        Instant time = Instant.EPOCH;
-        Mail mail = new Mail(
-                id, "test", id, "ann@mail.example", Locale.ENGLISH, "{}", time, null, false, time, null, List.of());
-        ClaimedEmail email = new ClaimedEmail(mail, Lease.begin(Duration.ofMinutes(1)));
-        storedLeases.put(id, email.lease().id());
-        results.add(new SendResult(email, mail));
+        ClaimedEmail email = ClaimedEmails.create();
+        storedLeases.put(email.mail().id(), email.lease().id());
+        results.add(new SendResult(email, email.mail()));
         return email;
     }
 }

@@ -1,0 +1,22 @@
+package dev.bookpost.application.outbox;
+
+import dev.bookpost.domain.outbox.Mail;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+
+final class ClaimedEmails {
+
+    private ClaimedEmails() {}
+
+    /** Returns a new email with a lease of one minute. */
+    static ClaimedEmail create() {
+        UUID id = UUID.randomUUID();
+        Instant time = Instant.EPOCH;
+        Mail mail = new Mail(
+                id, "test", id, "ann@mail.example", Locale.ENGLISH, "{}", time, null, false, time, null, List.of());
+        return new ClaimedEmail(mail, Lease.begin(Duration.ofMinutes(1)));
+    }
+}
