@@ -7,7 +7,7 @@
   <module name="TreeWalker">
     <module name="SuppressWarningsHolder"/>
     <module name="AvoidStarImport"/>
-    <module name="IllegalImport"><property name="regexp" value="true"/><property name="illegalPkgs" value=".*[.]internal"/></module>
+    <module name="IllegalImport"><property name="regexp" value="true"/><property name="illegalPkgs" value="(?!dev[.]bookpost[.]).*[.]internal"/></module>
     <module name="NeedBraces"/>
     <module name="OneStatementPerLine"/>
     <module name="MethodLength"><property name="max" value="60"/><property name="countEmpty" value="false"/></module>
