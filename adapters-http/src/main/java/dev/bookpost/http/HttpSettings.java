@@ -1,5 +1,7 @@
 package dev.bookpost.http;
 
+import dev.bookpost.domain.outbox.internal.Loopback;
+
 /**
  * @param managementPort where health and metrics are; null: on the port of everything else
  * @param trustedProxies whose {@code X-Forwarded-For} is believed: addresses and networks, with commas between
@@ -28,7 +30,7 @@ public record HttpSettings(
 
     /** Whether people reach the service from this machine only, as in a demo. */
     public boolean isLocal() {
-        return publicUrl.matches("https?://(localhost|127\\.[\\d.]+|\\[::1])(:\\d+)?(/.*)?");
+        return Loopback.matches(publicUrl.replaceFirst("^https?://([^/]*?)(:\\d+)?(/.*)?$", "$1"));
     }
 
     public String basePath() {

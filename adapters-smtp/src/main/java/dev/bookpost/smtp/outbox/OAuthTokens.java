@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
+import dev.bookpost.domain.outbox.internal.Loopback;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -49,7 +50,7 @@ public final class OAuthTokens {
 
     private OAuthTokens(URI endpoint, String clientId, String clientSecret, Map<String, String> grant) {
         String host = requireNonNullElse(endpoint.getHost(), "");
-        boolean isLocal = "http".equals(endpoint.getScheme()) && host.matches("localhost|127(\\.\\d+){3}|\\[::1]");
+        boolean isLocal = "http".equals(endpoint.getScheme()) && Loopback.matches(host);
         if (host.isEmpty() || !(isLocal || "https".equals(endpoint.getScheme()))) {
             throw new IllegalArgumentException("The OAuth token URL must start with https://.");
         }
