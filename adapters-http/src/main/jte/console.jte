@@ -37,6 +37,14 @@
             <form method="post" action="${page.base()}/console"><button class="go" id="resume" name="do" value="resume">${page.text(stats.paused() ? "console.resume" : "console.retry")}</button></form>
           @endif
         </div>
+        @if(overview.mailboxFailure().isPresent())
+          !{var failure = overview.mailboxFailure().get();}
+          <section class="panel wait stack" id="mailbox"><p class="state">@template.icon(name = "alert")${page.text("console.mailbox")}</p>
+            <h2>${page.text("console.mailbox.since", times.recent(failure.since(), page.now()))}</h2>
+            <pre>${failure.error()}</pre>
+            <p>${page.text("console.mailbox.do")}</p>
+          </section>
+        @endif
       </div>
       <dl class="stats"><div><dt>${page.text("console.waiting")}</dt><dd>${page.number(now.waiting())}</dd></div><div><dt>${page.text("console.oldest")}</dt><dd>${page.duration(now.oldestSeconds())}</dd></div><div><dt>${page.text("console.retried")}</dt><dd>${page.number(now.retrying())}</dd></div><div><dt>${page.text("console.dead")}</dt><dd>${page.number(stats.dead())}</dd></div></dl>
       <figure class="chart stack tight">

@@ -17,3 +17,4 @@ update email_outbox set failing_since = now() where failing_since is not null an
 update outbox_control set paused_since = coalesce(paused_since, now());
 
 delete from outbox_dispatcher;
+delete from outbox_mailbox_failure;

@@ -12,6 +12,7 @@ import dev.bookpost.domain.outbox.MailDesk.Act;
 import dev.bookpost.domain.outbox.MailDesk.Minute;
 import dev.bookpost.domain.outbox.MailFlow;
 import dev.bookpost.domain.outbox.MailPreview.Part;
+import dev.bookpost.domain.outbox.MailboxStatus.Failure;
 import dev.bookpost.domain.outbox.RelayCheck;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
@@ -22,7 +23,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 
 /** Where staff see whether mail flows, and what happened to one. */
 public final class ConsolePages {
@@ -32,7 +35,7 @@ public final class ConsolePages {
     private final Pages pages;
     private final Mails mails;
     /** Many leave the overview open, so they share the figures. Their sessions are checked on every refresh. */
-    private final Cache<Instant, MailDesk.Overview> overviews =
+    private final Cache<Instant, Figures> overviews =
             Caffeine.newBuilder().expireAfterWrite(Duration.ofSeconds(2)).build();
 
     public ConsolePages(Pages pages) {
@@ -65,8 +68,10 @@ public final class ConsolePages {
 
     record Relay(Page page, RelayCheck.Result result) {}
 
+    private record Figures(MailDesk.Overview now, Optional<Failure> mailboxFailure) {}
+
     /** @param acts none when the page only refreshes itself */
-    record Overview(Page page, MailDesk.Overview now, MailFlow flow, List<Act> acts) {
+    record Overview(Page page, MailDesk.Overview now, MailFlow flow, Optional<Failure> mailboxFailure, List<Act> acts) {
 
         String tone() {
             return switch (flow) {
@@ -133,11 +138,12 @@ public final class ConsolePages {
         Access.toRead(reader); // what is kept for others asks nobody who reads it
         Instant midnight =
                 LocalDate.ofInstant(page.now(), page.studio().zone()).atStartOfDay(page.studio().zone()).toInstant();
-        MailDesk.Overview now = refreshes
-                ? overviews.get(midnight, since -> mails.overview(reader, since))
-                : mails.overview(reader, midnight);
+        Function<Instant, Figures> read =
+                since -> new Figures(mails.overview(reader, since), mails.mailboxFailure(reader));
+        Figures figures = refreshes ? overviews.get(midnight, read) : read.apply(midnight);
+        MailDesk.Overview now = figures.now();
         List<Act> acts = refreshes ? List.of() : mails.acts(reader);
-        pages.render(ctx, "console.jte", new Overview(page, now, MailFlow.of(now), acts));
+        pages.render(ctx, "console.jte", new Overview(page, now, MailFlow.of(now), figures.mailboxFailure(), acts));
     }
 
     record MailPage(Page page, Story story) {

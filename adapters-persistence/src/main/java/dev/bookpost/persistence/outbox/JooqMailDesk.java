@@ -11,9 +11,11 @@ import dev.bookpost.domain.outbox.InvalidCursorException;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.persistence.generated.tables.records.OutboxActRecord;
+import dev.bookpost.persistence.outbox.internal.JooqMailboxStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -292,6 +294,11 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
                         row.value7(), row.value8(), row.value9(), row.value10(), row.value11()));
     }
 
+    @Override
+    public Optional<MailboxStatus.Failure> mailboxFailure() {
+        return JooqMailboxStatus.currentFailure(db);
+    }
+
     /** In the order of their index, or PostgreSQL may read all mails to find a few. */
     private static Table<?> waiting(Condition which, int most) {
         return select(EMAIL_OUTBOX.DUE_AT, EMAIL_OUTBOX.NEXT_ATTEMPT_AT)
@@ -366,6 +373,7 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
     public int forget(Instant before, int limit) {
         db.deleteFrom(OUTBOX_ACT).where(OUTBOX_ACT.AT.lt(before)).execute();
         db.deleteFrom(OUTBOX_DISPATCHER).where(OUTBOX_DISPATCHER.SEEN_AT.lt(before)).execute();
+        db.deleteFrom(OUTBOX_MAILBOX_FAILURE).where(OUTBOX_MAILBOX_FAILURE.EXPIRES_AT.lt(before)).execute();
         db.deleteFrom(EMAIL_BOUNCE).where(EMAIL_BOUNCE.RECEIVED_AT.lt(before)).execute();
         UUID[] deleted = db.deleteFrom(EMAIL_HISTORY)
                 .where(EMAIL_HISTORY.FINISHED_AT.lt(before))

@@ -4,26 +4,26 @@ import dev.bookpost.domain.outbox.BounceReport;
 import dev.bookpost.domain.outbox.BounceSource;
 import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.Folder;
-import jakarta.mail.Message;
-import jakarta.mail.MessageRemovedException;
+import jakarta.mail.FolderClosedException;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
 import jakarta.mail.Store;
-import jakarta.mail.UIDFolder;
-import jakarta.mail.search.ComparisonTerm;
-import jakarta.mail.search.ReceivedDateTerm;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Date;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.eclipse.angus.mail.imap.IMAPFolder;
-import org.eclipse.angus.mail.imap.IMAPMessage;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,6 +32,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Reads bounces from an IMAP folder. The folder is opened read-only, so no message is deleted, moved or marked, and
  * people and other processes can use the same mailbox. After a start, it reads the last seven days again.
+ *
+ * <p>A message that cannot be fetched or handled is tried again on later reads, after the new messages.
  */
 @NullMarked
 public final class ImapBounceSource implements BounceSource {
@@ -40,12 +42,18 @@ public final class ImapBounceSource implements BounceSource {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final Duration LOOK_BACK = Duration.ofDays(7);
     private static final int MAX_PER_READ = 500;
+    private static final int MAX_FAILED_FETCHES = 10;
 
     private final Relay server;
     private final String folderName;
     private final @Nullable OAuthTokens oauth;
     private final Instant since;
     private final Session session;
+    private final Set<Long> unread = new LinkedHashSet<>();
+
+    /** The UIDs to try again, in order, each with its number of failed fetches. */
+    private final Map<Long, Integer> retries = new LinkedHashMap<>();
+
     private long uidValidity;
     private long lastUid;
 
@@ -58,8 +66,6 @@ public final class ImapBounceSource implements BounceSource {
         Properties properties = new Properties();
         properties.setProperty("mail.imap.connectiontimeout", String.valueOf(TIMEOUT.toMillis()));
         properties.setProperty("mail.imap.timeout", String.valueOf(TIMEOUT.toMillis()));
-        properties.setProperty("mail.imap.peek", "true");
-        properties.setProperty("mail.imap.partialfetch", "false");
         properties.setProperty("mail.imap.ssl.checkserveridentity", "true");
         properties.setProperty("mail.imap.ssl.enable", String.valueOf(server.security() == Relay.Security.TLS));
         properties.setProperty(
@@ -82,13 +88,9 @@ public final class ImapBounceSource implements BounceSource {
             store.connect(server.host(), server.port(), server.user(), password);
             IMAPFolder folder = (IMAPFolder) store.getFolder(folderName);
             folder.open(Folder.READ_ONLY);
-            Message[] messages = newMessages(folder);
-            for (int i = 0; i < Math.min(messages.length, MAX_PER_READ); i++) {
-                if (Thread.currentThread().isInterrupted()) {
-                    return; // shutting down
-                }
-                readOne(folder, (IMAPMessage) messages[i], handler);
-            }
+            ImapCommands imap = new ImapCommands(folder);
+            findNewMessages(imap, folder.getUIDValidity());
+            readMessages(imap, handler);
         } catch (MessagingException e) {
             if (oauth != null && e instanceof AuthenticationFailedException) {
                 oauth.invalidate();
@@ -99,38 +101,78 @@ public final class ImapBounceSource implements BounceSource {
         }
     }
 
-    private Message[] newMessages(IMAPFolder folder) throws MessagingException {
-        if (folder.getUIDValidity() != uidValidity) {
-            uidValidity = folder.getUIDValidity();
+    private void findNewMessages(ImapCommands imap, long currentValidity) throws MessagingException {
+        if (currentValidity != uidValidity) {
+            uidValidity = currentValidity;
             lastUid = 0;
+            unread.clear();
+            retries.clear();
         }
-        return lastUid == 0
-                ? folder.search(new ReceivedDateTerm(ComparisonTerm.GT, Date.from(since)))
-                : folder.getMessagesByUID(lastUid + 1, UIDFolder.MAXUID);
-    }
-
-    private void readOne(IMAPFolder folder, IMAPMessage message, Consumer<BounceReport> handler)
-            throws MessagingException {
-        try {
-            long uid = folder.getUID(message);
-            parse(message, uid).forEach(handler);
+        for (long uid : lastUid == 0 ? imap.receivedSince(since) : imap.after(lastUid)) {
+            unread.add(uid);
             lastUid = Math.max(lastUid, uid);
-        } catch (MessageRemovedException e) {
-            log.debug("A message was deleted from the bounce mailbox before it was read");
         }
     }
 
-    /** One bad message must not block those behind it. */
-    private static List<BounceReport> parse(IMAPMessage message, long uid) throws MessagingException {
-        if (message.getSizeLong() > BounceParser.MAX_BYTES) {
+    private void readMessages(ImapCommands imap, Consumer<BounceReport> handler) throws MessagingException {
+        List<Long> uids = Stream.concat(unread.stream(), retries.keySet().stream())
+                .limit(MAX_PER_READ)
+                .toList();
+        MessagingException failure = null;
+        for (long uid : uids) {
+            if (Thread.currentThread().isInterrupted()) {
+                return; // shutting down
+            }
+            int failedFetches = moveBehindOthers(uid); // first, so that it holds whatever is thrown below
+            try {
+                fetchReports(imap, uid).forEach(handler);
+                retries.remove(uid);
+            } catch (MessagingException e) {
+                countFailedFetch(uid, failedFetches + 1);
+                failure = new MessagingException("message " + uid + ": " + e.getMessage());
+                if (e instanceof FolderClosedException) {
+                    break;
+                }
+            }
+        }
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
+    /** Returns how often fetching the message has failed. */
+    private int moveBehindOthers(long uid) {
+        int failedFetches = retries.getOrDefault(uid, 0);
+        unread.remove(uid);
+        retries.remove(uid);
+        retries.put(uid, failedFetches);
+        return failedFetches;
+    }
+
+    private void countFailedFetch(long uid, int failedFetches) {
+        if (failedFetches < MAX_FAILED_FETCHES) {
+            retries.put(uid, failedFetches);
+        } else {
+            retries.remove(uid);
+            log.warn("Skipped message {} in the bounce mailbox: fetching it failed {} times", uid, failedFetches);
+        }
+    }
+
+    /** Returns no reports for a message that was deleted, is over a limit or cannot be parsed. */
+    private static List<BounceReport> fetchReports(ImapCommands imap, long uid) throws MessagingException {
+        if (imap.size(uid) > BounceParser.MAX_BYTES) {
             log.warn("Skipped message {} in the bounce mailbox: it is larger than 10 MiB", uid);
             return List.of();
         }
-        try (InputStream source = message.getMimeStream()) {
-            return BounceParser.parse(source);
-        } catch (IOException | RuntimeException e) {
+        // Some servers only estimate the size, so the download is limited too.
+        Optional<InputStream> content = imap.content(uid, BounceParser.MAX_BYTES + 1);
+        try {
+            return content.isPresent() ? BounceParser.parse(content.get()) : List.of();
+        } catch (IOException e) {
             log.warn("Skipped message {} in the bounce mailbox: {}", uid, e.getMessage());
-            return List.of();
+        } catch (RuntimeException e) {
+            log.error("Skipped message {} in the bounce mailbox: the parser failed", uid, e);
         }
+        return List.of();
     }
 }

@@ -19,6 +19,7 @@ import dev.bookpost.domain.outbox.MailDesk.Filter;
 import dev.bookpost.domain.outbox.MailDesk.Objection;
 import dev.bookpost.domain.outbox.MailPreview;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.RelayCheck;
 import dev.bookpost.domain.outbox.TrackedMail;
 import java.time.Instant;
@@ -153,6 +154,11 @@ public record Mails(Transactions transactions, MailPreview preview, RelayCheck r
     public MailDesk.Overview overview(Member reader, Instant since) {
         Access.toRead(reader);
         return transactions.call(tx -> tx.mailDesk().overview(since));
+    }
+
+    public Optional<MailboxStatus.Failure> mailboxFailure(Member reader) {
+        Access.toRead(reader);
+        return transactions.call(tx -> tx.mailDesk().mailboxFailure());
     }
 
     public List<Act> acts(Member reader) {

@@ -148,6 +148,11 @@ public interface MailDesk {
     /** @param since from when on sent mails count */
     Overview overview(Instant since);
 
+    /** The current failure of the bounce mailbox. Empty if it works, if nobody reads it, or if no status is stored. */
+    default Optional<MailboxStatus.Failure> mailboxFailure() {
+        return Optional.empty();
+    }
+
     /** @param reply with which a relay said that the address does not exist */
     record Suppression(String address, String reply, Instant suppressedAt, UUID mailId) {
 

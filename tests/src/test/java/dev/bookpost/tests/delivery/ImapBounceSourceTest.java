@@ -1,0 +1,109 @@
+package dev.bookpost.tests.delivery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.icegreen.greenmail.user.GreenMailUser;
+import com.icegreen.greenmail.util.GreenMail;
+import com.icegreen.greenmail.util.GreenMailUtil;
+import com.icegreen.greenmail.util.ServerSetupTest;
+import dev.bookpost.domain.outbox.BounceReport;
+import dev.bookpost.domain.outbox.BounceSource;
+import dev.bookpost.smtp.outbox.ImapBounceSource;
+import dev.bookpost.smtp.outbox.Relay;
+import dev.bookpost.smtp.outbox.SmtpOptions;
+import dev.bookpost.tests.delivery.ImapProxy.Failure;
+import java.io.IOException;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class ImapBounceSourceTest {
+
+    private static final String ANN = "ann@mail.example";
+    private static final String BOB = "bob@mail.example";
+    private static final String FIRST_MESSAGE = ".*FETCH 1 .*BODY.*";
+
+    private final GreenMail server = new GreenMail(ServerSetupTest.IMAP.dynamicPort());
+    private final List<String> recipients = new ArrayList<>();
+    private final Consumer<BounceReport> handler = report -> recipients.add(report.recipient());
+    private ImapProxy proxy;
+    private BounceSource mailbox;
+
+    @BeforeEach
+    void start() throws IOException {
+        server.start();
+        GreenMailUser user = server.setUser("studio@hangang.example", "studio", "password");
+        for (String recipient : List.of(ANN, BOB)) {
+            user.deliver(GreenMailUtil.newMimeMessage(Reports.bounce(recipient, "failed", "5.1.1", "")));
+        }
+        proxy = new ImapProxy(server.getImap().getPort());
+        Relay account = new Relay("127.0.0.1", proxy.port(), Relay.Security.NONE, "studio", "password");
+        mailbox = new ImapBounceSource(account, "INBOX", SmtpOptions.DEFAULT, Clock.systemUTC());
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        proxy.close();
+        server.stop();
+    }
+
+    private void assertReadFails() {
+        assertThatThrownBy(() -> mailbox.read(handler)).isInstanceOf(IOException.class);
+    }
+
+    /** The IMAP client cannot parse what Dovecot makes of a sender such as {@code From: MAILER-DAEMON}. */
+    @Test
+    void messages_are_read_once_and_without_the_servers_summary_of_them() throws IOException {
+        proxy.fail(".*(ENVELOPE|BODYSTRUCTURE).*", Failure.DISCONNECT);
+        mailbox.read(handler);
+        mailbox.read(handler);
+        assertThat(recipients).containsExactly(ANN, BOB);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_message_that_cannot_be_fetched_waits_behind_the_others(Failure failure) throws IOException {
+        proxy.fail(FIRST_MESSAGE, failure);
+        assertReadFails();
+        assertReadFails();
+        assertThat(recipients).containsExactly(BOB);
+
+        proxy.fail("", failure);
+        mailbox.read(handler);
+        assertThat(recipients).containsExactly(BOB, ANN);
+    }
+
+    @Test
+    void a_message_that_can_never_be_fetched_is_skipped_after_ten_reads() throws IOException {
+        proxy.fail(FIRST_MESSAGE, Failure.REFUSE);
+        for (int read = 0; read < 10; read++) {
+            assertReadFails();
+        }
+        mailbox.read(handler);
+        assertThat(recipients).containsExactly(BOB);
+    }
+
+    @Test
+    void a_report_that_cannot_be_recorded_waits_behind_the_others() throws IOException {
+        Consumer<BounceReport> failsForAnn = report -> {
+            if (ANN.equals(report.recipient())) {
+                throw new IllegalStateException("Not this one");
+            }
+            handler.accept(report);
+        };
+        for (int read = 0; read < 2; read++) {
+            assertThatThrownBy(() -> mailbox.read(failsForAnn)).hasMessage("Not this one");
+        }
+        assertThat(recipients).containsExactly(BOB);
+
+        mailbox.read(handler);
+        assertThat(recipients).containsExactly(BOB, ANN);
+    }
+}
