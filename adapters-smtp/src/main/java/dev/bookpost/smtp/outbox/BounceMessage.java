@@ -4,75 +4,64 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.domain.outbox.TrackingCode;
+import dev.bookpost.smtp.outbox.MimeSplitter.Part;
 import jakarta.mail.MessagingException;
-import jakarta.mail.Multipart;
-import jakarta.mail.Part;
-import jakarta.mail.Session;
 import jakarta.mail.internet.ContentType;
 import jakarta.mail.internet.InternetHeaders;
-import jakarta.mail.internet.MimeMessage;
 import jakarta.mail.internet.MimeUtility;
-import jakarta.mail.util.SharedByteArrayInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UnsupportedEncodingException;
 import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Locale;
-import java.util.Properties;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** An incoming message, split into its explanation, its machine-readable report and the original that it quotes. */
 @NullMarked
 final class BounceMessage {
 
-    private static final int MAX_PARTS = 100;
-
-    /** Reports and headers come first, so the rest of a long part is not read. */
+    /** Reports and headers come first, so the rest of a long part is not read, nor are later parts of its kind. */
     private static final int MAX_PART_BYTES = 64 * 1024;
 
-    /** Anybody can write to the mailbox, and matching patterns against a huge header would take hours. */
-    private static final int MAX_HEADER_LENGTH = 4_096;
-
-    private static final Session SESSION = Session.getInstance(new Properties());
-
-    private final MimeMessage message;
+    private final Part message;
     private final StringBuilder explanation = new StringBuilder();
     private final StringBuilder report = new StringBuilder();
     private final StringBuilder original = new StringBuilder();
-    private int parts;
 
-    BounceMessage(byte[] source) throws MessagingException, BounceParser.LimitException {
-        message = new MimeMessage(SESSION, new SharedByteArrayInputStream(source));
+    BounceMessage(byte[] source) throws BounceParser.LimitException {
+        MimeSplitter splitter = new MimeSplitter(source);
+        message = splitter.message();
         try {
-            collect(message, 1);
+            collect(splitter, message);
         } catch (BounceParser.LimitException e) {
             throw e;
         } catch (IOException | MessagingException e) { // many servers produce broken MIME
-            explanation.append(read(message.getRawInputStream(), UTF_8));
+            explanation.append(read(message.rawContent(), UTF_8));
         }
     }
 
-    private void collect(Part part, int depth) throws IOException, MessagingException {
-        parts++;
-        if (depth > BounceParser.MAX_DEPTH || parts > MAX_PARTS) {
-            throw new BounceParser.LimitException(
-                    "The message has more than " + BounceParser.MAX_DEPTH + " levels or " + MAX_PARTS + " parts.");
-        }
+    private void collect(MimeSplitter splitter, Part part) throws IOException, MessagingException {
         String type =
                 part.getContentType().toLowerCase(Locale.ROOT).split(";", 2)[0].strip();
-        if (type.startsWith("multipart/") && part.getContent() instanceof Multipart multipart) {
-            for (int i = 0; i < multipart.getCount(); i++) {
-                collect(multipart.getBodyPart(i), depth + 1);
+        if (type.startsWith("multipart/")) {
+            for (Part child : splitter.split(part)) {
+                collect(splitter, child);
             }
         } else if (type.matches("message/(.*delivery-status|feedback-report)")) {
-            report.append(read(part.getInputStream(), UTF_8));
+            append(report, part, UTF_8);
         } else if (type.matches("message/.*|text/rfc822-headers?")) {
-            original.append(read(part.getInputStream(), UTF_8));
-        } else if (type.startsWith("text/") && explanation.length() < MAX_PART_BYTES) {
-            explanation.append(read(part.getInputStream(), charsetOf(part)));
+            append(original, part, UTF_8);
+        } else if (type.startsWith("text/")) {
+            append(explanation, part, charsetOf(part));
+        }
+    }
+
+    private static void append(StringBuilder text, Part part, Charset charset) throws IOException, MessagingException {
+        if (text.length() < MAX_PART_BYTES) {
+            text.append(read(part.getInputStream(), charset));
         }
     }
 
@@ -96,15 +85,16 @@ final class BounceMessage {
     }
 
     String header(String name) throws MessagingException {
-        return shortened(message.getHeader(name, ","));
+        String values = requireNonNullElse(message.getHeader(name, ","), "");
+        return values.substring(0, Math.min(values.length(), MimeSplitter.MAX_HEADER_LENGTH));
     }
 
     String subject() throws MessagingException {
-        return shortened(message.getSubject());
-    }
-
-    private static String shortened(@Nullable String header) {
-        return header == null ? "" : header.substring(0, Math.min(header.length(), MAX_HEADER_LENGTH));
+        try {
+            return MimeUtility.decodeText(header("Subject"));
+        } catch (UnsupportedEncodingException unknownCharset) {
+            return header("Subject");
+        }
     }
 
     String explanation() {

@@ -26,7 +26,6 @@ public final class BounceParser {
     /** The size of the largest message that is read. */
     public static final int MAX_BYTES = 10 * 1024 * 1024;
 
-    static final int MAX_DEPTH = 10;
     private static final int MAX_RECIPIENTS = 100;
     private static final Set<String> COMPLAINT_TYPES = Set.of("abuse", "fraud", "opt-out");
     private static final Pattern SYSTEM_SENDER = Pattern.compile("(?i)daemon|post_?master|mail delivery|^<>$");
@@ -41,7 +40,7 @@ public final class BounceParser {
     private static final Pattern START_OF_ORIGINAL =
             Pattern.compile("(?mi)^[ >|]{0,4}(Received|Return-Path|Message-ID|DKIM-Signature|MIME-Version|From):");
 
-    /** The message is too large or too deeply nested to be read. */
+    /** The message is too large, or has too many headers, parts or levels to be read. */
     public static final class LimitException extends IOException {
         LimitException(String message) {
             super(message);

@@ -46,7 +46,9 @@ class DovecotTest {
             server.deliver(bounce("big@mail.example") + "x".repeat(BounceParser.MAX_BYTES), READABLE);
             BounceSource mailbox = mailbox(server);
             mailbox.read(reports::add);
-            assertThat(reports).hasSameSizeAs(senders).allMatch(report -> "ann@mail.example".equals(report.recipient()));
+            assertThat(reports)
+                    .hasSameSizeAs(senders)
+                    .allMatch(report -> "ann@mail.example".equals(report.recipient()));
 
             reports.clear();
             server.deliver(bounce("bob@mail.example"), READABLE);
