@@ -9,7 +9,6 @@ import static org.jooq.Records.mapping;
 import static org.jooq.impl.DSL.field;
 import static org.jooq.impl.DSL.multiset;
 import static org.jooq.impl.DSL.select;
-import static org.jooq.impl.DSL.selectOne;
 import static org.jooq.impl.DSL.val;
 
 import dev.bookpost.domain.outbox.Bounce;
@@ -21,8 +20,10 @@ import dev.bookpost.domain.outbox.TrackingCode;
 import dev.bookpost.persistence.jdbc.JdbcTransactions;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.jooq.Condition;
+import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -53,18 +54,28 @@ public final class JooqBounceRepository implements BounceRepository {
     @Override
     public boolean awaits(TrackingCode code, EmailAddress recipient, BounceType type) {
         Condition isRecorded = EMAIL_BOUNCE.EMAIL_ID.eq(code.emailId()).and(EMAIL_BOUNCE.TYPE.eq(type.name()));
-        // One statement for both tables, because the email may be moving from one to the other.
         return transactions.call(db -> !db.fetchExists(EMAIL_BOUNCE, isRecorded)
-                && db.fetchExists(selectOne()
-                        .from(EMAIL_HISTORY)
-                        .where(EMAIL_HISTORY.ID.eq(code.emailId()))
-                        .and(EMAIL_HISTORY.TRACKING_ID.eq(code.secret()))
-                        .and(EMAIL_HISTORY.RECIPIENT.eq(recipient.value()))
-                        .unionAll(selectOne()
-                                .from(EMAIL_OUTBOX)
-                                .where(EMAIL_OUTBOX.ID.eq(code.emailId()))
-                                .and(EMAIL_OUTBOX.TRACKING_ID.eq(code.secret()))
-                                .and(EMAIL_OUTBOX.RECIPIENT.eq(recipient.value())))));
+                && recipientOf(db, code).equals(Optional.of(recipient)));
+    }
+
+    @Override
+    public Optional<EmailAddress> recipientOf(TrackingCode code) {
+        return transactions.call(db -> recipientOf(db, code));
+    }
+
+    /** Uses one statement for both tables, because the email may be moving from one to the other. */
+    private static Optional<EmailAddress> recipientOf(DSLContext db, TrackingCode code) {
+        return db.select(EMAIL_HISTORY.RECIPIENT)
+                .from(EMAIL_HISTORY)
+                .where(EMAIL_HISTORY.ID.eq(code.emailId()))
+                .and(EMAIL_HISTORY.TRACKING_ID.eq(code.secret()))
+                .unionAll(select(EMAIL_OUTBOX.RECIPIENT)
+                        .from(EMAIL_OUTBOX)
+                        .where(EMAIL_OUTBOX.ID.eq(code.emailId()))
+                        .and(EMAIL_OUTBOX.TRACKING_ID.eq(code.secret())))
+                .limit(1)
+                .fetchOptional(EMAIL_HISTORY.RECIPIENT)
+                .flatMap(EmailAddress::parse);
     }
 
     @Override

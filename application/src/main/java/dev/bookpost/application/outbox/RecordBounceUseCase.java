@@ -44,21 +44,33 @@ public final class RecordBounceUseCase {
         }
         Optional<EmailAddress> recipient =
                 Optional.ofNullable(report.recipient()).flatMap(EmailAddress::parse);
-        if (recipient.isEmpty()) {
-            return Result.NO_RECIPIENT;
+        if (report.type() == BounceType.COMPLAINT && !report.codes().isEmpty() && isHidden(recipient)) {
+            recipient = report.codes().stream()
+                    .flatMap(code -> bounces.recipientOf(code).stream())
+                    .findFirst();
+            return recipient.map(address -> process(report, address)).orElse(Result.UNMATCHED);
         }
+        return recipient.map(address -> process(report, address)).orElse(Result.NO_RECIPIENT);
+    }
+
+    /** Mailbox providers often remove or mask the address of the person who complained. */
+    private static boolean isHidden(Optional<EmailAddress> recipient) {
+        return recipient.isEmpty() || recipient.get().value().startsWith("redacted@");
+    }
+
+    private Result process(BounceReport report, EmailAddress recipient) {
         if (report.codes().isEmpty()) {
             return Result.NO_TRACKING_CODE;
         }
         Optional<TrackingCode> match = report.codes().stream()
-                .filter(code -> bounces.awaits(code, recipient.get(), report.type()))
+                .filter(code -> bounces.awaits(code, recipient, report.type()))
                 .findFirst();
         if (match.isEmpty()) {
-            boolean isOurs = report.codes().stream().anyMatch(code -> bounces.matches(code, recipient.get()));
+            boolean isOurs = report.codes().stream().anyMatch(code -> bounces.matches(code, recipient));
             return isOurs ? Result.ALREADY_RECORDED : Result.UNMATCHED;
         }
         if (report.type() == BounceType.COMPLAINT) {
-            onComplaint.accept(recipient.get()); // first, because a recorded report is never handled again
+            onComplaint.accept(recipient); // first, because a recorded report is never handled again
         }
         return bounces.add(match.get().emailId(), report.type(), report.status())
                 ? Result.RECORDED

@@ -1,5 +1,6 @@
 package dev.bookpost.domain.outbox;
 
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,14 @@ public interface BounceRepository {
     /** Whether an email with this code went to this recipient, whatever bounces it has. */
     default boolean matches(TrackingCode code, EmailAddress recipient) {
         return awaits(code, recipient, BounceType.NONE); // this type is never stored
+    }
+
+    /**
+     * Returns the recipient of the email with this code. If a store does not override this, complaints are recorded only
+     * when they name the recipient.
+     */
+    default Optional<EmailAddress> recipientOf(TrackingCode code) {
+        return Optional.empty();
     }
 
     /**

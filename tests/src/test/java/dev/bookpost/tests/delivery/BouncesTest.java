@@ -123,6 +123,19 @@ class BouncesTest {
     }
 
     @Test
+    void a_complaint_without_a_recipient_is_matched_by_its_secret() throws IOException {
+        TrackingCode code = TrackingCode.findIn(headers).getFirst();
+        String quoted = "X-Bookpost-Id: " + code.text();
+        String guessed = "X-Bookpost-Id: " + new TrackingCode(code.emailId(), UUID.randomUUID()).text();
+        assertIgnored(Reports.complaint("abuse", guessed), "matches no email");
+        assertIgnored(Reports.complaint("abuse", quoted + "\nTo: other@mail.example"), "matches no email");
+
+        assertThat(record(Reports.complaint("abuse", quoted))).isTrue();
+        assertThat(member.get("/api/members/me").text("reminders")).isEqualTo("false");
+        assertIgnored(Reports.complaint("abuse", quoted + "\nTo: redacted@mail.example"), "already recorded");
+    }
+
+    @Test
     void a_mailbox_is_read_without_changing_any_message() throws Exception {
         GreenMail server = new GreenMail(ServerSetupTest.IMAP.dynamicPort());
         server.start();
