@@ -1,5 +1,7 @@
 package dev.bookpost.tests.database;
 
+import dev.bookpost.bootstrap.Settings;
+import java.util.function.Consumer;
 import dev.bookpost.bootstrap.Bookpost;
 import dev.bookpost.bootstrap.Inbox;
 import dev.bookpost.domain.outbox.EmailAddress;
@@ -15,12 +17,17 @@ public final class TestService implements AutoCloseable {
     private final Client operator;
 
     public TestService(String url, int poolSize) {
+        this(url, poolSize, settings -> {});
+    }
+
+    public TestService(String url, int poolSize, Consumer<Settings> change) {
         bookpost = Program.start(url, inbox, settings -> {
             settings.dbPoolSize = poolSize;
             settings.throttleFactor = 1_000;
             settings.requireConfirmedEmail = false;
             settings.adminEmail = new EmailAddress("op@example.test");
             settings.adminPassword = "operator-Passw0rd!";
+            change.accept(settings);
         });
         operator = signIn("op@example.test", "operator-Passw0rd!");
     }

@@ -13,9 +13,12 @@ import java.util.regex.Pattern;
 /** A database written by a released version, with all dates shifted so that it was written two days ago. */
 public enum ReleasedDatabase {
     FORMAT_1("format-1"),
-    FORMAT_2("format-2");
+    FORMAT_2("format-2"),
+    FORMAT_3("format-3"),
+    /** The {@code bookpost} schema of an application that uses the library of 0.3. */
+    LIBRARY_3("library-3");
 
-    private static final Pattern DATE = Pattern.compile("20\\d\\d-\\d\\d-\\d\\d(?=[ T]\\d\\d:)");
+    private static final Pattern DATE = Pattern.compile("20\\d\\d-\\d\\d-\\d\\d(?=[ T]\\d\\d:|['\"])");
 
     @SuppressWarnings("TimeInStaticInitializer") // The dump and its expectations need the same shift.
     private static final long SHIFT_DAYS =
@@ -30,6 +33,13 @@ public enum ReleasedDatabase {
     public Sql load() {
         Sql database = Sql.emptyDatabase();
         database.execute(read(".sql"));
+        return database;
+    }
+
+    /** Keeps the original dates, which are also those in a backup of it. */
+    Sql loadUnshifted() {
+        Sql database = Sql.emptyDatabase();
+        database.execute(Scripts.read("formats/" + file + ".sql"));
         return database;
     }
 

@@ -31,7 +31,7 @@ class UpgradeTest {
     private static final String PASSWORD = "correct-horse-9!";
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"FORMAT_1", "FORMAT_2"})
     void a_released_database_opens_with_everything_intact(ReleasedDatabase release) throws IOException {
         Sql database = release.load();
         int emails = database.count("email_outbox") + database.count("email_history");
@@ -62,15 +62,59 @@ class UpgradeTest {
                     .isEqualTo("김민수");
             assertThat(service.invite("new@example.test")).isEqualTo(201);
             assertThat(database.column("select seq from email")).doesNotHaveDuplicates();
-            for (Map.Entry<String, JsonNode> answer : expected.path("answers").properties()) {
-                JsonNode actual = operator.get(answer.getKey()).expect(200).json();
-                answer.getValue()
-                        .properties()
-                        .forEach(field -> assertThat((Object) actual.get(field.getKey()))
-                                .as("%s of %s", field.getKey(), answer.getKey())
-                                .isEqualTo(field.getValue()));
-            }
+            assertSameAnswers(operator, expected);
             assertStudioFeaturesWork(operator, database);
+        }
+    }
+
+    @Test
+    void a_database_of_version_0_3_opens_with_everything_intact() throws IOException {
+        Sql database = ReleasedDatabase.FORMAT_3.load();
+        int emails = database.count("email");
+        JsonNode expected = ReleasedDatabase.FORMAT_3.expectations();
+        String key = expected.path("secretKey").asText();
+        try (TestService service = new TestService(database.url(), 4, settings -> settings.secretKey = key)) {
+            assertSameAnswers(service.operator(), expected);
+            assertThat(expected.path("feeds"))
+                    .hasSize(3)
+                    .allSatisfy(feed -> assertThat(service.anonymous().get(feed.asText()).expect(200).response().body())
+                            .startsWith("BEGIN:VCALENDAR"));
+
+            assertThat(expected.path("waiting")).hasSize(15).allSatisfy(id -> await(service, id.asText()));
+            assertThat(await(service, database.value("select email_id from email_dedup where key = 'receipt-42'")))
+                    .contains("Thank you.");
+            database.execute("update email_outbox set next_attempt_at = now() where kind = 'booking-reminder'");
+            assertThat(expected.path("reminders"))
+                    .hasSize(9)
+                    .allSatisfy(id -> assertThat(await(service, id.asText())).contains("/unsubscribe"));
+            database.execute("select outbox_enqueue('shop@example.test', 'Again', 'Again', dedup_key => 'receipt-41')");
+            assertThat(database.count("email")).isEqualTo(emails);
+
+            assertLinksWork(service, database);
+            assertThat(service.invite("new@example.test")).isEqualTo(201);
+            assertThat(database.column("select seq from email")).doesNotHaveDuplicates();
+        }
+    }
+
+    private static void assertSameAnswers(Client operator, JsonNode expected) {
+        assertThat(expected.path("answers")).isNotEmpty();
+        expected.path("answers")
+                .forEachEntry((path, answer) ->
+                        assertContains(path, operator.get(path).expect(200).json(), answer));
+    }
+
+    /** Objects may have gained fields. */
+    private static void assertContains(String place, JsonNode actual, JsonNode expected) {
+        assertThat(actual.getNodeType()).as(place).isEqualTo(expected.getNodeType());
+        if (expected.isObject()) {
+            expected.forEachEntry((name, value) -> assertContains(place + " " + name, actual.path(name), value));
+        } else if (expected.isArray()) {
+            assertThat(actual).as(place).hasSameSizeAs(expected);
+            for (int i = 0; i < expected.size(); i++) {
+                assertContains(place + " " + i, actual.get(i), expected.get(i));
+            }
+        } else {
+            assertThat((Object) actual).as(place).isEqualTo(expected);
         }
     }
 
