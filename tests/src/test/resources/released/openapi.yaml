@@ -3,13 +3,13 @@ info:
   title: Bookpost
   version: '2'
   description: |
-    To begin: sign up, sign in, and send the token as `Authorization: Bearer <token>`. Then choose a resource, ask when
-    it is free and book a time.
+    To get started, sign up, sign in and send the token as `Authorization: Bearer <token>`. Then choose a resource,
+    list its available times and book one.
 
-    Instants are in UTC, durations in ISO 8601. Unknown fields are refused, and null counts as not given. A list goes on
-    as long as its answer has a `next`: send that as `cursor` of the next call.
+    Timestamps are in UTC and durations use ISO 8601. Unknown fields are rejected, and null is treated as absent. Request
+    bodies are limited to 64 KiB and 32 levels of nesting. To page through a list, pass `next` as `cursor` until it is null.
 servers:
-  - { url: ., description: Where this file was read from }
+  - { url: ., description: The server that serves this file }
 security:
   - bearer: []
 
@@ -18,8 +18,8 @@ paths:
     post:
       tags: [Members]
       summary: Sign up
-      description: A mail asks to confirm the address. Operators can leave the password out, to invite people who book
-        by telephone; then the mail asks for it.
+      description: Sends a confirmation email. Operators can omit the password to invite someone, who then chooses
+        a password through the emailed link. They can also omit the address, which responses then show as an empty string.
       security: [{}, { bearer: [] }]
       requestBody:
         content:
@@ -34,28 +34,51 @@ paths:
       tags: [Members]
       summary: Find members (operators, viewers)
       parameters:
-        - { name: query, in: query, description: 'Part of a name, address or phone number; a whole address finds its owner only', schema: { type: string } }
+        - { name: query, in: query, description: 'Part of a name, address or phone number; a full address matches only its owner', schema: { type: string } }
         - { $ref: '#/components/parameters/Cursor' }
         - { $ref: '#/components/parameters/Limit' }
       responses:
         '200': { $ref: '#/components/responses/Members' }
         default: { $ref: '#/components/responses/Refused' }
   /api/members/{id}:
+    patch:
+      tags: [Running a studio]
+      summary: Edit a member (operators, front desk)
+      description: An empty email removes the address. The address of staff, or of an account with a password, cannot be changed.
+      parameters:
+        - { $ref: '#/components/parameters/Id' }
+      requestBody:
+        content: { application/json: { schema: { $ref: '#/components/schemas/MemberChanges' } } }
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { $ref: '#/components/schemas/Member' } } }
+        '409': { $ref: '#/components/responses/Conflict' }
+        default: { $ref: '#/components/responses/Refused' }
+    get:
+      tags: [Compatibility]
+      summary: Get a member (staff, or that member)
+      parameters: [{ $ref: '#/components/parameters/Id' }]
+      responses:
+        '200': { $ref: '#/components/responses/Member' }
+        default: { $ref: '#/components/responses/Refused' }
     delete:
       tags: [Members]
       summary: Erase a member (operators)
       parameters: [{ $ref: '#/components/parameters/Id' }]
       responses:
         '204': { description: Erased }
+        '409': { $ref: '#/components/responses/Conflict' }
         default: { $ref: '#/components/responses/Refused' }
   /api/members/confirm:
     post:
       tags: [Members]
-      summary: Confirm an address
-      description: Ends all other sessions. Without a session of the member, the old password ends, too. The one that is
-        sent here takes its place; if there is none, a mail asks for it.
+      summary: Confirm an email address
+      description: Ends all other sessions. Confirming an address change requires the member's session or
+        `currentPassword`. Confirming a sign-up without the member's session replaces the password with `password`,
+        or clears it and sends a reset email if none is given.
       security: [{}, { bearer: [] }]
-      requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/MailedToken' } } } }
+      requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/Confirmation' } } } }
       responses:
         '204': { description: Confirmed }
         '409': { $ref: '#/components/responses/Conflict' }
@@ -63,11 +86,11 @@ paths:
   /api/members/forgot:
     post:
       tags: [Members]
-      summary: Ask for a mail to choose a new password
+      summary: Request a password reset
       security: []
       requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/Forgotten' } } } }
       responses:
-        '202': { description: The mail leaves if somebody has this address. }
+        '202': { description: A reset email is sent if an account has this address. }
         default: { $ref: '#/components/responses/Refused' }
   /api/members/reset:
     post:
@@ -105,7 +128,7 @@ paths:
   /api/members/me:
     get:
       tags: [Me]
-      summary: Read my account
+      summary: Get my account
       responses:
         '200': { $ref: '#/components/responses/Member' }
         default: { $ref: '#/components/responses/Refused' }
@@ -118,19 +141,21 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
     delete:
       tags: [Me]
-      summary: Erase me
-      description: Cancels my bookings without a mail, and removes my name and address everywhere.
+      summary: Delete my account
+      description: Cancels upcoming bookings without sending emails and erases the member's personal data. The last
+        operator cannot be deleted.
       requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/Password' } } } }
       responses:
         '204': { description: Erased }
+        '409': { $ref: '#/components/responses/Conflict' }
         default: { $ref: '#/components/responses/Refused' }
   /api/members/me/email:
     put:
       tags: [Me]
-      summary: Change my address
+      summary: Change my email address
       requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/Credentials' } } } }
       responses:
-        '202': { description: A mail asks to confirm the new address. Until then the old one holds. }
+        '202': { description: The change takes effect once the new address is confirmed. Earlier change links are revoked. }
         '409': { $ref: '#/components/responses/Conflict' }
         default: { $ref: '#/components/responses/Refused' }
   /api/members/me/password:
@@ -145,7 +170,7 @@ paths:
   /api/members/me/mails:
     get:
       tags: [Me]
-      summary: List all mails to me
+      summary: List my emails
       responses:
         '200': { $ref: '#/components/responses/Mails' }
         default: { $ref: '#/components/responses/Refused' }
@@ -153,15 +178,15 @@ paths:
   /api/studio:
     get:
       tags: [Studio]
-      summary: Read about the studio
+      summary: Get the studio
       security: []
       responses:
         '200': { $ref: '#/components/responses/Studio' }
         default: { $ref: '#/components/responses/Refused' }
     patch:
       tags: [Studio]
-      summary: Change the studio (operators)
-      description: Null gives a field its default back.
+      summary: Update the studio (operators)
+      description: Null resets a field to its default.
       requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/Studio' } } } }
       responses:
         '200': { $ref: '#/components/responses/Studio' }
@@ -169,10 +194,10 @@ paths:
   /api/resources:
     get:
       tags: [Studio]
-      summary: List what can be booked
+      summary: List resources
       security: [{}, { bearer: [] }]
       parameters:
-        - { name: archived, in: query, description: The archive (operators and viewers), schema: { type: boolean } }
+        - { name: archived, in: query, description: List archived resources instead (operators and viewers), schema: { type: boolean } }
         - { $ref: '#/components/parameters/Cursor' }
         - { $ref: '#/components/parameters/Limit' }
       responses:
@@ -181,6 +206,8 @@ paths:
     post:
       tags: [Studio]
       summary: Add a resource (operators)
+      parameters:
+        - { name: Idempotency-Key, in: header, description: Makes the request safe to repeat, schema: { type: string } }
       requestBody:
         content:
           application/json:
@@ -188,20 +215,21 @@ paths:
             example: { names: { en: Small room, ko: 작은 방 }, hours: { mon: '07:00-13:00, 14:00-22:00' }, lengths: [50] }
       responses:
         '201': { $ref: '#/components/responses/Resource' }
+        '409': { $ref: '#/components/responses/Conflict' }
         default: { $ref: '#/components/responses/Refused' }
   /api/resources/{id}:
     parameters: [{ $ref: '#/components/parameters/ResourceId' }]
     get:
       tags: [Studio]
-      summary: Read a resource
+      summary: Get a resource
       security: []
       responses:
         '200': { $ref: '#/components/responses/Resource' }
         default: { $ref: '#/components/responses/Refused' }
     patch:
       tags: [Studio]
-      summary: Change a resource (operators)
-      description: Null gives a field its default back. Bookings stay as they are.
+      summary: Update a resource (operators)
+      description: Null resets a field to its default. Existing bookings are not affected.
       requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/ResourceForm' } } } }
       responses:
         '200': { $ref: '#/components/responses/Resource' }
@@ -209,20 +237,20 @@ paths:
     delete:
       tags: [Studio]
       summary: Archive a resource (operators)
-      description: Nothing new can be booked. Bookings stay as they are.
+      description: Prevents new bookings. Existing bookings are not affected.
       responses:
         '204': { description: Archived }
         default: { $ref: '#/components/responses/Refused' }
   /api/resources/{id}/slots:
     get:
       tags: [Studio]
-      summary: List free times
+      summary: List available times
       security: []
       parameters:
         - { $ref: '#/components/parameters/ResourceId' }
-        - { name: from, in: query, description: 'A day or an instant, by default now', schema: { type: string } }
-        - { name: to, in: query, description: 'A day, which is included, or an instant', schema: { type: string } }
-        - { name: minutes, in: query, description: By default the shortest length, schema: { type: integer } }
+        - { name: from, in: query, description: 'A date or timestamp. Defaults to now.', schema: { type: string } }
+        - { name: to, in: query, description: 'A date (inclusive) or timestamp. Defaults to a week after `from`.', schema: { type: string } }
+        - { name: minutes, in: query, description: Defaults to the shortest length, schema: { type: integer } }
       responses:
         '200': { $ref: '#/components/responses/Slots' }
         default: { $ref: '#/components/responses/Refused' }
@@ -232,7 +260,7 @@ paths:
       tags: [Bookings]
       summary: Book a time
       parameters:
-        - { name: Idempotency-Key, in: header, description: A repeated request books once., schema: { type: string } }
+        - { name: Idempotency-Key, in: header, description: Repeating a request with the same key returns the same booking., schema: { type: string } }
       requestBody:
         content:
           application/json:
@@ -250,8 +278,8 @@ paths:
         - { name: status, in: query, schema: { $ref: '#/components/schemas/BookingStatus' } }
         - { name: resourceId, in: query, schema: { type: string, format: uuid } }
         - { name: memberId, in: query, schema: { type: string, format: uuid } }
-        - { name: from, in: query, description: Those that end later, schema: { type: string, format: date-time } }
-        - { name: to, in: query, description: Those that start earlier, schema: { type: string, format: date-time } }
+        - { name: from, in: query, description: Only bookings that end after this time, schema: { type: string, format: date-time } }
+        - { name: to, in: query, description: Only bookings that start before this time, schema: { type: string, format: date-time } }
         - { $ref: '#/components/parameters/Cursor' }
         - { $ref: '#/components/parameters/Limit' }
       responses:
@@ -260,16 +288,18 @@ paths:
   /api/bookings/{id}:
     get:
       tags: [Bookings]
-      summary: Read a booking
-      parameters: [{ $ref: '#/components/parameters/Id' }]
+      summary: Get a booking
+      parameters: [{ $ref: '#/components/parameters/Id' }, { $ref: '#/components/parameters/IfMatch' }]
       responses:
         '200': { $ref: '#/components/responses/Booking' }
+        '304': { description: The booking still has the `ETag` given in `If-None-Match`. }
         default: { $ref: '#/components/responses/Refused' }
   /api/bookings/{id}/reschedule:
     post:
       tags: [Bookings]
-      summary: Move a booking
-      parameters: [{ $ref: '#/components/parameters/Id' }]
+      summary: Reschedule a booking
+      description: Operators can change the end of a running booking by keeping its start.
+      parameters: [{ $ref: '#/components/parameters/Id' }, { $ref: '#/components/parameters/IfMatch' }]
       requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/Slot' } } } }
       responses:
         '200': { $ref: '#/components/responses/Booking' }
@@ -279,7 +309,7 @@ paths:
     post:
       tags: [Bookings]
       summary: Cancel a booking
-      parameters: [{ $ref: '#/components/parameters/Id' }]
+      parameters: [{ $ref: '#/components/parameters/Id' }, { $ref: '#/components/parameters/IfMatch' }]
       requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/Reason' } } } }
       responses:
         '200': { $ref: '#/components/responses/Booking' }
@@ -289,7 +319,7 @@ paths:
     post:
       tags: [Bookings]
       summary: Approve a booking (operators)
-      parameters: [{ $ref: '#/components/parameters/Id' }]
+      parameters: [{ $ref: '#/components/parameters/Id' }, { $ref: '#/components/parameters/IfMatch' }]
       responses:
         '200': { $ref: '#/components/responses/Booking' }
         '409': { $ref: '#/components/responses/Conflict' }
@@ -298,7 +328,7 @@ paths:
     post:
       tags: [Bookings]
       summary: Reject a booking (operators)
-      parameters: [{ $ref: '#/components/parameters/Id' }]
+      parameters: [{ $ref: '#/components/parameters/Id' }, { $ref: '#/components/parameters/IfMatch' }]
       requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/Reason' } } } }
       responses:
         '200': { $ref: '#/components/responses/Booking' }
@@ -307,7 +337,7 @@ paths:
   /api/bookings/{id}/mails:
     get:
       tags: [Bookings]
-      summary: List the mails about a booking
+      summary: List a booking's emails
       parameters: [{ $ref: '#/components/parameters/Id' }]
       responses:
         '200': { $ref: '#/components/responses/Mails' }
@@ -316,12 +346,13 @@ paths:
   /api/outbox:
     get:
       tags: [Outbox]
-      summary: List all mails, newest first (operators, viewers)
+      summary: List emails, newest first (operators, viewers)
       parameters:
         - { name: state, in: query, schema: { $ref: '#/components/schemas/MailState' } }
         - { name: kind, in: query, schema: { type: string } }
         - { name: recipient, in: query, schema: { type: string } }
         - { name: reference, in: query, schema: { type: string, format: uuid } }
+        - { name: referenceText, in: query, description: An application's own reference, schema: { type: string } }
         - { name: since, in: query, schema: { type: string, format: date-time } }
         - { $ref: '#/components/parameters/Cursor' }
         - { $ref: '#/components/parameters/Limit' }
@@ -331,7 +362,7 @@ paths:
   /api/outbox/stats:
     get:
       tags: [Outbox]
-      summary: Count the mails and check the relay (operators, viewers)
+      summary: Get queue counts and mail server status (operators, viewers)
       responses:
         '200': { $ref: '#/components/responses/Stats' }
         default: { $ref: '#/components/responses/Refused' }
@@ -345,24 +376,24 @@ paths:
   /api/outbox/resume:
     post:
       tags: [Outbox]
-      summary: Resume, and try an unreachable relay at once (operators)
+      summary: Resume sending and retry an unreachable mail server now (operators)
       responses:
         '200': { $ref: '#/components/responses/Stats' }
         default: { $ref: '#/components/responses/Refused' }
   /api/outbox/requeue:
     post:
       tags: [Outbox]
-      summary: Send dead mails again (operators)
+      summary: Requeue dead emails (operators)
       requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/DeadMails' } } } }
       responses:
         '200':
-          description: '`skipped` counts those that cannot be sent one by one either.'
+          description: '`skipped` counts emails that are expired, superseded or suppressed.'
           content: { application/json: { schema: { $ref: '#/components/schemas/Requeued' } } }
         default: { $ref: '#/components/responses/Refused' }
   /api/outbox/{id}:
     get:
       tags: [Outbox]
-      summary: Read what happened to a mail (operators, viewers)
+      summary: Get an email and its delivery attempts (operators, viewers)
       parameters: [{ $ref: '#/components/parameters/Id' }]
       responses:
         '200': { $ref: '#/components/responses/Mail' }
@@ -370,19 +401,19 @@ paths:
   /api/outbox/{id}/preview:
     get:
       tags: [Outbox]
-      summary: See a mail as it would leave now (operators, viewers)
+      summary: Preview a queued email (operators, viewers)
       parameters:
         - { $ref: '#/components/parameters/Id' }
         - { name: part, in: query, schema: { enum: [html, text, calendar, source], default: html } }
       responses:
         '200':
-          description: Its tokens are masked.
+          description: The email with its tokens masked
           content: { text/html: { schema: { type: string } }, text/plain: { schema: { type: string } } }
         default: { $ref: '#/components/responses/Refused' }
   /api/outbox/{id}/requeue:
     post:
       tags: [Outbox]
-      summary: Send a dead mail again (operators)
+      summary: Requeue a dead email (operators)
       parameters: [{ $ref: '#/components/parameters/Id' }]
       responses:
         '200': { $ref: '#/components/responses/Mail' }
@@ -391,7 +422,7 @@ paths:
   /api/outbox/{id}/discard:
     post:
       tags: [Outbox]
-      summary: Discard a mail that is not being sent (operators)
+      summary: Discard an email that is not being sent (operators)
       parameters: [{ $ref: '#/components/parameters/Id' }]
       responses:
         '200': { $ref: '#/components/responses/Mail' }
@@ -400,7 +431,7 @@ paths:
   /api/suppressions:
     get:
       tags: [Outbox]
-      summary: List addresses that do not exist, as relays said (operators, viewers)
+      summary: List suppressed addresses (operators, viewers)
       parameters: [{ $ref: '#/components/parameters/Cursor' }, { $ref: '#/components/parameters/Limit' }]
       responses:
         '200': { $ref: '#/components/responses/Suppressions' }
@@ -408,10 +439,351 @@ paths:
   /api/suppressions/{address}:
     delete:
       tags: [Outbox]
-      summary: Send mails to this address again (operators)
+      summary: Remove an address from the suppression list (operators)
       parameters: [{ name: address, in: path, required: true, schema: { type: string } }]
       responses:
-        '204': { description: Lifted }
+        '204': { description: Removed }
+        default: { $ref: '#/components/responses/Refused' }
+
+  /api/members/me/confirmation:
+    post:
+      tags: [Compatibility]
+      summary: Resend my confirmation email
+      responses:
+        '202': { description: The email is sent unless the address is already confirmed. }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/resources/{id}/availability:
+    get:
+      tags: [Compatibility]
+      summary: List the booked times of a resource
+      security: []
+      parameters:
+        - { $ref: '#/components/parameters/ResourceId' }
+        - { name: from, in: query, required: true, schema: { $ref: '#/components/schemas/Time' } }
+        - { name: to, in: query, required: true, description: At most 31 days later, schema: { $ref: '#/components/schemas/Time' } }
+      responses:
+        '200': { description: OK, content: { application/json: { schema: { $ref: '#/components/schemas/Availability' } } } }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/outbox/discard:
+    post:
+      tags: [Compatibility]
+      summary: Discard dead emails (operators)
+      requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/DeadMails' } } } }
+      responses:
+        '200': { description: OK, content: { application/json: { schema: { $ref: '#/components/schemas/Discarded' } } } }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/outbox/suppressions:
+    get:
+      tags: [Compatibility]
+      summary: Alias of `GET /api/suppressions`
+      parameters: [{ $ref: '#/components/parameters/Cursor' }, { $ref: '#/components/parameters/Limit' }]
+      responses:
+        '200': { $ref: '#/components/responses/Suppressions' }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/outbox/suppressions/{address}:
+    delete:
+      tags: [Compatibility]
+      summary: Alias of `DELETE /api/suppressions/{address}`
+      parameters: [{ name: address, in: path, required: true, schema: { type: string } }]
+      responses:
+        '204': { description: Removed }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/members/{id}/invite:
+    post:
+      tags: [Running a studio]
+      summary: Invite a member who has no password (operators, front desk)
+      parameters:
+        - { $ref: '#/components/parameters/Id' }
+      responses:
+        '202':
+          description: Queued
+        '409': { $ref: '#/components/responses/Conflict' }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/members/import:
+    post:
+      tags: [Running a studio]
+      summary: Import members (operators, front desk)
+      description: All or nothing, up to 50,000 rows and 10 MB. Errors name the line and column.
+      parameters:
+        - { name: dryRun, in: query, schema: { type: boolean } }
+        - { name: invite, in: query, schema: { type: boolean } }
+      requestBody:
+        content: { text/csv: { schema: { type: string } } }
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { $ref: '#/components/schemas/Imported' } } }
+        '409': { $ref: '#/components/responses/Conflict' }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/members/export:
+    get:
+      tags: [Running a studio]
+      summary: Export members (staff)
+      responses:
+        '200':
+          description: OK
+          content: { text/csv: { schema: { type: string } } }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/bookings/export:
+    get:
+      tags: [Running a studio]
+      summary: Export bookings (staff)
+      parameters:
+        - { name: from, in: query, schema: { $ref: '#/components/schemas/Time' } }
+        - { name: to, in: query, schema: { $ref: '#/components/schemas/Time' } }
+      responses:
+        '200':
+          description: OK
+          content: { text/csv: { schema: { type: string } } }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/staff:
+    get:
+      tags: [Running a studio]
+      summary: List staff (operators)
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { type: object, required: [items], properties: {
+            items: { type: array, items: { $ref: '#/components/schemas/Member' } } } } } }
+        default: { $ref: '#/components/responses/Refused' }
+    post:
+      tags: [Running a studio]
+      summary: Grant or remove a role (operators)
+      description: A new or unconfirmed address gets an invitation to choose a password.
+      requestBody:
+        content: { application/json: { schema: { $ref: '#/components/schemas/RoleAssignment' } } }
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { $ref: '#/components/schemas/Member' } } }
+        '409': { $ref: '#/components/responses/Conflict' }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/waitlist:
+    post:
+      tags: [Running a studio]
+      summary: Join the waitlist of a full time
+      description: Joining again returns the same entry.
+      requestBody:
+        content: { application/json: { schema: { $ref: '#/components/schemas/NewWaitlistEntry' } } }
+      responses:
+        '201':
+          description: Created
+          content: { application/json: { schema: { $ref: '#/components/schemas/WaitlistEntry' } } }
+        '409': { $ref: '#/components/responses/Conflict' }
+        default: { $ref: '#/components/responses/Refused' }
+    get:
+      tags: [Running a studio]
+      summary: List waitlist entries (members see their own)
+      parameters:
+        - { name: resourceId, in: query, schema: { $ref: '#/components/schemas/Id' } }
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { type: object, required: [items], properties: {
+            items: { type: array, items: { $ref: '#/components/schemas/WaitlistEntry' } } } } } }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/waitlist/{id}:
+    delete:
+      tags: [Running a studio]
+      summary: Leave a waitlist
+      parameters:
+        - { $ref: '#/components/parameters/Id' }
+      responses:
+        '204':
+          description: Done
+        default: { $ref: '#/components/responses/Refused' }
+  /api/bookings/{id}/accept:
+    post:
+      tags: [Running a studio]
+      summary: Accept a seat offered from the waitlist
+      description: Cancel the booking to decline.
+      parameters:
+        - { $ref: '#/components/parameters/Id' }
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { $ref: '#/components/schemas/Booking' } } }
+        '409': { $ref: '#/components/responses/Conflict' }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/series:
+    post:
+      tags: [Running a studio]
+      summary: Book the same time for 1 to 52 weeks
+      description: Answers 409 with `conflicts` if a date is unavailable and not skipped, or if all are.
+      requestBody:
+        content: { application/json: { schema: { $ref: '#/components/schemas/NewSeries' } } }
+      responses:
+        '201':
+          description: Created
+          content: { application/json: { schema: { $ref: '#/components/schemas/Series' } } }
+        '409': { $ref: '#/components/responses/Conflict' }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/bookings/{id}/cancel-following:
+    post:
+      tags: [Running a studio]
+      summary: Cancel this date of a series and all later ones
+      parameters:
+        - { $ref: '#/components/parameters/Id' }
+      requestBody:
+        content: { application/json: { schema: { $ref: '#/components/schemas/Reason' } } }
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { type: object, required: [items], properties: {
+            items: { type: array, items: { $ref: '#/components/schemas/Booking' } } } } } }
+        '409': { $ref: '#/components/responses/Conflict' }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/bookings/{id}/attendance:
+    put:
+      tags: [Running a studio]
+      summary: Record attendance (operators, front desk)
+      description: An empty object clears it.
+      parameters:
+        - { $ref: '#/components/parameters/Id' }
+      requestBody:
+        content: { application/json: { schema: { $ref: '#/components/schemas/AttendanceMark' } } }
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { $ref: '#/components/schemas/Booking' } } }
+        '409': { $ref: '#/components/responses/Conflict' }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/bookings/{id}/waive:
+    post:
+      tags: [Running a studio]
+      summary: Excuse a no-show or late cancellation (operators, front desk)
+      description: Returns the visit to its pass. This cannot be undone.
+      parameters:
+        - { $ref: '#/components/parameters/Id' }
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { $ref: '#/components/schemas/Booking' } } }
+        '409': { $ref: '#/components/responses/Conflict' }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/members/{id}/passes:
+    get:
+      tags: [Running a studio]
+      summary: List passes (staff, or that member)
+      parameters:
+        - { $ref: '#/components/parameters/Id' }
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { type: object, required: [items], properties: {
+            items: { type: array, items: { $ref: '#/components/schemas/Pass' } } } } } }
+        default: { $ref: '#/components/responses/Refused' }
+    post:
+      tags: [Running a studio]
+      summary: Issue a pass (operators, front desk)
+      description: Both dates are inclusive. Without resourceIds it covers all resources. Supports Idempotency-Key.
+      parameters:
+        - { $ref: '#/components/parameters/Id' }
+      requestBody:
+        content: { application/json: { schema: { $ref: '#/components/schemas/NewPass' } } }
+      responses:
+        '201':
+          description: Created
+          content: { application/json: { schema: { $ref: '#/components/schemas/Pass' } } }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/members/{id}/passes/{passId}:
+    delete:
+      tags: [Running a studio]
+      summary: Revoke a pass (operators, front desk)
+      parameters:
+        - { $ref: '#/components/parameters/Id' }
+        - { name: passId, in: path, required: true, schema: { type: string } }
+      responses:
+        '204':
+          description: Done
+        default: { $ref: '#/components/responses/Refused' }
+  /api/timetable:
+    get:
+      tags: [Running a studio]
+      summary: List seven days of classes
+      security: []
+      parameters:
+        - { name: from, in: query, schema: { type: string, format: date } }
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { type: object, required: [items], properties: {
+            items: { type: array, items: { $ref: '#/components/schemas/Lesson' } } } } } }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/resources/{id}/substitute:
+    put:
+      tags: [Running a studio]
+      summary: Set the teacher of one date (operators, front desk)
+      description: Omit the teacher to restore the regular one.
+      parameters:
+        - { $ref: '#/components/parameters/Id' }
+      requestBody:
+        content: { application/json: { schema: { $ref: '#/components/schemas/Substitute' } } }
+      responses:
+        '204':
+          description: Done
+        '409': { $ref: '#/components/responses/Conflict' }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/notifications:
+    get:
+      tags: [Running a studio]
+      summary: Get your notification topics (staff)
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { $ref: '#/components/schemas/Topics' } } }
+        default: { $ref: '#/components/responses/Refused' }
+    put:
+      tags: [Running a studio]
+      summary: Set your notification topics (staff)
+      requestBody:
+        content: { application/json: { schema: { $ref: '#/components/schemas/Topics' } } }
+      responses:
+        '204':
+          description: Done
+        default: { $ref: '#/components/responses/Refused' }
+  /api/feeds:
+    get:
+      tags: [Running a studio]
+      summary: List your calendar feeds
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { type: object, required: [items], properties: {
+            items: { type: array, items: { $ref: '#/components/schemas/Feed' } } } } } }
+        default: { $ref: '#/components/responses/Refused' }
+    post:
+      tags: [Running a studio]
+      summary: Create a calendar feed
+      description: The URL is returned only once and replaces your previous one. Teacher and studio feeds are for staff.
+      requestBody:
+        content: { application/json: { schema: { $ref: '#/components/schemas/NewFeed' } } }
+      responses:
+        '201':
+          description: Created
+          content: { application/json: { schema: { $ref: '#/components/schemas/Feed' } } }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/feeds/{id}:
+    delete:
+      tags: [Running a studio]
+      summary: Revoke a calendar feed
+      parameters:
+        - { $ref: '#/components/parameters/Id' }
+      responses:
+        '204':
+          description: Done
+        default: { $ref: '#/components/responses/Refused' }
+  /api/reports/{month}:
+    get:
+      tags: [Running a studio]
+      summary: Get the figures of a month, such as 2027-03 (staff)
+      description: Occupancy is a percentage.
+      parameters:
+        - { name: month, in: path, required: true, schema: { type: string } }
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { $ref: '#/components/schemas/MonthlyReport' } } }
         default: { $ref: '#/components/responses/Refused' }
 
 components:
@@ -422,7 +794,8 @@ components:
     Id: { name: id, in: path, required: true, schema: { type: string, format: uuid } }
     ResourceId:
       { name: id, in: path, required: true, schema: { type: string }, example: 00000000-0000-4000-8000-000000000001 }
-    Cursor: { name: cursor, in: query, description: The `next` of the answer before, schema: { type: string } }
+    IfMatch: { name: If-Match, in: header, description: The `ETag` that the booking must still have, schema: { type: string } }
+    Cursor: { name: cursor, in: query, description: The `next` value from the previous page, schema: { type: string } }
     Limit: { name: limit, in: query, schema: { type: integer, minimum: 1, maximum: 200, default: 50 } }
 
   responses:
@@ -433,7 +806,7 @@ components:
     Mail: { description: OK, content: { application/json: { schema: { $ref: '#/components/schemas/Mail' } } } }
     Stats: { description: OK, content: { application/json: { schema: { $ref: '#/components/schemas/Stats' } } } }
     Members:
-      description: By address
+      description: Sorted by email address
       content: { application/json: { schema: { type: object, required: [items, next], properties: {
         next: { $ref: '#/components/schemas/Next' },
         items: { type: array, items: { $ref: '#/components/schemas/Member' } } } } } }
@@ -443,11 +816,11 @@ components:
         next: { $ref: '#/components/schemas/Next' },
         items: { type: array, items: { $ref: '#/components/schemas/Resource' } } } } } }
     Slots:
-      description: By start
+      description: Sorted by start time
       content: { application/json: { schema: { type: object, required: [items], properties: {
         items: { type: array, items: { $ref: '#/components/schemas/Slot' } } } } } }
     Bookings:
-      description: By start
+      description: Sorted by start time
       content: { application/json: { schema: { type: object, required: [items, next], properties: {
         next: { $ref: '#/components/schemas/Next' },
         items: { type: array, items: { $ref: '#/components/schemas/Booking' } } } } } }
@@ -461,22 +834,23 @@ components:
         next: { $ref: '#/components/schemas/Next' },
         items: { type: array, items: { $ref: '#/components/schemas/Mail' } } } } } }
     Suppressions:
-      description: By address
+      description: Sorted by email address
       content: { application/json: { schema: { type: object, required: [items, next], properties: {
         next: { $ref: '#/components/schemas/Next' },
         items: { type: array, items: { $ref: '#/components/schemas/Suppression' } } } } } }
     Conflict:
-      description: It cannot be done as things are; `type` says why.
+      description: The request conflicts with the current state. See `type` for the reason.
       content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
     Refused:
-      description: '400 something is wrong or missing, 401 no session, 403 not allowed, 404 not there, 413 too large,
-        415 not JSON, 429 too often, 503 our fault. The last two say in `Retry-After` how many seconds to wait.'
+      description: '400 invalid request, 401 not signed in, 403 forbidden, 404 not found, 412 precondition failed,
+        413 too large, 415 not JSON, 429 rate limited, 500 internal error, 503 temporarily unavailable. 429 and 503
+        include `Retry-After`. After 500 or 503, a write may or may not have been saved.'
       content:
         application/problem+json:
           schema:
             allOf:
               - $ref: '#/components/schemas/Problem'
-              - properties: { status: { enum: [400, 401, 403, 404, 413, 415, 429, 503] } }
+              - properties: { status: { enum: [400, 401, 403, 404, 412, 413, 415, 429, 500, 503] } }
 
   schemas:
     Problem:
@@ -486,21 +860,23 @@ components:
         type:
           type: string
           description: |
-            `urn:bookpost:problem:` and a code: invalid-request, unauthenticated, forbidden, email-unconfirmed,
-            not-found, method-not-allowed, payload-too-large, unsupported-media-type, too-many-requests, unavailable;
-            with 409 email-taken, slot-taken, outside-hours, off-grid, too-soon, too-far-ahead, too-many-bookings,
-            wrong-state, idempotency-conflict, suppressed.
+            `urn:bookpost:problem:` followed by a code: invalid-request, unauthenticated, forbidden, email-unconfirmed,
+            not-found, method-not-allowed, payload-too-large, unsupported-media-type, too-many-requests, unavailable,
+            internal-error, precondition-failed.
+            Status 409 uses email-taken, slot-taken, outside-hours, off-grid, too-soon, too-far-ahead, too-many-bookings,
+            wrong-state, idempotency-conflict, suppressed, pass-required, already-booked.
         title: { type: string }
         status: { type: integer }
-        detail: { type: string, description: For people }
+        detail: { type: string, description: A human-readable explanation }
         errors:
           type: array
           items: { type: object, properties: { field: { type: string }, message: { type: string } } }
         alternatives:
           type: array
           items: { $ref: '#/components/schemas/Slot' }
-          description: Free times in place of one that cannot be had, nearest first
-    Next: { type: [string, 'null'], description: The `cursor` of the next call; null at the end }
+          description: Up to five available times, nearest first
+        conflicts: { type: array, items: { $ref: '#/components/schemas/SeriesConflict' } }
+    Next: { type: [string, 'null'], description: The `cursor` for the next page; null on the last page }
     Id: { type: string, format: uuid }
     Time: { type: string, format: date-time }
     Email: { type: string, examples: [minji@mail.example] }
@@ -510,12 +886,12 @@ components:
     Text: { type: object, properties: { en: { type: string }, ko: { type: string } } }
     SignUp:
       type: object
-      required: [email, name]
+      required: [name]
       properties:
         email: { $ref: '#/components/schemas/Email' }
         name: { type: string, maxLength: 100 }
         password: { $ref: '#/components/schemas/NewPassword' }
-        phone: { type: string, maxLength: 100, description: Only the studio sees it. }
+        phone: { type: string, maxLength: 100, description: Visible to staff only }
         locale: { $ref: '#/components/schemas/Locale' }
         timeZone: { $ref: '#/components/schemas/TimeZone' }
     Credentials:
@@ -528,6 +904,17 @@ components:
       type: object
       required: [password, newPassword]
       properties: { password: { type: string }, newPassword: { $ref: '#/components/schemas/NewPassword' } }
+    Confirmation:
+      type: object
+      required: [token]
+      properties:
+        token: { type: string }
+        password: { $ref: '#/components/schemas/NewPassword' }
+        currentPassword: { type: string, description: Required to confirm an address change without the member's session }
+    Override:
+      type: boolean
+      writeOnly: true
+      description: Operators only. Ignores the notice period and horizon, and allows a time that has already started.
     MailedToken:
       type: object
       required: [token]
@@ -556,7 +943,7 @@ components:
         phone: { type: string, description: For operators and viewers }
         locale: { $ref: '#/components/schemas/Locale' }
         timeZone: { $ref: '#/components/schemas/TimeZone' }
-        role: { type: string, enum: [member, viewer, operator] }
+        role: { type: string, enum: [member, viewer, operator, front_desk] }
         emailConfirmed: { type: boolean }
         reminders: { type: boolean }
     Studio:
@@ -571,7 +958,7 @@ components:
         closures: { $ref: '#/components/schemas/Closures' }
     Closures:
       type: array
-      description: Days or times without openings, on the clocks of the venue
+      description: Closed dates or date-times in local time. Beyond 100 entries, those that have ended are dropped.
       items:
         type: object
         required: [from, to]
@@ -586,26 +973,29 @@ components:
         descriptions: { $ref: '#/components/schemas/Text' }
         locations: { $ref: '#/components/schemas/Text' }
         timeZone: { $ref: '#/components/schemas/TimeZone' }
-        capacity: { type: integer, description: Bookings at the same time }
+        capacity: { type: integer, description: Maximum number of overlapping bookings }
         approval: { type: string, enum: [automatic, manual] }
         holdTime: { type: string, format: duration, description: How long a booking waits for approval }
-        reminderLead: { type: string, format: duration, description: How long before the start; PT0S for none }
+        reminderLead: { type: string, format: duration, description: How long before the start to send a reminder; PT0S disables it }
         archived: { type: boolean }
         hours:
           description: |
-            By day. A day that is left out or empty is closed; without hours it is always open.
-            `9am-6pm` and the like are read too, and answered in the form of the example.
+            Opening hours by weekday. An omitted or empty day is closed. Without `hours` the resource is always open.
+            Formats such as `9am-6pm` are accepted and normalised to 24-hour times.
           type: object
           additionalProperties: { type: string }
           examples: [{ mon: '07:00-13:00, 14:00-22:00', fri: '22:00-02:00' }]
         closures: { $ref: '#/components/schemas/Closures' }
-        lengths: { type: array, items: { type: integer }, description: In minutes; none means any }
-        everyMinutes: { type: integer, description: 'Between starts, counted from each opening' }
-        breakMinutes: { type: integer, description: After each booking }
-        noticeHours: { type: integer, description: 'How long before the start it is too late to book, but for operators' }
-        horizonDays: { type: integer, description: How long before the start it is too early to book }
-        freeCancelHours: { type: integer, description: 'Shown, not enforced' }
-        maxPerMember: { type: integer, description: Bookings ahead; 0 means any number }
+        lengths: { type: array, items: { type: integer }, description: Allowed lengths in minutes; empty allows any length }
+        everyMinutes: { type: integer, description: 'Interval between start times, counted from each opening time' }
+        breakMinutes: { type: integer, description: Buffer after each booking }
+        noticeHours: { type: integer, description: 'Minimum notice. Does not apply to operators.' }
+        horizonDays: { type: integer, description: How far in advance bookings can be made }
+        freeCancelHours: { type: integer, description: 'Free cancellation deadline. Later cancellations are recorded as late.' }
+        maxPerMember: { type: integer, description: Maximum upcoming bookings per member; 0 means no limit }
+        requiresPass: { type: boolean }
+        teacher: { type: string }
+        room: { type: string }
     Resource: { $ref: '#/components/schemas/ResourceForm', required: [id, name, timeZone, capacity, approval, lengths] }
     Slot:
       type: object
@@ -613,7 +1003,8 @@ components:
       properties:
         start: { $ref: '#/components/schemas/Time' }
         end: { $ref: '#/components/schemas/Time' }
-        free: { type: integer, readOnly: true, description: How many can be booked at this time }
+        override: { $ref: '#/components/schemas/Override' }
+        free: { type: integer, readOnly: true, description: Remaining capacity }
     BookingStatus: { type: string, enum: [PENDING, CONFIRMED, FAILED, CANCELLED] }
     Booking:
       type: object
@@ -622,19 +1013,30 @@ components:
         id: { $ref: '#/components/schemas/Id', readOnly: true }
         resourceId: { $ref: '#/components/schemas/Id' }
         memberId: { $ref: '#/components/schemas/Id', description: Operators can book for others. }
+        override: { $ref: '#/components/schemas/Override' }
         note: { type: string, maxLength: 2000 }
-        title: { type: string, writeOnly: true, deprecated: true, description: The same as `note` }
+        title: { type: string, deprecated: true, description: Alias of `note` }
+        unit: { type: integer, readOnly: true, deprecated: true, description: Internal seat number; can change at any time }
         start: { $ref: '#/components/schemas/Time' }
         end: { $ref: '#/components/schemas/Time' }
         status: { $ref: '#/components/schemas/BookingStatus', readOnly: true }
         failure: { type: string, enum: [REJECTED, HOLD_EXPIRED], readOnly: true }
         cancelledBy: { type: string, enum: [MEMBER, OPERATOR], readOnly: true }
         reason: { type: string, readOnly: true }
-        holdUntil: { $ref: '#/components/schemas/Time', readOnly: true, description: The end of waiting for approval }
-        revision: { type: integer, readOnly: true, description: Counts the changes }
-        statusFixedAt: { $ref: '#/components/schemas/Time', readOnly: true, description: The last change }
+        holdUntil: { $ref: '#/components/schemas/Time', readOnly: true, description: When a pending booking expires }
+        revision: { type: integer, readOnly: true, description: Increases with every change }
+        statusFixedAt: { $ref: '#/components/schemas/Time', readOnly: true, description: When the status or time last changed }
         createdAt: { $ref: '#/components/schemas/Time', readOnly: true }
-    Reason: { type: object, properties: { reason: { type: string, maxLength: 500 } } }
+        seriesId: { $ref: '#/components/schemas/Id' }
+        passId: { $ref: '#/components/schemas/Id' }
+        offered: { type: boolean }
+        attendance: { type: string, enum: [PRESENT, NO_SHOW] }
+        movedLate: { type: boolean }
+        cancelledLate: { type: boolean }
+        waived: { type: boolean }
+    Reason: { type: object, properties: {
+      memberAsked: { type: boolean, description: Staff cancel for the member and the deadline applies },
+      reason: { type: string, maxLength: 500 } } }
     MailState: { type: string, enum: [PENDING, SENDING, PUBLISHED, DEAD, SENT, WITHDRAWN, EXPIRED, DISCARDED] }
     MailReason:
       type: string
@@ -645,18 +1047,30 @@ components:
       properties:
         id: { $ref: '#/components/schemas/Id' }
         kind: { type: string, examples: [booking-confirmed] }
-        reference: { $ref: '#/components/schemas/Id', description: The booking or member that it is about }
+        reference: { $ref: '#/components/schemas/Id', description: The booking or member that the email is about }
         state: { $ref: '#/components/schemas/MailState' }
         attempts: { type: integer }
         enqueuedAt: { $ref: '#/components/schemas/Time' }
+        dueAt: { $ref: '#/components/schemas/Time' }
         nextAttemptAt: { $ref: '#/components/schemas/Time' }
         finishedAt: { $ref: '#/components/schemas/Time' }
-        recipient: { type: string, description: 'This and all that follows: for operators and viewers' }
+        bounce:
+          type: object
+          description: A report that came back after the mail server accepted the email. The state stays SENT.
+          required: [type, at]
+          properties:
+            type: { enum: [hard, soft, complaint] }
+            status: { type: string, examples: [5.1.1] }
+            at: { $ref: '#/components/schemas/Time' }
+        recipient: { type: string, description: 'This and the following fields are visible to staff only' }
         locale: { $ref: '#/components/schemas/Locale' }
-        group: { type: string, description: Its mails leave one after another. }
-        uncertain: { type: boolean, description: It may have been delivered twice. }
+        referenceText: { type: string, description: The reference that an application gave when it enqueued the email }
+        group: { type: string, description: Emails in the same group are sent in order. }
+        uncertain: { type: boolean, description: The email may have been delivered more than once. }
         reasonCode: { $ref: '#/components/schemas/MailReason' }
         lastError: { type: string }
+        attemptCount: { type: integer, deprecated: true, description: Alias of `attempts`; not included in lists }
+        payload: { description: Template data of an unfinished email with tokens masked; not included in lists }
         lastReplyCode: { type: integer }
         reply: { type: string }
         log:
@@ -671,9 +1085,24 @@ components:
       properties:
         all: { type: boolean }
         kind: { type: string }
-        reasonCode: { $ref: '#/components/schemas/MailReason' }
+        reasonCode: { anyOf: [{ $ref: '#/components/schemas/MailReason' }, { enum: [refused, attempts, lost, unsendable] }] }
         deadBefore: { $ref: '#/components/schemas/Time' }
-        dryRun: { type: boolean, description: Only count }
+        dryRun: { type: boolean, description: Count matches without changing anything }
+        limit: { type: integer, minimum: 1, description: Act on at most this many; oldest first }
+    Discarded: { type: object, properties: { matched: { type: integer }, discarded: { type: integer } } }
+    Availability:
+      type: object
+      properties:
+        capacity: { type: integer }
+        taken:
+          type: array
+          description: Each period includes the break after the booking.
+          items:
+            type: object
+            properties:
+              unit: { type: integer }
+              start: { $ref: '#/components/schemas/Time' }
+              end: { $ref: '#/components/schemas/Time' }
     Requeued:
       type: object
       properties: { matched: { type: integer }, requeued: { type: integer }, skipped: { type: integer } }
@@ -681,23 +1110,178 @@ components:
       type: object
       properties:
         pending: { type: integer }
-        due: { type: integer, description: 'Pending, and could leave now' }
+        due: { type: integer, description: 'Pending and ready to send' }
         sending: { type: integer }
         published: { type: integer, description: Waiting in Kafka }
         dead: { type: integer }
         oldestDueSeconds: { type: integer }
         paused: { type: boolean }
+        pausedSince: { $ref: '#/components/schemas/Time' }
         relay:
           type: object
           properties:
             state:
               type: string
-              enum: [UNKNOWN, REACHABLE, REJECTING, SENDER_REFUSED, PASSWORD_REFUSED, NOT_ENCRYPTED, UNREACHABLE]
+              enum: [UNKNOWN, REACHABLE, REJECTING, SENDER_REFUSED, PASSWORD_REFUSED, NOT_ENCRYPTED, UNREACHABLE,
+                     THROTTLED, QUOTA_EXCEEDED, KAFKA_UNAVAILABLE, KEY_MISSING]
             since: { type: [string, 'null'], format: date-time }
             lastError: { type: [string, 'null'] }
     Suppression:
       type: object
       properties:
         address: { type: string }
-        reply: { type: string, description: What the relay said }
+        reply: { type: string, description: The reply from the mail server }
+        mailId: { $ref: '#/components/schemas/Id' }
         suppressedAt: { $ref: '#/components/schemas/Time' }
+        since: { $ref: '#/components/schemas/Time', deprecated: true, description: Alias of `suppressedAt` }
+    MemberChanges:
+      type: object
+      properties:
+        name: { type: string }
+        email: { type: string }
+        phone: { type: string }
+        locale: { $ref: '#/components/schemas/Locale' }
+    Imported:
+      type: object
+      required: [created, updated, unchanged]
+      properties:
+        created: { type: integer }
+        updated: { type: integer }
+        unchanged: { type: integer }
+    RoleAssignment:
+      type: object
+      required: [email, role]
+      properties:
+        email: { $ref: '#/components/schemas/Email' }
+        name: { type: string }
+        role: { type: string, enum: [member, front_desk, viewer, operator] }
+    NewWaitlistEntry:
+      type: object
+      required: [resourceId, start, end]
+      properties:
+        resourceId: { $ref: '#/components/schemas/Id' }
+        start: { $ref: '#/components/schemas/Time' }
+        end: { $ref: '#/components/schemas/Time' }
+        memberId: { $ref: '#/components/schemas/Id' }
+        note: { type: string }
+    WaitlistEntry:
+      type: object
+      required: [id, position, resourceId, memberId, start, end]
+      properties:
+        id: { $ref: '#/components/schemas/Id' }
+        position: { type: integer }
+        resourceId: { $ref: '#/components/schemas/Id' }
+        memberId: { $ref: '#/components/schemas/Id' }
+        start: { $ref: '#/components/schemas/Time' }
+        end: { $ref: '#/components/schemas/Time' }
+    NewSeries:
+      type: object
+      required: [resourceId, start, end, weeks]
+      properties:
+        resourceId: { $ref: '#/components/schemas/Id' }
+        start: { $ref: '#/components/schemas/Time' }
+        end: { $ref: '#/components/schemas/Time' }
+        weeks: { type: integer }
+        skipConflicts: { type: boolean }
+        memberId: { $ref: '#/components/schemas/Id' }
+        override: { type: boolean }
+    SeriesConflict:
+      type: object
+      required: [date, start, end, code]
+      properties:
+        date: { type: string, format: date }
+        start: { $ref: '#/components/schemas/Time' }
+        end: { $ref: '#/components/schemas/Time' }
+        code: { type: string }
+    Series:
+      type: object
+      required: [id, bookings, skipped]
+      properties:
+        id: { $ref: '#/components/schemas/Id' }
+        bookings: { type: array, items: { $ref: '#/components/schemas/Booking' } }
+        skipped: { type: array, items: { $ref: '#/components/schemas/SeriesConflict' } }
+    AttendanceMark:
+      type: object
+      properties:
+        attendance: { type: string, enum: [PRESENT, NO_SHOW] }
+    NewPass:
+      type: object
+      required: [visits]
+      properties:
+        visits: { type: integer }
+        validFrom: { type: string, format: date }
+        validUntil: { type: string, format: date }
+        resourceIds: { type: array, items: { $ref: '#/components/schemas/Id' } }
+    Pass:
+      type: object
+      required: [id, memberId, remaining, visits]
+      properties:
+        id: { $ref: '#/components/schemas/Id' }
+        memberId: { $ref: '#/components/schemas/Id' }
+        remaining: { type: integer }
+        visits: { type: integer }
+        validFrom: { type: string, format: date }
+        validUntil: { type: string, format: date }
+        resourceIds: { type: array, items: { $ref: '#/components/schemas/Id' } }
+        revoked: { type: boolean }
+    Lesson:
+      type: object
+      required: [resourceId, start, end, free, waiting, bookable]
+      properties:
+        resourceId: { $ref: '#/components/schemas/Id' }
+        start: { $ref: '#/components/schemas/Time' }
+        end: { $ref: '#/components/schemas/Time' }
+        teacher: { type: string }
+        room: { type: string }
+        free: { type: integer }
+        waiting: { type: integer }
+        bookable: { type: boolean }
+    Substitute:
+      type: object
+      required: [start, end]
+      properties:
+        start: { $ref: '#/components/schemas/Time' }
+        end: { $ref: '#/components/schemas/Time' }
+        teacher: { type: string }
+    Topics:
+      type: object
+      properties:
+        topics: { type: array, items: { type: string, enum: [BOOKINGS, LATE_CANCELLATIONS, APPROVAL_REQUESTS] } }
+    NewFeed:
+      type: object
+      properties:
+        scope: { type: string, enum: [MEMBER, TEACHER, STUDIO] }
+        teacher: { type: string }
+    Feed:
+      type: object
+      required: [id]
+      properties:
+        id: { $ref: '#/components/schemas/Id' }
+        scope: { type: string, enum: [MEMBER, TEACHER, STUDIO] }
+        teacher: { type: string }
+        url: { type: string }
+    Figures:
+      type: object
+      properties:
+        bookings: { type: integer }
+        occupancy: { type: integer }
+        noShows: { type: integer }
+        lateCancellations: { type: integer }
+    ResourceFigures:
+      type: object
+      properties:
+        resourceId: { $ref: '#/components/schemas/Id' }
+        name: { type: string }
+        figures: { $ref: '#/components/schemas/Figures' }
+    DayFigures:
+      type: object
+      properties:
+        date: { type: string, format: date }
+        bookings: { type: integer }
+        noShows: { type: integer }
+    MonthlyReport:
+      type: object
+      properties:
+        total: { $ref: '#/components/schemas/Figures' }
+        resources: { type: array, items: { $ref: '#/components/schemas/ResourceFigures' } }
+        days: { type: array, items: { $ref: '#/components/schemas/DayFigures' } }

@@ -1,13 +1,21 @@
 package dev.bookpost.tests.compatibility;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.bookpost.bootstrap.Main;
 import dev.bookpost.tests.install.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import dev.bookpost.bootstrap.Settings;
+import java.security.GeneralSecurityException;
+import java.security.KeyPairGenerator;
+import java.security.KeyStore;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.Objects;
+import java.util.stream.Stream;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -26,13 +34,15 @@ class CommandsTest {
 
     @Test
     void released_settings_are_still_read_from_the_environment(@TempDir Path directory) throws Exception {
-        List<String> settings = Released.lines("settings.txt");
-        Map<String, String> environment = settings.stream()
+        Map<String, String> environment = Released.lines("settings.txt").stream()
                 .map(line -> line.split("=", 2))
                 .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
         Files.createFile(directory.resolve("empty.properties"));
+        Files.writeString(directory.resolve("ca.pem"), pem("CERTIFICATE", anyCertificate()));
+        byte[] key = KeyPairGenerator.getInstance("Ed25519").generateKeyPair().getPrivate().getEncoded();
+        Files.writeString(directory.resolve("dkim.pem"), pem("PRIVATE KEY", key));
 
-        String output = new Shell(directory, environment)
+        List<String> printed = new Shell(directory, environment)
                 .run(
                         System.getProperty("java.home") + "/bin/java",
                         "-XX:TieredStopAtLevel=1",
@@ -40,12 +50,58 @@ class CommandsTest {
                         System.getProperty("java.class.path"),
                         Main.class.getName(),
                         "config")
-                .expect(0);
+                .expect(0)
+                .lines()
+                .filter(line -> line.matches("BOOKPOST_\\w+=.*"))
+                .toList();
 
-        assertThat(output.lines())
-                .containsAll(settings.stream()
-                        .map(line -> line.replaceFirst("_PASSWORD=.*", "_PASSWORD=***"))
+        List<String> secrets = printed.stream()
+                .filter(line -> line.endsWith("=***"))
+                .map(line -> line.replace("=***", ""))
+                .toList();
+        Released.assertKept("secret-settings.txt", secrets);
+        Released.assertKept(
+                "settings.txt",
+                Stream.concat(
+                                printed.stream().filter(line -> !line.endsWith("=***")),
+                                secrets.stream().map(name -> name + "=" + environment.get(name)))
                         .toList());
+    }
+
+    private static byte[] anyCertificate() throws GeneralSecurityException {
+        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        trust.init((KeyStore) null);
+        return ((X509TrustManager) trust.getTrustManagers()[0]).getAcceptedIssuers()[0].getEncoded();
+    }
+
+    private static String pem(String label, byte[] content) {
+        return "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n"
+                .formatted(label, Base64.getMimeEncoder().encodeToString(content));
+    }
+
+    @Test
+    void released_settings_and_flags_keep_their_defaults() throws IOException {
+        Stream<String> settings = CommandSpec.forAnnotatedObject(new Settings()).options().stream()
+                .map(option -> option.longestName() + "=" + text(option.getValue()));
+        Released.assertKept(
+                "service-defaults.txt",
+                Stream.concat(settings, flagDefaults("bookpost", new CommandLine(Main.class).getCommandSpec()))
+                        .toList());
+    }
+
+    private static String text(Object value) {
+        return value instanceof Collection<?> items
+                ? items.stream().map(String::valueOf).collect(Collectors.joining(","))
+                : Objects.toString(value, "");
+    }
+
+    private static Stream<String> flagDefaults(String name, CommandSpec command) {
+        return Stream.concat(
+                command.options().stream()
+                        .filter(option -> option.defaultValue() != null && !option.inherited())
+                        .map(option -> name + " " + option.longestName() + "=" + option.defaultValue()),
+                command.subcommands().entrySet().stream()
+                        .flatMap(entry -> flagDefaults(name + " " + entry.getKey(), entry.getValue().getCommandSpec())));
     }
 
     private static List<String> describe(String name, CommandSpec command) {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.bookpost.db.schema.Scripts;
+import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -15,23 +17,20 @@ import org.yaml.snakeyaml.Yaml;
 /** Compares the OpenAPI file with the released one. The API tests check real responses against the current file. */
 class JsonFieldsTest {
 
-    private static final Contract RELEASED = new Contract("/released/openapi.yaml");
-    private static final Contract CURRENT = new Contract("/dev/bookpost/http/openapi.yaml");
+    private static final String CURRENT = Scripts.read("dev/bookpost/http/openapi.yaml");
 
     @Test
-    void released_parameters_and_fields_keep_their_names_types_and_values() {
-        assertThat(RELEASED.offers)
-                .contains("post /api/sessions 201.member.email type string")
-                .filteredOn(offer -> !CURRENT.offers.contains(offer))
-                .as("removed or changed")
-                .isEmpty();
+    void released_parameters_and_fields_keep_their_names_types_and_values() throws IOException {
+        assertThat(new Contract(CURRENT).offers).contains("post /api/sessions 201.member.email type string");
+        Released.assertKept("openapi.yaml", CURRENT, yaml -> new Contract(yaml).offers);
     }
 
     @Test
     void released_requests_need_nothing_new() {
-        assertThat(CURRENT.demands)
+        Contract released = new Contract(Scripts.read("released/openapi.yaml"));
+        assertThat(new Contract(CURRENT).demands)
                 .contains(new Demand("post /api/members request", "name"))
-                .filteredOn(demand -> RELEASED.offers.contains(demand.place()) && !RELEASED.demands.contains(demand))
+                .filteredOn(demand -> released.offers.contains(demand.place()) && !released.demands.contains(demand))
                 .as("newly required")
                 .isEmpty();
     }
@@ -44,8 +43,8 @@ class JsonFieldsTest {
         final Set<Demand> demands = new HashSet<>();
         private final JsonNode file;
 
-        Contract(String resource) {
-            file = new JsonMapper().valueToTree(new Yaml().load(getClass().getResourceAsStream(resource)));
+        Contract(String yaml) {
+            file = new JsonMapper().valueToTree(new Yaml().load(yaml));
             for (var path : file.path("paths").properties()) {
                 for (var method : path.getValue().properties()) {
                     if (method.getValue().has("responses")) {

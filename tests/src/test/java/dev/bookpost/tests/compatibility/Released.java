@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /** The recorded interface of the last release. Entries may be added to it, but never removed. */
 final class Released {
@@ -21,11 +22,20 @@ final class Released {
         return Files.readAllLines(DIRECTORY.resolve(file));
     }
 
-    /** Also writes the current entries to {@code target/released}, from where a release copies them. */
+    /** Checks a file that has one entry on each line. */
     static void assertKept(String file, Collection<String> current) throws IOException {
-        Set<String> entries = new TreeSet<>(current);
-        Files.write(Files.createDirectories(Path.of("target/released")).resolve(file), entries);
-        assertThat(lines(file))
+        assertKept(
+                file,
+                String.join("\n", new TreeSet<>(current)) + "\n",
+                text -> text.lines().toList());
+    }
+
+    /** Also writes the current text to {@code target/released}, from where a release copies it. */
+    static void assertKept(String file, String current, Function<String, Collection<String>> toEntries)
+            throws IOException {
+        Files.writeString(Files.createDirectories(Path.of("target/released")).resolve(file), current);
+        Set<String> entries = Set.copyOf(toEntries.apply(current));
+        assertThat(toEntries.apply(Files.readString(DIRECTORY.resolve(file))))
                 .isNotEmpty()
                 .filteredOn(entry -> !entries.contains(entry))
                 .as("entries of released/%s that were removed or changed", file)

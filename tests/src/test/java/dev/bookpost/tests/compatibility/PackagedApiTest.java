@@ -1,0 +1,71 @@
+package dev.bookpost.tests.compatibility;
+
+import java.io.IOException;
+import java.io.Reader;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Properties;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A class can exist in its module and still be missing from the jar that applications get. It needs the package phase. */
+@Tag("slow")
+class PackagedApiTest {
+
+    @ParameterizedTest
+    @ValueSource(strings = {"outbox", "spring-boot-starter", "testkit"})
+    void released_signatures_are_still_in_the_jar(String module) throws IOException {
+        try (ZipFile jar = new ZipFile(jarOf(module).toFile());
+                PackagedClasses loader = new PackagedClasses(jarOf(module), jarOf("outbox"))) {
+            JavaApi api = new JavaApi(jar.stream()
+                    .map(ZipEntry::getName)
+                    .filter(name -> name.matches("dev/bookpost/.*\\.class") && !name.matches(".*/(shaded|generated)/.*"))
+                    .map(loader::loadFile));
+            List<String> entries = api.entries().stream()
+                    .filter(entry -> !entry.contains("shaded."))
+                    .toList();
+            Released.assertKept("packaged-" + module + ".txt", entries);
+        }
+    }
+
+    /** Asks the last build for the name, because jars of other versions may be left in the directory. */
+    private static Path jarOf(String module) throws IOException {
+        Path target = Path.of("../library", module, "target");
+        Properties build = new Properties();
+        try (Reader file = Files.newBufferedReader(target.resolve("maven-archiver/pom.properties"))) {
+            build.load(file);
+        }
+        return target.resolve(build.getProperty("artifactId") + "-" + build.getProperty("version") + ".jar");
+    }
+
+    /** Takes Bookpost's classes only from the jars, and everybody else's from the class path. */
+    private static final class PackagedClasses extends URLClassLoader {
+
+        PackagedClasses(Path jar, Path library) throws IOException {
+            super(new URL[] {jar.toUri().toURL(), library.toUri().toURL()}, PackagedApiTest.class.getClassLoader());
+        }
+
+        Class<?> loadFile(String file) {
+            try {
+                return loadClass(file.replaceFirst("\\.class$", "").replace('/', '.'));
+            } catch (ClassNotFoundException e) {
+                throw new AssertionError(e);
+            }
+        }
+
+        @Override
+        protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+            if (!name.startsWith("dev.bookpost.")) {
+                return super.loadClass(name, resolve);
+            }
+            Class<?> loaded = findLoadedClass(name);
+            return loaded == null ? findClass(name) : loaded;
+        }
+    }
+}
