@@ -12,6 +12,7 @@ import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.Reply;
+import dev.bookpost.testkit.OverlappingTransactions.Change;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -20,10 +21,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Extend this JUnit class to test your own {@link OutboxRepository}. Each test must start with an empty outbox. */
+/**
+ * Extend this JUnit class to test your own {@link OutboxRepository}. Each test must start with an empty outbox. Some
+ * tests open two transactions on different threads. The second may skip locked emails, wait for the first, or run again.
+ */
 public abstract class OutboxContract {
 
     public static final Duration MINUTE = Duration.ofMinutes(1);
@@ -165,6 +170,70 @@ public abstract class OutboxContract {
                 }))
                 .hasMessage("after the change");
         assertThat(lockDue(10)).hasSize(1);
+    }
+
+    @Test
+    void concurrent_claims_take_a_due_email_once() {
+        add(greeting("due", null));
+
+        assertThat(claimConcurrently(tx -> tx.lockDue(10))).containsExactly("due");
+    }
+
+    @Test
+    void concurrent_claims_take_only_the_first_email_of_a_group() {
+        add(greeting("first", "group"));
+        add(greeting("second", "group"));
+
+        assertThat(claimConcurrently(tx -> tx.lockDue(10))).containsExactly("first");
+    }
+
+    @Test
+    void concurrent_claims_take_an_abandoned_email_once() {
+        add(greeting("abandoned", null));
+        save(lockDue(10), leased(UUID.randomUUID()));
+        passTime(MINUTE);
+
+        assertThat(claimConcurrently(tx -> tx.lockLost().stream().toList())).containsExactly("abandoned");
+    }
+
+    @Test
+    void concurrent_claims_take_a_published_email_once() {
+        add(greeting("published", null));
+        List<Mail> emails = lockDue(10);
+        save(emails, new MailProgress(MailState.PUBLISHED, null, null, MINUTE, 0, null, false));
+        Map<UUID, UUID> records = records(emails, UUID.randomUUID());
+
+        assertThat(claimConcurrently(tx -> tx.lockPublished(records, 10))).containsExactly("published");
+    }
+
+    @Test
+    void an_email_is_not_taken_over_while_its_result_is_written() {
+        add(greeting("late", null));
+        UUID lease = UUID.randomUUID();
+        List<Mail> emails = lockDue(10);
+        save(emails, leased(lease));
+        passTime(MINUTE);
+        List<UUID> ids = List.of(emails.getFirst().id());
+
+        Change settle = new Change(
+                outbox(),
+                tx -> tx.lockLeased(ids).containsValue(lease) ? emails : List.of(),
+                ended(MailState.SENT, null));
+        assertThat(OverlappingTransactions.run(
+                        settle, claim(tx -> tx.lockLost().stream().toList())))
+                .as("changes by the sender and by the process that takes over")
+                .hasSize(1);
+    }
+
+    /** Returns the kind of each email that either of two overlapping transactions leased. */
+    private List<String> claimConcurrently(Function<OutboxRepository, List<Mail>> lock) {
+        return OverlappingTransactions.run(claim(lock), claim(lock)).stream()
+                .map(Mail::kind)
+                .toList();
+    }
+
+    private Change claim(Function<OutboxRepository, List<Mail>> lock) {
+        return new Change(outbox(), lock, leased(UUID.randomUUID()));
     }
 
     public static NewMail greeting(String kind, String group) {
