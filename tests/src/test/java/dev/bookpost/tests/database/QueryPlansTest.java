@@ -113,7 +113,7 @@ class QueryPlansTest {
                 .toList();
 
         assertThat(rowsRead(outbox -> assertThat(outbox.lockLeased(ids)).hasSize(20)))
-                .isLessThan(200);
+                .isBetween(20L, 199L);
     }
 
     @Test
@@ -128,8 +128,8 @@ class QueryPlansTest {
         service.run(tx -> {
             DSLContext db = ((JooqMailDesk) tx.mailDesk()).db();
             long before = rowsReadSoFar(db);
-            tx.mailDesk().stats();
-            assertThat(rowsReadSoFar(db) - before).isLessThan(30_000);
+            assertThat(tx.mailDesk().stats().due()).isEqualTo(2_000);
+            assertThat(rowsReadSoFar(db) - before).isBetween(2_000L, 29_999L);
         });
     }
 
@@ -146,7 +146,7 @@ class QueryPlansTest {
             for (int request = 0; request < 15; request++) {
                 long before = rowsReadSoFar(db);
                 assertThat(tx.bookings().occupancy(resource, twoHours).taken()).hasSize(2);
-                assertThat(rowsReadSoFar(db) - before).isLessThan(50);
+                assertThat(rowsReadSoFar(db) - before).isBetween(2L, 49L);
             }
             assertThat(db.fetchValues(
                             "select generic_plans > 0 from pg_prepared_statements where statement ~ 'tstzrange[(]'"))

@@ -1,13 +1,13 @@
 package dev.bookpost.tests.database;
 
-import dev.bookpost.bootstrap.Settings;
-import java.util.function.Consumer;
 import dev.bookpost.bootstrap.Bookpost;
 import dev.bookpost.bootstrap.Inbox;
+import dev.bookpost.bootstrap.Settings;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Program;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** The whole service on a given database, with a signed-in operator. */
 public final class TestService implements AutoCloseable {
