@@ -1,6 +1,7 @@
 package dev.bookpost.tests;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bookpost.domain.text.Texts;
 import java.time.LocalDate;
@@ -70,13 +71,19 @@ class BrowserTest {
                 .type("note", "My knee");
         Program.signUp(Program.newEmail())
                 .post("/api/bookings", Program.booking(ROOM, Program.slot(62, 60))).expect(201);
-        assertThat(slower.press("Book 14:00").text()).contains("14:00 was just taken", "Park Ji-won");
+        assertThat(slower.expecting(409).press("Book 14:00").text()).contains("14:00 was just taken", "Park Ji-won");
         assertThat(slower.press("15:00").text()).contains("Confirmed", "15:00 – 16:00", "My knee");
     }
 
     @Test
+    void a_refusal_that_the_test_does_not_expect_is_reported() {
+        Chromium page = new Chromium(1280, false);
+        assertThatThrownBy(() -> page.open("/nowhere").open("/sign-in")).hasMessageContaining("status of 404");
+    }
+
+    @Test
     void everything_can_be_done_by_keyboard_and_the_focus_is_always_seen() {
-        Chromium member = new Chromium(1280, true).open("/nowhere")
+        Chromium member = new Chromium(1280, true).expecting(404).open("/nowhere")
                 .tabTo("Back to home").enter()
                 .tabTo("Practice room").enter()
                 .tabTo("14:00").enter()
@@ -120,7 +127,7 @@ class BrowserTest {
         try {
             Chromium member = new Chromium(390, true).open("/").open(room + WEEK).press("10:00")
                     .type("name", hostile).type("email", email).type("newPassword", "short").type("note", hostile)
-                    .press("Book 10:00")
+                    .expecting(400).press("Book 10:00")
                     .type("newPassword", "long enough").press("Book 10:00");
             assertThat(member.text()).contains("Confirmed", "Note\n" + hostile);
             int confirmed = Program.mails(email, 2).getLast().number();

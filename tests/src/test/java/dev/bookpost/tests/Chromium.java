@@ -7,6 +7,7 @@ import com.deque.html.axecore.selenium.AxeBuilder;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +52,7 @@ final class Chromium {
 
     private final int width;
     private final boolean scripts;
-    private String previousPage = "about:blank";
+    private Integer expectedStatus;
 
     Chromium(int width, boolean scripts) {
         this.width = width;
@@ -100,6 +101,12 @@ final class Chromium {
     Chromium as(Client member) {
         DRIVER.executeCdpCommand(
                 "Network.setCookie", Map.of("name", "session", "value", member.token(), "url", member.url()));
+        return this;
+    }
+
+    /** The next page must be refused with this status. Any other failed request fails the test. */
+    Chromium expecting(int status) {
+        expectedStatus = status;
         return this;
     }
 
@@ -203,19 +210,20 @@ final class Chromium {
 
     /** What every page has to keep. */
     private Chromium check() {
-        // A form may still be submitting, so the address must not be older than the log.
-        List<LogEntry> log = DRIVER.manage().logs().get(LogType.BROWSER).getAll();
+        List<String> problems = new ArrayList<>(newProblems());
+        if (expectedStatus != null) {
+            String refusal = "Failed to load resource: the server responded with a status of " + expectedStatus;
+            expectedStatus = null;
+            // A form may still be submitting. Waiting here keeps its refusal out of the next page's log.
+            Eventually.until(() -> {
+                problems.addAll(newProblems());
+                return problems.stream().filter(problem -> problem.contains(refusal)).findFirst()
+                        .map(problems::remove)
+                        .orElse(false);
+            });
+        }
         String page = DRIVER.getCurrentUrl().replaceFirst("#.*", "");
-        assertThat(log).as("what went wrong on %s", page)
-                .filteredOn(entry -> entry.getLevel().intValue() >= Level.WARNING.intValue())
-                .map(LogEntry::getMessage)
-                .filteredOn(message -> !message.startsWith(page + " - Failed to load")) // forms that were refused
-                // The refusal of a slow form can be logged after that page was checked.
-                .filteredOn(message -> !(message.startsWith(previousPage + " - ") && message.contains("status of 4")))
-                .filteredOn(message -> !message.contains("/favicon.ico")) // which mails do not name
-                .filteredOn(message -> !message.contains("frame is sandboxed")) // these tests' own scripts on a mail
-                .isEmpty();
-        previousPage = page;
+        assertThat(problems).as("what went wrong on %s", page).isEmpty();
         for (int window : List.of(NARROWEST, width)) {
             resize(window, HEIGHT);
             assertThat(DRIVER.executeScript("return document.documentElement.scrollWidth"))
@@ -226,6 +234,15 @@ final class Chromium {
             assertThat(findings(page)).as("what people cannot use on %s", page).isEqualTo(List.of());
         }
         return this;
+    }
+
+    private static List<String> newProblems() {
+        return DRIVER.manage().logs().get(LogType.BROWSER).getAll().stream()
+                .filter(entry -> entry.getLevel().intValue() >= Level.WARNING.intValue())
+                .map(LogEntry::getMessage)
+                .filter(message -> !message.contains("/favicon.ico")) // which mails do not name
+                .filter(message -> !message.contains("frame is sandboxed")) // these tests' own scripts on a mail
+                .toList();
     }
 
     private static Object findings(String page) {
