@@ -39,11 +39,26 @@ public final class BookingLifecycle {
 
     private final List<BookingListener> listeners;
     private final Clock clock;
+    private final boolean scheduledJobs;
     private final BookingQueue queue = new BookingQueue();
 
     public BookingLifecycle(List<BookingListener> listeners, Clock clock) {
+        this(listeners, clock, true);
+    }
+
+    private BookingLifecycle(List<BookingListener> listeners, Clock clock, boolean scheduledJobs) {
         this.listeners = List.copyOf(listeners);
         this.clock = clock;
+        this.scheduledJobs = scheduledJobs;
+    }
+
+    /** Returns a lifecycle for a caller that runs no scheduled jobs, so that no work may be left to them. */
+    BookingLifecycle withoutScheduledJobs() {
+        return new BookingLifecycle(listeners, clock, false);
+    }
+
+    boolean hasScheduledJobs() {
+        return scheduledJobs;
     }
 
     /** Returns the queue in which new bookings wait before they open a transaction. */

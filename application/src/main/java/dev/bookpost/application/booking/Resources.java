@@ -45,9 +45,13 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
     private static final int MOST_DAYS = 62;
     private static final int REMINDERS_REFRESHED_AT_ONCE = 20;
 
-    /** Uses a lifecycle without a waitlist. */
+    /**
+     * Uses a lifecycle without a waitlist, and rewrites reminders in the transaction of each edit. With the other
+     * constructor, the caller schedules {@link Reminders#refreshQueued}.
+     */
     public Resources(Transactions transactions, Reminders reminders, Clock clock) {
-        this(transactions, reminders, clock, new Approvals(transactions, reminders, null, false, clock).lifecycle());
+        this(transactions, reminders, clock,
+                new Approvals(transactions, reminders, null, false, clock).lifecycle().withoutScheduledJobs());
     }
 
     public Studio studio() {
@@ -65,7 +69,7 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
                 adoptFirstZone(tx, present.zone(), studio.zone());
             }
             if (!told(studio).equals(told(present))) {
-                reminders.refreshLater(tx, null);
+                refreshReminders(tx, null);
             }
             return studio;
         });
@@ -78,6 +82,15 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
                 .flatMap(operator -> tx.members().lock(operator.id()).stream())
                 .filter(operator -> operator.zone().equals(before))
                 .forEach(operator -> tx.members().save(inChosenZone.applyTo(operator)));
+    }
+
+    /** @param resourceId null for all resources */
+    private void refreshReminders(Transaction tx, UUID resourceId) {
+        if (lifecycle.hasScheduledJobs()) {
+            reminders.refreshLater(tx, resourceId);
+        } else {
+            reminders.remindAgain(tx, resourceId, null);
+        }
     }
 
     /** Commits an edit and rewrites the first reminders that it affects. A scheduled job rewrites the rest. */
@@ -183,7 +196,7 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
             locks.save(changed);
             lifecycle.availabilityChanged(locks);
             if (!told(changed).equals(told(present))) {
-                reminders.refreshLater(tx, id);
+                refreshReminders(tx, id);
             }
             return changed;
         });

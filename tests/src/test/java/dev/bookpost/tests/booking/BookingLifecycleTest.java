@@ -8,6 +8,7 @@ import static dev.bookpost.tests.booking.TestStudio.times;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.bookpost.application.booking.Approvals;
 import dev.bookpost.application.booking.BookingEvent;
 import dev.bookpost.application.booking.BookingLifecycle;
@@ -17,9 +18,11 @@ import dev.bookpost.application.booking.BookingNotifications;
 import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.booking.Bookings.Wish;
 import dev.bookpost.application.booking.Reminders;
+import dev.bookpost.application.booking.Resources;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.http.Json;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.Program;
@@ -187,6 +190,29 @@ class BookingLifecycleTest {
         assertThat(reminders(member.email())).isEmpty();
         assertThat(reminders(optingOut.email())).isEmpty();
         assertThat(STUDIO.column("select booking_id from reminder_refresh")).isEmpty();
+    }
+
+    @Test
+    void code_that_schedules_no_job_has_every_reminder_rewritten_by_its_edit() {
+        UUID hall = STUDIO.resource("'capacity': 100");
+        for (int i = 0; i < 25; i++) {
+            member.book(hall, 58, 59).expect(201);
+        }
+        Resources resources = new Resources(STUDIO.transactions, bookings.reminders(), STUDIO.useCases.clock());
+        Member operator = STUDIO.operator.member();
+
+        resources.changeStudio(operator, form -> with(form, "address", "Direct Street 3"));
+        assertThat(reminders(member.email())).hasSize(25).allMatch(payload -> payload.contains("Direct Street 3"));
+
+        resources.change(operator, hall, form -> with(form, "names", "Renamed hall"));
+        assertThat(reminders(member.email())).hasSize(25).allMatch(payload -> payload.contains("Renamed hall"));
+    }
+
+    @SuppressWarnings("unchecked") // The copy has the class of the form.
+    private static <T> T with(T form, String field, String english) {
+        ObjectNode json = Json.MAPPER.valueToTree(form);
+        json.putObject(field).put("en", english);
+        return (T) Json.MAPPER.convertValue(json, form.getClass());
     }
 
     @Test
