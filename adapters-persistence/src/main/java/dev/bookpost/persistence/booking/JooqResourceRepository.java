@@ -18,6 +18,7 @@ import dev.bookpost.domain.booking.ResourceRepository;
 import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.booking.Studio.Brand;
 import dev.bookpost.domain.booking.TimeRules;
+import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.text.Localized;
 import dev.bookpost.persistence.Json;
 import dev.bookpost.persistence.generated.tables.records.ResourceRecord;
@@ -39,7 +40,7 @@ import org.jooq.Record;
 import org.jooq.ResultQuery;
 import org.jooq.SelectConditionStep;
 
-public record JooqResourceRepository(DSLContext db) implements ResourceRepository {
+public record JooqResourceRepository(DSLContext db) implements ResourceRepository, StudioRepositories.Provider {
 
     private static final TypeReference<Map<String, String>> TEXTS = new TypeReference<>() {};
     private static final TypeReference<List<Closure>> CLOSURES = new TypeReference<>() {};
@@ -109,6 +110,11 @@ public record JooqResourceRepository(DSLContext db) implements ResourceRepositor
 
     List<Resource> shared() {
         return resources(BookingQueries.IS_SHARED).fetch(JooqResourceRepository::toResource);
+    }
+
+    @Override
+    public StudioRepositories studioRepositories() {
+        return FeatureRepositories.on(db);
     }
 
     @Override

@@ -7,8 +7,8 @@ import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Resource;
-import dev.bookpost.domain.directory.DirectoryRepository;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.studio.StudioRepositories;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,14 +23,15 @@ public record Exports(Transactions transactions) {
 
     public List<Member> members(Member reader) {
         Access.toRead(reader);
-        return transactions.call(tx -> tx.repository(DirectoryRepository.class).all());
+        return transactions.call(tx -> StudioRepositories.of(tx).directory().all());
     }
     /** Returns one batch of bookings in order of start time. The cursor is null for the first. */
     public Page<Visit> bookings(Member reader, Filter filter, @Nullable String cursor) {
         Access.toRead(reader);
         return transactions.call(tx -> {
             Page<Booking> page = tx.bookings().list(filter, new Page.Request(cursor, BATCH));
-            Map<UUID, Member> members = tx.repository(DirectoryRepository.class)
+            Map<UUID, Member> members = StudioRepositories.of(tx)
+                    .directory()
                     .byId(page.items().stream().map(Booking::memberId).toList());
             Map<UUID, Resource> resources = new HashMap<>();
             return page.map(booking -> new Visit(

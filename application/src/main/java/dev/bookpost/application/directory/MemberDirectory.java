@@ -11,13 +11,13 @@ import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.BookingMails;
 import dev.bookpost.domain.booking.Studio;
-import dev.bookpost.domain.directory.DirectoryRepository;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.MemberMails;
 import dev.bookpost.domain.member.MemberRepository;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.studio.StudioRepositories;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public record MemberDirectory(Transactions transactions, Reminders reminders, Clock clock) {
     public List<Member> byName(Member reader, String query, int offset, int limit) {
         Access.toRead(reader);
-        return transactions.call(tx -> tx.repository(DirectoryRepository.class).byName(query, offset, limit));
+        return transactions.call(tx -> StudioRepositories.of(tx).directory().byName(query, offset, limit));
     }
     /**
      * Adds a member without emailing them. The address may be blank; the same key and profile then return the same

@@ -8,6 +8,7 @@ import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.directory.DirectoryRepository;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.studio.StudioRepositories;
 import java.time.Clock;
 import java.util.List;
 import java.util.Locale;
@@ -47,7 +48,7 @@ public record MemberImport(Transactions transactions, Clock clock) {
         Access.toRunDesk(actor);
         return transactions.call(tx -> {
             Studio studio = tx.resources().lockStudio(); // a second import must see the first one's members
-            DirectoryRepository directory = tx.repository(DirectoryRepository.class);
+            DirectoryRepository directory = StudioRepositories.of(tx).directory();
             Outcome outcome = new ImportMatcher(sheet, directory.all()).match(actor.locale(), studio.zone());
             if (mode == Mode.PREVIEW) {
                 return outcome;

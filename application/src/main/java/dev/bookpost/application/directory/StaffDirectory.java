@@ -7,10 +7,10 @@ import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Studio;
-import dev.bookpost.domain.directory.DirectoryRepository;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.studio.StudioRepositories;
 import java.time.Clock;
 import java.util.List;
 import java.util.Locale;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.NullMarked;
 public record StaffDirectory(Transactions transactions, Clock clock) {
     public List<Member> list(Member operator) {
         Access.toChange(operator);
-        return transactions.call(tx -> tx.repository(DirectoryRepository.class).staff());
+        return transactions.call(tx -> StudioRepositories.of(tx).directory().staff());
     }
     /** Gives the account with this address a role. Someone new gets an account and an invitation. */
     public Member assign(Member operator, String email, String name, String roleName) {

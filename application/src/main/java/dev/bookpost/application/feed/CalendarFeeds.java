@@ -14,10 +14,10 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.SharedSchedule;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.feed.Feed;
-import dev.bookpost.domain.feed.FeedRepository;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.member.Token;
+import dev.bookpost.domain.studio.StudioRepositories;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -53,22 +53,22 @@ public record CalendarFeeds(Transactions transactions, Clock clock) {
         IssuedFeed issued = new IssuedFeed(new Feed(UUID.randomUUID(), owner.id(), scope, teacher), Token.randomText());
         transactions.run(tx -> {
             tx.members().lockExisting(owner.id());
-            tx.repository(FeedRepository.class).put(issued.feed(), issued.token());
+            StudioRepositories.of(tx).feeds().put(issued.feed(), issued.token());
         });
         return issued;
     }
 
     public List<Feed> of(Member owner) {
-        return transactions.call(tx -> tx.repository(FeedRepository.class).of(owner.id()));
+        return transactions.call(tx -> StudioRepositories.of(tx).feeds().of(owner.id()));
     }
 
     public void revoke(Member owner, UUID id) {
-        transactions.run(tx -> tx.repository(FeedRepository.class).remove(owner.id(), id));
+        transactions.run(tx -> StudioRepositories.of(tx).feeds().remove(owner.id(), id));
     }
     /** Returns the iCalendar text of a feed, in its owner's language. */
     public String read(String token, String publicUrl) {
         return transactions.call(tx -> {
-            Feed feed = tx.repository(FeedRepository.class).find(token).orElseThrow(Refusal::notFound);
+            Feed feed = StudioRepositories.of(tx).feeds().find(token).orElseThrow(Refusal::notFound);
             Member owner = tx.members().get(feed.ownerId());
             if (feed.scope() != Feed.Scope.MEMBER && owner.role() == Role.MEMBER) {
                 throw Refusal.notFound();

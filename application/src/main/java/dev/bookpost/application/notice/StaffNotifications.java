@@ -11,7 +11,7 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.notice.Notice;
 import dev.bookpost.domain.notice.NotificationTopic;
-import dev.bookpost.domain.notice.SubscriptionRepository;
+import dev.bookpost.domain.studio.StudioRepositories;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
@@ -70,6 +70,6 @@ public record StaffNotifications(BookingNotifications standard) implements Booki
     }
 
     private static List<Member> subscribers(NotificationTopic topic, BookingLocks locks) {
-        return locks.tx().repository(SubscriptionRepository.class).subscribers(topic);
+        return StudioRepositories.of(locks.tx()).subscriptions().subscribers(topic);
     }
 }

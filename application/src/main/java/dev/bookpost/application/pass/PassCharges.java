@@ -11,7 +11,7 @@ import dev.bookpost.domain.booking.BookingDetails;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.pass.Pass;
-import dev.bookpost.domain.pass.PassRepository;
+import dev.bookpost.domain.studio.StudioRepositories;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -49,6 +49,6 @@ public record PassCharges() implements BookingListener {
     }
 
     private static Stream<Pass> covering(Transaction tx, UUID memberId, Resource resource, Slot slot) {
-        return tx.repository(PassRepository.class).of(memberId).stream().filter(pass -> pass.covers(resource, slot));
+        return StudioRepositories.of(tx).passes().of(memberId).stream().filter(pass -> pass.covers(resource, slot));
     }
 }

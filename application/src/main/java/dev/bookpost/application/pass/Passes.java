@@ -10,6 +10,7 @@ import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.pass.Pass;
 import dev.bookpost.domain.pass.PassRepository;
+import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.text.Typed;
 import java.time.LocalDate;
 import java.util.List;
@@ -45,7 +46,7 @@ public record Passes(Transactions transactions) {
                     .allMatch(resource -> tx.resources().find(resource).isPresent())) {
                 throw new Refusal(Map.of("resourceIds", "fault.unreadable"));
             }
-            PassRepository passes = tx.repository(PassRepository.class);
+            PassRepository passes = StudioRepositories.of(tx).passes();
             passes.add(new Pass(id, memberId, request.visits(), request.visits(), from, until, resourceIds, false));
             return passes.of(memberId).stream()
                     .filter(pass -> pass.id().equals(id))
@@ -56,14 +57,14 @@ public record Passes(Transactions transactions) {
 
     public List<Pass> of(Member reader, UUID memberId) {
         Access.toReadAbout(reader, memberId);
-        return transactions.call(tx -> tx.repository(PassRepository.class).of(memberId));
+        return transactions.call(tx -> StudioRepositories.of(tx).passes().of(memberId));
     }
     /** Stops further use of a pass. Bookings already charged to it stay. */
     public void revoke(Member actor, UUID memberId, UUID id) {
         Access.toRunDesk(actor);
         transactions.run(tx -> {
             tx.members().lock(memberId);
-            if (!tx.repository(PassRepository.class).revoke(memberId, id)) {
+            if (!StudioRepositories.of(tx).passes().revoke(memberId, id)) {
                 throw Refusal.notFound();
             }
         });

@@ -5,8 +5,8 @@ import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.report.ReportRepository;
 import dev.bookpost.domain.report.ReportRepository.Totals;
+import dev.bookpost.domain.studio.StudioRepositories;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -37,8 +37,7 @@ public record MonthlyReports(Transactions transactions) {
         List<LocalDate> days = month.atDay(1).datesUntil(next).toList();
         return transactions.call(tx -> {
             ZoneId zone = tx.resources().studio().zone();
-            List<Totals> all =
-                    tx.repository(ReportRepository.class).startingIn(Slot.ofDays(month.atDay(1), next, zone));
+            List<Totals> all = StudioRepositories.of(tx).reports().startingIn(Slot.ofDays(month.atDay(1), next, zone));
             List<ResourceFigures> resources = new ArrayList<>();
             long offeredInAll = 0;
             for (Resource resource : tx.resources().all()) {

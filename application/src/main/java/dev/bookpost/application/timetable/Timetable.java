@@ -21,9 +21,9 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.Substitution;
 import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.timetable.SubstitutionRepository;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
-import dev.bookpost.domain.waitlist.WaitlistRepository;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -60,8 +60,8 @@ public record Timetable(Transactions transactions, BookingLifecycle lifecycle, C
                     first, first.plusWeeks(1), tx.resources().studio().zone());
             List<Resource> classes =
                     tx.resources().all().stream().filter(Resource::isClass).toList();
-            List<WaitlistEntry> waiting = tx.repository(WaitlistRepository.class)
-                    .list(new Filter(null, null, null, week.start(), week.end()));
+            List<WaitlistEntry> waiting =
+                    StudioRepositories.of(tx).waitlists().list(new Filter(null, null, null, week.start(), week.end()));
             return tx.bookings().occupancies(classes, week).stream()
                     .flatMap(occupancy -> lessons(occupancy, week, waiting))
                     .sorted(Comparator.comparing(lesson -> lesson.slot().start()))
@@ -109,7 +109,8 @@ public record Timetable(Transactions transactions, BookingLifecycle lifecycle, C
             tx.resources()
                     .all()
                     .forEach(resource -> names.add(resource.requirements().teacher()));
-            tx.repository(SubstitutionRepository.class)
+            StudioRepositories.of(tx)
+                    .substitutions()
                     .during(Slot.of(clock.instant(), Duration.ofDays(366)))
                     .forEach(change -> names.add(change.teacher()));
             names.remove("");
@@ -195,7 +196,7 @@ public record Timetable(Transactions transactions, BookingLifecycle lifecycle, C
 
     private static void assign(Transaction tx, Resource resource, Slot slot, String teacher) {
         Slot period = resource.rules().withBreak(slot);
-        SubstitutionRepository substitutions = tx.repository(SubstitutionRepository.class);
+        SubstitutionRepository substitutions = StudioRepositories.of(tx).substitutions();
         substitutions.removeOverlapping(resource.id(), period);
         if (!teacher.equalsIgnoreCase(resource.requirements().teacher())) {
             substitutions.add(new Substitution(resource.id(), period, teacher));

@@ -13,6 +13,7 @@ import dev.bookpost.domain.booking.Overlaps;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
 import dev.bookpost.domain.waitlist.WaitlistRepository;
 import java.util.ArrayList;
@@ -127,6 +128,6 @@ public record WaitlistPriority() implements BookingListener {
     }
 
     private static WaitlistRepository waitlist(BookingLocks locks) {
-        return locks.tx().repository(WaitlistRepository.class);
+        return StudioRepositories.of(locks.tx()).waitlists();
     }
 }

@@ -15,6 +15,7 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.notice.Notice;
+import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.domain.text.Times;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
@@ -38,7 +39,7 @@ public record WaitlistPromotion(Clock clock) implements BookingListener {
 
     @Override
     public List<UUID> membersToLock(Transaction tx, Set<UUID> resourceIds) {
-        return tx.repository(WaitlistRepository.class).ofResources(resourceIds).stream()
+        return StudioRepositories.of(tx).waitlists().ofResources(resourceIds).stream()
                 .map(WaitlistEntry::memberId)
                 .toList();
     }
@@ -150,6 +151,6 @@ public record WaitlistPromotion(Clock clock) implements BookingListener {
     }
 
     private static WaitlistRepository waitlist(BookingLocks locks) {
-        return locks.tx().repository(WaitlistRepository.class);
+        return StudioRepositories.of(locks.tx()).waitlists();
     }
 }

@@ -17,6 +17,7 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
+import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.text.Typed;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
 import dev.bookpost.domain.waitlist.WaitlistRepository;
@@ -58,7 +59,7 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
             if (objection != Code.SLOT_TAKEN || blocked) {
                 throw new Refusal(objection);
             }
-            WaitlistRepository waitlist = tx.repository(WaitlistRepository.class);
+            WaitlistRepository waitlist = StudioRepositories.of(tx).waitlists();
             WaitlistEntry entry = waitlist.add(resourceId, memberId, slot, note);
             if (entry.position() > MAX_PER_TIME
                     || waitlist.list(new Filter(null, null, memberId, null, null))
@@ -74,7 +75,7 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
     public WaitlistEntry leave(Member actor, UUID id) {
         Access.toBook(actor, actor.id());
         return transactions.call(tx -> {
-            WaitlistRepository waitlist = tx.repository(WaitlistRepository.class);
+            WaitlistRepository waitlist = StudioRepositories.of(tx).waitlists();
             Refusal gone = Refusal.because(Code.NOT_FOUND, "fault.waitlist.gone");
             WaitlistEntry entry = waitlist.find(id)
                     .filter(found -> actor.role().runsDesk() || found.memberId().equals(actor.id()))
@@ -109,7 +110,7 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
         return transactions.call(tx -> {
             Map<UUID, Resource> resources = new HashMap<>();
             Map<UUID, Member> members = new HashMap<>();
-            return tx.repository(WaitlistRepository.class).list(filter).stream()
+            return StudioRepositories.of(tx).waitlists().list(filter).stream()
                     .sorted(Comparator.comparing(entry -> entry.slot().start()))
                     .map(entry -> new WaitingMember(
                             entry,
@@ -131,7 +132,7 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
 
     private List<UUID> resourcesToReview(Transaction tx) {
         Map<UUID, Set<Slot>> awaited =
-                tx.repository(WaitlistRepository.class).list(new Filter(null, null, null, null, null)).stream()
+                StudioRepositories.of(tx).waitlists().list(new Filter(null, null, null, null, null)).stream()
                         .collect(Collectors.groupingBy(
                                 WaitlistEntry::resourceId,
                                 Collectors.mapping(WaitlistEntry::slot, Collectors.toSet())));

@@ -55,7 +55,7 @@ public interface ResourceRepository {
         return Stream.of(false, true).flatMap(archived -> list(archived, everything).items().stream()).toList();
     }
 
-    /** Returns this storage's implementation of an optional feature's port, in the same transaction. */
+    /** Looks up the repository of a studio feature by class. A new store implements {@code StudioRepositories.Provider}. */
     default <T> T featureRepository(Class<T> port) {
         throw new UnsupportedOperationException("This storage does not implement " + port.getName());
     }

@@ -1,0 +1,53 @@
+package dev.bookpost.persistence.studio;
+
+import dev.bookpost.domain.directory.DirectoryRepository;
+import dev.bookpost.domain.feed.FeedRepository;
+import dev.bookpost.domain.notice.SubscriptionRepository;
+import dev.bookpost.domain.pass.PassRepository;
+import dev.bookpost.domain.report.ReportRepository;
+import dev.bookpost.domain.studio.StudioRepositories;
+import dev.bookpost.domain.timetable.SubstitutionRepository;
+import dev.bookpost.domain.waitlist.WaitlistRepository;
+import dev.bookpost.persistence.member.JooqDirectoryRepository;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.NullMarked;
+
+/** The studio repositories in PostgreSQL. */
+@NullMarked
+record JooqStudioRepositories(DSLContext db) implements StudioRepositories {
+
+    @Override
+    public DirectoryRepository directory() {
+        return new JooqDirectoryRepository(db);
+    }
+
+    @Override
+    public FeedRepository feeds() {
+        return new JooqFeedRepository(db);
+    }
+
+    @Override
+    public PassRepository passes() {
+        return new JooqPassRepository(db);
+    }
+
+    @Override
+    public ReportRepository reports() {
+        return new JooqReportRepository(db);
+    }
+
+    @Override
+    public SubscriptionRepository subscriptions() {
+        return new JooqSubscriptionRepository(db);
+    }
+
+    @Override
+    public SubstitutionRepository substitutions() {
+        return new JooqSubstitutionRepository(db);
+    }
+
+    @Override
+    public WaitlistRepository waitlists() {
+        return new JooqWaitlistRepository(db);
+    }
+}
