@@ -15,8 +15,11 @@ class DependenciesTest {
 
     private static final Predicate<String> OUTBOX =
             Pattern.compile("\\.outbox\\.").asPredicate();
-    private static final Predicate<String> BOOKING = Pattern.compile(
-                    "\\.(booking|member)\\.|\\.generated\\..*\\.(Booking|Member|Resource|Studio)")
+
+    /** Every feature but the outbox, so that a new one needs no entry here. */
+    private static final Predicate<String> BOOKING = Pattern.compile("\\.(booking|member|studio)\\."
+                    + "|^dev\\.bookpost\\.(domain|application)\\.(?!outbox\\.)[a-z]+\\."
+                    + "|\\.generated\\..*\\.(Booking|Member|Resource|Studio)")
             .asPredicate();
 
     @Test
@@ -39,6 +42,13 @@ class DependenciesTest {
     void an_indirect_dependency_is_reported_with_its_path() {
         var graph = new DependencyGraph().add("x.outbox.A", "x.Shared").add("x.Shared", "x.booking.B");
         assertThat(graph.paths(OUTBOX, BOOKING)).containsExactly("x.outbox.A -> x.Shared -> x.booking.B");
+    }
+
+    @Test
+    void a_feature_that_no_rule_names_counts_as_booking_code() {
+        assertThat(BOOKING)
+                .accepts("dev.bookpost.domain.payment.Invoice")
+                .rejects("dev.bookpost.domain.outbox.Mail", "dev.bookpost.domain.Page");
     }
 
     @Test
