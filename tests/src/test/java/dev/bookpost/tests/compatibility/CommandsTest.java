@@ -1,24 +1,24 @@
 package dev.bookpost.tests.compatibility;
 
 import dev.bookpost.bootstrap.Main;
+import dev.bookpost.bootstrap.Settings;
 import dev.bookpost.tests.install.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import dev.bookpost.bootstrap.Settings;
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
 import java.security.KeyStore;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
-import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -39,7 +39,10 @@ class CommandsTest {
                 .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
         Files.createFile(directory.resolve("empty.properties"));
         Files.writeString(directory.resolve("ca.pem"), pem("CERTIFICATE", anyCertificate()));
-        byte[] key = KeyPairGenerator.getInstance("Ed25519").generateKeyPair().getPrivate().getEncoded();
+        byte[] key = KeyPairGenerator.getInstance("Ed25519")
+                .generateKeyPair()
+                .getPrivate()
+                .getEncoded();
         Files.writeString(directory.resolve("dkim.pem"), pem("PRIVATE KEY", key));
 
         List<String> printed = new Shell(directory, environment)
@@ -101,7 +104,8 @@ class CommandsTest {
                         .filter(option -> option.defaultValue() != null && !option.inherited())
                         .map(option -> name + " " + option.longestName() + "=" + option.defaultValue()),
                 command.subcommands().entrySet().stream()
-                        .flatMap(entry -> flagDefaults(name + " " + entry.getKey(), entry.getValue().getCommandSpec())));
+                        .flatMap(entry -> flagDefaults(
+                                name + " " + entry.getKey(), entry.getValue().getCommandSpec())));
     }
 
     private static List<String> describe(String name, CommandSpec command) {

@@ -2,10 +2,10 @@ package dev.bookpost.tests.compatibility;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.application.outbox.DispatcherSettings;
+import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.PostgresMailOutbox;
 import dev.bookpost.testkit.FakeGateway;
-import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.tests.database.Sql;
 import java.io.IOException;
 import java.sql.SQLException;

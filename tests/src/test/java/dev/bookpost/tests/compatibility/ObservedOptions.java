@@ -2,7 +2,6 @@ package dev.bookpost.tests.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Finds out the options of an outbox from what it does, wherever they are stored. */
 final class ObservedOptions {
@@ -58,7 +58,9 @@ final class ObservedOptions {
     static UUID enqueue(Sql database, PostgresMailOutbox outbox) throws SQLException {
         try (Connection connection = DriverManager.getConnection(database.url())) {
             connection.setAutoCommit(false);
-            UUID id = outbox.enqueue(connection, OutgoingEmail.to("ann@mail.example").subject("Welcome").text("Hello"));
+            UUID id = outbox.enqueue(
+                    connection,
+                    OutgoingEmail.to("ann@mail.example").subject("Welcome").text("Hello"));
             connection.commit();
             return id;
         }
@@ -74,7 +76,8 @@ final class ObservedOptions {
         for (int attempt = 1; email.state() == MailState.PENDING; attempt++) {
             assertThat(attempt).isLessThan(10);
             // The attempt and the next due time are stamped a moment apart.
-            long seconds = Duration.between(email.log().getLast().at(), email.nextAttemptAt()).toSeconds();
+            long seconds = Duration.between(email.log().getLast().at(), email.nextAttemptAt())
+                    .toSeconds();
             options.add("retry-delay " + attempt + "=" + Duration.ofSeconds((seconds + 5) / 10 * 10));
             database.execute("update " + schema + ".email_outbox set next_attempt_at = now()");
             outbox.sendDue();
@@ -107,8 +110,9 @@ final class ObservedOptions {
     /** Leaves one finished email for each day of age. The cleanup runs at every start. */
     private void observeRetention() {
         String history = schema + ".email_history";
-        database.execute("update %1$s set finished_at = now() - interval '1 day' * (seq - (select min(seq) from %1$s) + 0.5)"
-                .formatted(history));
+        database.execute(
+                "update %1$s set finished_at = now() - interval '1 day' * (seq - (select min(seq) from %1$s) + 0.5)"
+                        .formatted(history));
         outbox.start();
         Eventually.until(() -> database.count(history) < QUEUED);
         outbox.close();

@@ -59,7 +59,10 @@ class OutputFormatsTest {
             addJson(database, "outbox show", database.value("select id from email where seq = " + seq));
         }
         addJson(database, "outbox show", database.value("select email_id from email_bounce"));
-        addJson(database, "bounces read", Files.writeString(directory.resolve("bounce.eml"), BOUNCE).toString());
+        addJson(
+                database,
+                "bounces read",
+                Files.writeString(directory.resolve("bounce.eml"), BOUNCE).toString());
 
         Released.assertKept("json-output.txt", entries);
         assertThat(Released.lines("commands.txt"))
@@ -90,7 +93,8 @@ class OutputFormatsTest {
         try (TestStudio studio = new TestStudio("released_csv")) {
             Client operator = studio.operator.client();
             for (String language : List.of("en", "ko")) {
-                operator.send("PATCH", "/api/members/me", "{'locale': '" + language + "'}").expect(200);
+                operator.send("PATCH", "/api/members/me", "{'locale': '" + language + "'}")
+                        .expect(200);
                 for (String list : List.of("/api/members", "/api/bookings", "/studio/members", "/studio/bookings")) {
                     String csv = Client.send(operator.request(list + "/export").header("Accept-Language", language))
                             .expect(200)

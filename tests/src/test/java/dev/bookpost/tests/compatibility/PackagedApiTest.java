@@ -25,7 +25,8 @@ class PackagedApiTest {
                 PackagedClasses loader = new PackagedClasses(jarOf(module), jarOf("outbox"))) {
             JavaApi api = new JavaApi(jar.stream()
                     .map(ZipEntry::getName)
-                    .filter(name -> name.matches("dev/bookpost/.*\\.class") && !name.matches(".*/(shaded|generated)/.*"))
+                    .filter(name ->
+                            name.matches("dev/bookpost/.*\\.class") && !name.matches(".*/(shaded|generated)/.*"))
                     .map(loader::loadFile));
             List<String> entries = api.entries().stream()
                     .filter(entry -> !entry.contains("shaded."))

@@ -1,11 +1,11 @@
 package dev.bookpost.tests.compatibility;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.outbox.PostgresMailOutbox;
 import dev.bookpost.spring.MailOutboxAutoConfiguration;
 import dev.bookpost.spring.MailOutboxCustomizer;
 import dev.bookpost.testkit.FakeGateway;
-import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.tests.database.Sql;
 import dev.bookpost.tests.delivery.MockProvider;
 import java.io.IOException;
@@ -45,8 +45,10 @@ class SpringPropertiesTest {
 
     private void addDefaults() {
         try (var context = start(List.of(), builder -> builder.gateway(new FakeGateway()))) {
-            entries.add("by default: dispatch=" + context.getBean(PostgresMailOutbox.class).isRunning());
-            entries.add("by default: mail-sender=" + !context.getBeansOfType(JavaMailSender.class).isEmpty());
+            entries.add("by default: dispatch="
+                    + context.getBean(PostgresMailOutbox.class).isRunning());
+            entries.add("by default: mail-sender="
+                    + !context.getBeansOfType(JavaMailSender.class).isEmpty());
         }
     }
 

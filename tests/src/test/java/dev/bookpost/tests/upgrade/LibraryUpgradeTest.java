@@ -41,7 +41,12 @@ class LibraryUpgradeTest {
                 .smtp(MailServer.unencrypted("127.0.0.1", provider.relay().port()))
                 .from("hello@shop.example")
                 .start()) {
-            Eventually.until(() -> database.count("bookpost.email_outbox where not dead") == 1);
+            Eventually.until(() -> {
+                // Skips the pause that follows the takeover of an abandoned email.
+                database.execute("update bookpost.email_outbox set next_attempt_at = now()"
+                        + " where uncertain and lease is null and next_attempt_at > now()");
+                return database.count("bookpost.email_outbox where not dead") == 1;
+            });
 
             assertThat(database.column("""
                     select concat_ws(' ', split_part(recipient, '@', 1), state, reason, nullif(uncertain, false))
@@ -94,8 +99,10 @@ class LibraryUpgradeTest {
         TrackedMail later = outbox.findByReference("user:later").getFirst();
         try (Connection connection = pool.getConnection()) {
             connection.setAutoCommit(false);
-            OutgoingEmail again = OutgoingEmail.to(sent.recipient()).subject("Again").text("Again");
-            assertThat(outbox.enqueue(connection, again.dedupKey("welcome:sent"))).isEqualTo(sent.id());
+            OutgoingEmail again =
+                    OutgoingEmail.to(sent.recipient()).subject("Again").text("Again");
+            assertThat(outbox.enqueue(connection, again.dedupKey("welcome:sent")))
+                    .isEqualTo(sent.id());
             assertThat(outbox.withdraw(connection, later.id())).isTrue();
             connection.commit();
         }

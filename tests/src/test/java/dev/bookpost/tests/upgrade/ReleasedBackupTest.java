@@ -2,11 +2,11 @@ package dev.bookpost.tests.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.database.Sql;
 import dev.bookpost.tests.database.TestService;
+import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -77,7 +77,11 @@ class UpgradeTest {
             assertSameAnswers(service.operator(), expected);
             assertThat(expected.path("feeds"))
                     .hasSize(3)
-                    .allSatisfy(feed -> assertThat(service.anonymous().get(feed.asText()).expect(200).response().body())
+                    .allSatisfy(feed -> assertThat(service.anonymous()
+                                    .get(feed.asText())
+                                    .expect(200)
+                                    .response()
+                                    .body())
                             .startsWith("BEGIN:VCALENDAR"));
 
             assertThat(expected.path("waiting")).hasSize(15).allSatisfy(id -> await(service, id.asText()));
