@@ -8,6 +8,7 @@ import dev.bookpost.tests.compatibility.internal.Hidden;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +20,7 @@ public class JavaApiTest {
             .map(JavaClass::reflect));
 
     /** Breaks the rules below. */
-    public abstract static class Offender implements Comparable<Hidden> {
+    public abstract static class Offender implements Supplier<Hidden> {
         protected abstract List<Hidden> hidden();
     }
 
@@ -51,7 +52,7 @@ public class JavaApiTest {
         String name = "tests.compatibility.JavaApiTest$Offender";
         String method = name + " protected hidden(): List<tests.compatibility.internal.Hidden>";
         assertThat(api.exposedInternals())
-                .containsExactly(method, name + " is Comparable<tests.compatibility.internal.Hidden>");
+                .containsExactly(method, name + " is function.Supplier<tests.compatibility.internal.Hidden>");
         assertThat(api.newAbstractMethods(Set.of(name + " extensible"))).containsExactly(method);
     }
 }

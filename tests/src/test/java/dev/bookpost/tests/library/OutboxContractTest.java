@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
@@ -53,24 +52,23 @@ class OutboxContractTest {
 
         @Override
         public <R> R call(Function<OutboxRepository, R> work) {
-            List<Supplier<Object>> writes = new ArrayList<>();
+            List<Runnable> writes = new ArrayList<>();
             InvocationHandler transaction = (proxy, method, arguments) -> {
-                Supplier<Object> statement =
-                        () -> committed.call(tx -> ReflectionSupport.invokeMethod(method, tx, orNone(arguments)));
                 if (method.getReturnType() != void.class) {
-                    return statement.get();
+                    return execute(method, arguments);
                 }
-                writes.add(statement);
+                writes.add(() -> execute(method, arguments));
                 return null;
             };
             R result = work.apply((OutboxRepository) Proxy.newProxyInstance(
                     getClass().getClassLoader(), new Class<?>[] {OutboxRepository.class}, transaction));
-            writes.forEach(Supplier::get);
+            writes.forEach(Runnable::run);
             return result;
         }
 
-        private static Object[] orNone(Object[] arguments) {
-            return arguments == null ? new Object[0] : arguments;
+        private Object execute(Method statement, Object[] arguments) {
+            Object[] values = arguments == null ? new Object[0] : arguments;
+            return committed.call(tx -> ReflectionSupport.invokeMethod(statement, tx, values));
         }
 
         @Override
