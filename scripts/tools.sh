@@ -81,6 +81,8 @@ packages_for() {
     brew:chromedriver) echo google-chrome chromedriver ;;
     *:chromedriver) echo chromium chromedriver ;;
     apt-get:curl) echo curl ca-certificates ;;
+    apt-get:dkimverify) echo python3-dkim python3-nacl ;;
+    dnf:dkimverify) echo python3-dkimpy python3-pynacl ;;
     *:ps) echo procps ;;
     apt-get:psql) echo postgresql-client ;;
     *:psql) echo postgresql ;;

@@ -15,6 +15,7 @@ import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.smtp.outbox.EmailComposer;
 import dev.bookpost.smtp.outbox.MessageComposer;
 import dev.bookpost.smtp.outbox.MessageHeaders;
+import dev.bookpost.smtp.outbox.internal.HeaderText;
 import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
 import gg.jte.output.StringOutput;
@@ -110,11 +111,12 @@ public record BookpostComposer(
     private EmailPopulatingBuilder message(Mail mail, MailText text) {
         StringOutput html = new StringOutput();
         TEMPLATES.render("mail.jte", text, html);
+        String fromName = HeaderText.literal(requireNonNullElse(senderName, text.studio().name()));
         return EmailBuilder.startingBlank()
                 // Recipients built here are one mailbox each; the library would split a text with commas.
-                .from(new Recipient(requireNonNullElse(senderName, text.studio().name()), sender.value(), null))
+                .from(new Recipient(fromName, sender.value(), null))
                 .to(new Recipient(null, mail.recipient(), RecipientType.TO))
-                .withSubject(text.words().subject())
+                .withSubject(HeaderText.literal(text.words().subject()))
                 .withHTMLText(withCrLf(html.toString()))
                 .withPlainText(withCrLf(text.plain()))
                 .withEmbeddedImage("logo", requireNonNullElse(logo.get(), LOGO), "image/png")

@@ -9,19 +9,30 @@ import org.eclipse.angus.mail.util.MailStreamProvider;
 /** The mail client writes bodies byte by byte, and its own encoder takes long for each. */
 public final class MailStreams extends MailStreamProvider {
 
+    /** Whole lines of 57 bytes, so that a large attachment is never held twice. */
+    private static final int BLOCK_BYTES = 57 * 512;
+
     @Override
     public OutputStream outputBase64(OutputStream out) {
         ByteArrayBuilder bytes = new ByteArrayBuilder(); // that of the JDK takes a lock for each byte
         return new OutputStream() {
             @Override
-            public void write(int b) {
+            public void write(int b) throws IOException {
+                if (bytes.size() == BLOCK_BYTES) {
+                    writeBlock();
+                    out.write(new byte[] {'\r', '\n'});
+                }
                 bytes.append(b);
             }
 
             @Override
             public void flush() throws IOException { // the end: the mail client does not close it
-                out.write(Base64.getMimeEncoder().encode(bytes.toByteArray()));
+                writeBlock();
                 out.flush();
+            }
+
+            private void writeBlock() throws IOException {
+                out.write(Base64.getMimeEncoder().encode(bytes.toByteArray()));
                 bytes.reset();
             }
         };

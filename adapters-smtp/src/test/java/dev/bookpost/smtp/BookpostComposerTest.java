@@ -27,6 +27,7 @@ import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.NewMail;
 import dev.bookpost.domain.text.Localized;
 import jakarta.mail.MessagingException;
+import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -178,6 +179,16 @@ class BookpostComposerTest {
         assertThat(email.getCalendarText().replace("\r\n ", "")).contains("SUMMARY:" + hostile);
         assertThat(email.getCalendarText().lines())
                 .allMatch(line -> line.getBytes(StandardCharsets.UTF_8).length <= 75);
+    }
+
+    @Test
+    void a_studio_name_that_looks_like_an_encoded_word_stays_text() throws Exception {
+        Mail welcome = claimed(mail("welcome", member(Locale.ENGLISH, "Min-ji")));
+        MimeMessage message =
+                composer.compose(welcome.withContents(welcome.contents().replace("Hangang Studio", "=?UTF-8?Q?x?=")));
+        MimeMessage received = new MimeMessage(message);
+        assertThat(received.getSubject()).isEqualTo("Welcome to =?UTF-8?Q?x?=");
+        assertThat(((InternetAddress) received.getFrom()[0]).getPersonal()).isEqualTo("=?UTF-8?Q?x?=");
     }
 
     @Test

@@ -1,46 +1,33 @@
 package dev.bookpost.smtp.outbox;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import jakarta.mail.MessagingException;
-import jakarta.mail.internet.MimeMessage;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
-import java.security.MessageDigest;
 import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.interfaces.RSAPrivateKey;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
-import org.simplejavamail.utils.mail.dkim.Canonicalization;
-import org.simplejavamail.utils.mail.dkim.DkimMessage;
-import org.simplejavamail.utils.mail.dkim.DkimSigner;
 
 /** A private key that signs outgoing messages with DKIM. */
 @NullMarked
 public final class DkimKey {
 
     private static final int MIN_RSA_BITS = 2048;
-    private static final List<String> SIGNED_HEADERS = List.of(
-            "From",
-            "To",
-            "Cc",
-            "Reply-To",
-            "Subject",
-            "Date",
-            "Message-ID",
-            "MIME-Version",
-            "Content-Type",
-            "List-Unsubscribe",
-            "List-Unsubscribe-Post");
+    private static final Base64.Encoder BASE64 = Base64.getMimeEncoder(72, new byte[] {'\r', '\n', '\t'});
+    private static final Pattern SIGNED_HEADERS = Pattern.compile(
+            "(resent-)?(from|sender|to|cc|date|message-id)|reply-to|subject|in-reply-to|references|mime-version"
+                    + "|content-(type|transfer-encoding|id|description)"
+                    + "|list-(id|help|post|owner|archive|subscribe|unsubscribe|unsubscribe-post)");
 
     private final String domain;
     private final String selector;
@@ -77,50 +64,31 @@ public final class DkimKey {
         }
     }
 
-    /** Returns a signed copy whose bytes no longer change. */
-    MimeMessage sign(MimeMessage message) throws IOException, MessagingException {
-        ByteArrayOutputStream signed = new ByteArrayOutputStream();
-        if (key instanceof RSAPrivateKey rsa) {
-            DkimSigner signer = new DkimSigner(domain, selector, rsa);
-            signer.setCheckDomainKey(false); // otherwise every send would depend on a DNS lookup
-            signer.setHeaderCanonicalization(Canonicalization.RELAXED);
-            signer.setBodyCanonicalization(Canonicalization.RELAXED);
-            SIGNED_HEADERS.forEach(signer::addHeaderToSign);
-            new DkimMessage(message, signer).writeTo(signed);
-        } else {
-            MimeMessage encoded = new MimeMessage(message);
-            signed.writeBytes(ed25519Header(encoded).getBytes(UTF_8));
-            encoded.writeTo(signed);
-        }
-        return new MimeMessage(message.getSession(), new ByteArrayInputStream(signed.toByteArray()));
-    }
-
-    /** The library's Ed25519 signer signs the headers themselves, but RFC 8463 requires signing their hash. */
-    private String ed25519Header(MimeMessage message) throws IOException, MessagingException {
-        Canonicalization relaxed = Canonicalization.RELAXED;
-        StringBuilder headers = new StringBuilder();
-        for (String name : SIGNED_HEADERS) {
-            String[] values = message.getHeader(name);
-            if (values != null) {
-                headers.append(relaxed.canonicalizeHeader(name, values[values.length - 1]))
-                        .append("\r\n");
+    /** Returns the DKIM-Signature header for a message, without a line ending. */
+    String signatureFor(CanonicalMessage message) throws MessagingException {
+        List<String> names = new ArrayList<>();
+        StringBuilder signed = new StringBuilder();
+        for (String header : message.headers().reversed()) { // verifiers take repeated headers from the bottom up
+            String name = header.substring(0, Math.max(0, header.indexOf(':')));
+            if (SIGNED_HEADERS.matcher(name).matches()) {
+                names.add(name);
+                signed.append(header).append("\r\n");
             }
         }
-        try (InputStream content = message.getRawInputStream()) {
-            Base64.Encoder base64 = Base64.getEncoder();
-            MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
-            String body = relaxed.canonicalizeBody(new String(content.readAllBytes(), UTF_8));
-            String tags = "v=1; a=ed25519-sha256; c=relaxed/relaxed; d=%s; s=%s; h=%s; bh=%s; b="
-                    .formatted(
-                            domain,
-                            selector,
-                            String.join(":", SIGNED_HEADERS),
-                            base64.encodeToString(sha256.digest(body.getBytes(UTF_8))));
-            headers.append(relaxed.canonicalizeHeader("DKIM-Signature", tags));
-            Signature signature = Signature.getInstance("Ed25519");
+        boolean isRsa = key instanceof RSAPrivateKey;
+        String header = String.join(
+                ";\r\n\t",
+                "DKIM-Signature: v=1; a=" + (isRsa ? "rsa" : "ed25519") + "-sha256; c=relaxed/relaxed",
+                "d=" + domain + "; s=" + selector,
+                "h=" + String.join(":", names).replaceAll("(.{50,}?:)", "$1\r\n\t"),
+                "bh=" + BASE64.encodeToString(message.bodyHash()),
+                "b=");
+        byte[] bytes = signed.append(CanonicalMessage.header(header)).toString().getBytes(ISO_8859_1);
+        try {
+            Signature signature = Signature.getInstance(isRsa ? "SHA256withRSA" : "Ed25519");
             signature.initSign(key);
-            signature.update(sha256.digest(headers.toString().getBytes(UTF_8)));
-            return "DKIM-Signature: " + tags + base64.encodeToString(signature.sign()) + "\r\n";
+            signature.update(isRsa ? bytes : CanonicalMessage.sha256().digest(bytes)); // RFC 8463 signs the hash
+            return header + BASE64.encodeToString(signature.sign());
         } catch (GeneralSecurityException e) {
             throw new MessagingException("Could not sign with DKIM", e);
         }

@@ -33,7 +33,7 @@ public interface EmailComposer extends Composer {
         }
         MimeMessage message = EmailConverter.emailToMimeMessage(describe(mail).buildEmail());
         message.saveChanges();
-        MessageHeaders.fixContentTypes(message);
+        MessageHeaders.correct(message, mail);
         return message;
     }
 }

@@ -1,23 +1,27 @@
 package dev.bookpost.smtp.outbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNullElse;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MessageContent;
+import dev.bookpost.smtp.outbox.internal.HeaderText;
 import jakarta.mail.Message;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
-import java.io.ByteArrayInputStream;
+import jakarta.mail.util.SharedByteArrayInputStream;
 import java.io.IOException;
-import java.util.Base64;
 import java.util.Date;
+import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.simplejavamail.api.email.ContentTransferEncoding;
@@ -34,6 +38,37 @@ public final class MessageComposer implements EmailComposer {
             .build();
     private static final Session SESSION = Session.getInstance(new Properties());
 
+    /** Quotes inside JSON strings are escaped, so this can only match the field. */
+    private static final Pattern HAS_MIME = Pattern.compile("\"mime\"\\s*:\\s*\"");
+
+    /** These hold links or ids, in which nothing is decoded. */
+    private static final Pattern STRUCTURED_HEADER =
+            Pattern.compile("(?i)list-(?!id$).*|references|in-reply-to|content-id");
+
+    /** {@link MessageContent} with Base64 decoded during parsing, which avoids several copies of a large email. */
+    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
+    private record Decoded(
+            @Nullable String from,
+            @Nullable String fromName,
+            @Nullable String replyTo,
+            @Nullable String subject,
+            @Nullable String text,
+            @Nullable String html,
+            List<MessageContent.Header> headers,
+            List<DecodedFile> attachments,
+            byte @Nullable [] mime) {
+
+        Decoded {
+            headers = requireNonNullElse(headers, List.of());
+            attachments = requireNonNullElse(attachments, List.of());
+        }
+    }
+
+    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
+    private record DecodedFile(String name, String contentType, @JsonProperty("base64") byte[] content) {}
+
+    private record DecodedPayload(Decoded message) {}
+
     private final @Nullable EmailAddress sender;
     private final @Nullable String senderName;
 
@@ -45,10 +80,18 @@ public final class MessageComposer implements EmailComposer {
 
     /** Reads the stored payload of an email. */
     public static MessageContent read(Mail mail) throws IOException {
+        return JSON.readValue(payloadOf(mail), MessageContent.Payload.class).message();
+    }
+
+    private static Decoded decode(Mail mail) throws IOException {
+        return JSON.readValue(payloadOf(mail), DecodedPayload.class).message();
+    }
+
+    private static String payloadOf(Mail mail) throws IOException {
         if (!MessageContent.isPayloadOf(mail)) {
             throw new IOException("Emails of kind " + mail.kind() + " need another composer");
         }
-        return JSON.readValue(mail.contents(), MessageContent.Payload.class).message();
+        return mail.contents();
     }
 
     /** Returns the payload as it is stored. */
@@ -58,13 +101,15 @@ public final class MessageComposer implements EmailComposer {
 
     @Override
     public Optional<MimeMessage> prebuilt(Mail mail) throws IOException, MessagingException {
-        MessageContent content = read(mail);
-        String mime = content.mime();
+        if (!HAS_MIME.matcher(payloadOf(mail)).find()) {
+            return Optional.empty();
+        }
+        Decoded content = decode(mail);
+        byte[] mime = content.mime();
         if (mime == null) {
             return Optional.empty();
         }
-        MimeMessage message = new MimeMessage(
-                SESSION, new ByteArrayInputStream(Base64.getDecoder().decode(mime)));
+        MimeMessage message = new MimeMessage(SESSION, new SharedByteArrayInputStream(mime)); // shared, not copied
         if (message.getFrom() == null) {
             Recipient from = senderOf(content);
             message.setFrom(new InternetAddress(from.getAddress(), from.getName(), UTF_8.name()));
@@ -74,11 +119,11 @@ public final class MessageComposer implements EmailComposer {
 
     @Override
     public EmailPopulatingBuilder describe(Mail mail) throws IOException {
-        MessageContent content = read(mail);
+        Decoded content = decode(mail);
         EmailPopulatingBuilder email = EmailBuilder.startingBlank()
                 .from(senderOf(content))
                 .to(new Recipient(null, mail.recipient(), Message.RecipientType.TO))
-                .withSubject(content.subject())
+                .withSubject(HeaderText.literal(content.subject()))
                 .withPlainText(content.text())
                 .withHTMLText(content.html())
                 .fixingSentDate(Date.from(mail.dueAt()));
@@ -91,29 +136,27 @@ public final class MessageComposer implements EmailComposer {
         if (content.replyTo() != null) {
             email.withReplyTo(new Recipient(null, content.replyTo(), null));
         }
-        content.headers().forEach(header -> email.withHeader(header.name(), header.value()));
-        for (MessageContent.Attachment file : content.attachments()) {
+        for (MessageContent.Header header : content.headers()) {
+            boolean isText = !STRUCTURED_HEADER.matcher(header.name()).matches();
+            email.withHeader(header.name(), isText ? HeaderText.literal(header.value()) : header.value());
+        }
+        for (DecodedFile file : content.attachments()) {
             // Base64 keeps line endings as they are, but MIME does not allow it for attached messages.
             String type = file.contentType().matches("(?i)(message|multipart)/.*")
                     ? "application/octet-stream"
                     : file.contentType();
-            email.withAttachment(
-                    file.name(),
-                    Base64.getDecoder().decode(file.base64()),
-                    type,
-                    null,
-                    ContentTransferEncoding.BASE_64);
+            email.withAttachment(file.name(), file.content(), type, null, ContentTransferEncoding.BASE_64);
         }
         return email;
     }
 
-    private Recipient senderOf(MessageContent content) throws IOException {
+    private Recipient senderOf(Decoded content) throws IOException {
         if (content.from() != null) {
-            return new Recipient(content.fromName(), content.from(), null);
+            return new Recipient(HeaderText.literal(content.fromName()), content.from(), null);
         }
         if (sender == null) {
             throw new IOException("The email has no sender, and no default sender is configured");
         }
-        return new Recipient(senderName, sender.value(), null);
+        return new Recipient(HeaderText.literal(senderName), sender.value(), null);
     }
 }

@@ -1,16 +1,24 @@
 package dev.bookpost.smtp.outbox;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.TrackingCode;
+import dev.bookpost.smtp.outbox.internal.HeaderText;
+import jakarta.mail.Address;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Multipart;
 import jakarta.mail.Part;
+import jakarta.mail.internet.ContentDisposition;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
+import java.net.URLEncoder;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Adds the headers that every outgoing message needs, whichever composer made it. */
 @NullMarked
@@ -33,21 +41,61 @@ public final class MessageHeaders {
     }
 
     /** Completes and signs a message whose changes have been saved. Saving it again would undo this. */
-    static MimeMessage complete(MimeMessage message, Mail mail, SmtpOptions options)
+    static MimeMessage complete(MimeMessage message, Mail mail, @Nullable EmailAddress sender, SmtpOptions options)
             throws IOException, MessagingException {
         Optional<String> code = trackingCode(mail);
         if (code.isPresent()) {
             message.setHeader(TrackingCode.HEADER, code.get());
         }
         EmailAddress replyTo = options.replyTo();
-        if (replyTo != null && message.getHeader("Reply-To") == null) {
+        if (replyTo != null && message.getHeader("Reply-To") == null && takesReplyTo(message, mail, sender, replyTo)) {
             message.setHeader("Reply-To", replyTo.value());
         }
-        MimeMessage signed = message;
-        for (DkimKey key : options.dkimKeys()) {
-            signed = key.sign(signed);
+        return options.dkimKeys().isEmpty() ? message : new SignedMessage(message, options.dkimKeys());
+    }
+
+    /** An application's email is left as it was written, unless replies to its sender are meant to go elsewhere. */
+    private static boolean takesReplyTo(
+            MimeMessage message, Mail mail, @Nullable EmailAddress sender, EmailAddress replyTo)
+            throws MessagingException {
+        if (sender == null || !MessageContent.isPayloadOf(mail)) {
+            return true;
         }
-        return signed;
+        Address[] from = message.getFrom();
+        return !replyTo.equals(sender)
+                && from != null
+                && from.length > 0
+                && sender.value().equalsIgnoreCase(((InternetAddress) from[0]).getAddress());
+    }
+
+    /** Corrects a message that Simple Java Mail built, after its changes have been saved. */
+    static void correct(MimeMessage message, Mail mail) throws IOException, MessagingException {
+        fixContentTypes(message);
+        if (MessageContent.isPayloadOf(mail)
+                && message.isMimeType("multipart/mixed")
+                && message.getContent() instanceof Multipart parts) {
+            for (int i = 0; i < parts.getCount(); i++) {
+                keepFileName(parts.getBodyPart(i));
+            }
+        }
+    }
+
+    /** Clients decode an encoded word in a quoted file name, but not in one that is encoded as in RFC 2231. */
+    private static void keepFileName(Part part) throws MessagingException {
+        String[] disposition = part.getHeader("Content-Disposition");
+        String name = disposition == null ? null : new ContentDisposition(disposition[0]).getParameter("filename");
+        if (name != null && HeaderText.looksEncoded(name)) {
+            if (name.chars().allMatch(character -> character <= '~')) { // any other name is in that form already
+                String encoded = URLEncoder.encode(name, UTF_8).replace("+", "%20").replace("*", "%2A");
+                part.setHeader("Content-Disposition", Part.ATTACHMENT + ";\r\n\tfilename*=UTF-8''" + encoded);
+            }
+            part.setHeader("Content-Type", withoutFileName(part.getContentType()));
+            part.removeHeader("Content-ID"); // it repeats the name
+        }
+    }
+
+    private static String withoutFileName(String contentType) {
+        return contentType.replaceFirst("(?s);\\s*(file)?name(\\*\\d*)*=.*", "");
     }
 
     /**
@@ -61,7 +109,7 @@ public final class MessageHeaders {
                 fixContentTypes(mixed.getBodyPart(i));
             }
         } else if (type.chars().anyMatch(character -> character > '~')) {
-            part.setHeader("Content-Type", type.replaceFirst("(?s);\\s*(file)?name=.*", ""));
+            part.setHeader("Content-Type", withoutFileName(type));
         } else if (type.startsWith("multipart/related")) {
             String rootType = firstPart(part).getContentType().split(";", 2)[0];
             part.setHeader("Content-Type", type + ";\r\n\ttype=\"" + rootType + "\"");

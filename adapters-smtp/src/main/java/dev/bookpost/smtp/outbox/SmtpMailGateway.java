@@ -134,7 +134,8 @@ public final class SmtpMailGateway implements MailGateway, AutoCloseable {
                 String domain = (sender == null ? MessageHeaders.from(message) : sender).domain();
                 message.setHeader("Message-ID", MessageHeaders.messageId(mail, domain));
             }
-            outcome = connections.send(MessageHeaders.complete(message, mail, options), recipient, mayKeepWaiting);
+            MimeMessage complete = MessageHeaders.complete(message, mail, sender, options);
+            outcome = connections.send(complete, recipient, mayKeepWaiting);
         }
     }
 
@@ -145,7 +146,7 @@ public final class SmtpMailGateway implements MailGateway, AutoCloseable {
             try {
                 Transfer transfer = current.get();
                 if (transfer.body == null) {
-                    MessageHeaders.fixContentTypes(message);
+                    MessageHeaders.correct(message, transfer.mail);
                 } else {
                     transfer.body.restoreIn(message);
                 }

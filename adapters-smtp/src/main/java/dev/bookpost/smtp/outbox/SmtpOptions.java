@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param finalReplyTimeout how long to wait for the reply to a complete message; zero applies the send deadline
  * @param envelopeFrom where bounces go, if not to the sender
- * @param replyTo used for messages that have no Reply-To of their own
+ * @param replyTo used for messages that have no Reply-To of their own. An application's email gets it only if it is
+ *     from the gateway's sender and the two addresses differ
  * @param tls used instead of the JVM's trusted certificates
  * @param oauth used instead of a password
  */

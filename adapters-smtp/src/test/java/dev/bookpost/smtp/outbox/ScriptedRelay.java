@@ -36,6 +36,7 @@ final class ScriptedRelay implements AutoCloseable {
     final AtomicInteger connections = new AtomicInteger();
     final AtomicInteger messages = new AtomicInteger();
     final BlockingQueue<String> commands = new LinkedBlockingQueue<>();
+    final BlockingQueue<String> sources = new LinkedBlockingQueue<>(); // one character for each byte
     private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final List<Socket> open = new CopyOnWriteArrayList<>();
     private final Script script;
@@ -147,10 +148,13 @@ final class ScriptedRelay implements AutoCloseable {
             if (script.answer("BODY", connection, mail) != null) {
                 throw new IOException("drop the connection");
             }
+            StringBuilder source = new StringBuilder();
             String line = in.readLine();
             while (line != null && !line.equals(".")) {
+                source.append(line, line.startsWith(".") ? 1 : 0, line.length()).append("\r\n");
                 line = in.readLine();
             }
+            sources.add(source.toString());
             messages.incrementAndGet();
             answer("DOT", "250 2.0.0 queued as " + mail);
             if (script.answer("IDLE", connection, mail) != null) {
