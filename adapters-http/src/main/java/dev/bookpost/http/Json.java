@@ -11,6 +11,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
@@ -52,6 +53,8 @@ public final class Json {
             checkSyntax(json);
             return Optional.ofNullable(MAPPER.readValue(json, type))
                     .orElseThrow(() -> new Refusal(Code.INVALID_REQUEST));
+        } catch (InvalidDefinitionException e) {
+            throw new IllegalStateException(type + " cannot be read from JSON", e);
         } catch (JsonMappingException e) {
             String field = e.getPath().stream()
                     .map(part -> part.getFieldName() != null ? part.getFieldName() : "" + part.getIndex())

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.toMap;
 
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
+import dev.bookpost.http.internal.TransferFailure;
 import dev.bookpost.http.pages.Pages;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
@@ -35,16 +36,26 @@ record Refusals(Pages pages) {
         routes.exception(Refusal.class, (refusal, ctx) -> answer(ctx, refusal));
         routes.exception(ValidationException.class, (invalid, ctx) -> answer(ctx, refusalOf(invalid, ctx)));
         routes.exception(UnsupportedCharsetException.class, (e, ctx) -> answer(ctx, new Refusal(Code.INVALID_REQUEST)));
-        routes.exception(ServletException.class, (invalid, ctx) -> // the rest of the upload is never read
-                answer(ctx.header("Connection", "close"), new Refusal(Code.INVALID_REQUEST)));
-        routes.exception(IOException.class, (e, ctx) -> ctx.status(408)); // nobody waits for this answer
+        routes.exception(ServletException.class, this::answerFailedTransfer);
+        routes.exception(IOException.class, this::answerFailedTransfer);
         routes.exception(MethodNotAllowedResponse.class, (e, ctx) -> answer(
                 ctx.header("Allow", String.join(", ", e.getDetails().values())), new Refusal(Code.METHOD_NOT_ALLOWED)));
         routes.exception(HttpResponseException.class, (e, ctx) -> answer(ctx, new Refusal(codeOf(e.getStatus()))));
-        routes.exception(Exception.class, (e, ctx) -> {
-            log.error("{} {} failed", ctx.method().name(), ctx.path(), e);
-            answer(ctx, new Refusal(isOutage(e) ? Code.UNAVAILABLE : Code.INTERNAL_ERROR));
-        });
+        routes.exception(Exception.class, this::answerFailure);
+    }
+
+    private void answerFailedTransfer(Exception e, Context ctx) {
+        ctx.header("Connection", "close"); // the rest of the body is never read
+        switch (TransferFailure.of(e)) {
+            case CLIENT_GONE -> ctx.status(408); // nobody waits for this answer
+            case MALFORMED -> answer(ctx, new Refusal(Code.INVALID_REQUEST));
+            case INTERNAL -> answerFailure(e, ctx);
+        }
+    }
+
+    private void answerFailure(Exception e, Context ctx) {
+        log.error("{} {} failed", ctx.method().name(), ctx.path(), e);
+        answer(ctx, new Refusal(isOutage(e) ? Code.UNAVAILABLE : Code.INTERNAL_ERROR));
     }
 
     /** Whether a later retry can succeed. Any other failure is a bug. */

@@ -40,6 +40,12 @@ import org.jooq.impl.DSL;
  */
 public record Database(DataSource dataSource, String schema) {
 
+    /**
+     * SQLSTATEs for input that PostgreSQL cannot hold: a NUL, a character outside its encoding, and a time out of range.
+     * Any other data error is our bug.
+     */
+    private static final Set<String> UNSTORABLE = Set.of("22021", "22P05", "22008", "22009");
+
     public Database(DataSource dataSource) {
         this(dataSource, null);
     }
@@ -62,8 +68,8 @@ public record Database(DataSource dataSource, String schema) {
                             new JooqBookingRepository(db), new JooqOutbox(db, newMail, cipher), new JooqMailDesk(db))));
                 } catch (InvalidCursorException e) {
                     throw new Refusal(Map.of("cursor", "fault.cursor"));
-                } catch (DataException e) { // somebody sent what PostgreSQL cannot hold, such as a NUL
-                    throw new Refusal(Refusal.Code.INVALID_REQUEST);
+                } catch (DataException e) {
+                    throw UNSTORABLE.contains(e.sqlState()) ? new Refusal(Refusal.Code.INVALID_REQUEST) : e;
                 }
                 if (newMail.get()) {
                     afterNewMail.run();

@@ -7,6 +7,7 @@ import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.http.csv.CsvExport;
 import dev.bookpost.http.csv.MemberCsv;
+import dev.bookpost.http.internal.TransferFailure;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import jakarta.servlet.MultipartConfigElement;
@@ -120,13 +121,16 @@ record ImportPages(Pages pages) {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(packed.toByteArray());
     }
     /** Reads the form's only field as a stream, because it can exceed the limit for ordinary forms. */
-    private static byte[] unpack(Context ctx) {
+    private static byte[] unpack(Context ctx) throws IOException {
         try (InputStream body = ctx.req().getInputStream()) {
             body.skipNBytes("file=".length());
             try (var gzip = new GZIPInputStream(Base64.getUrlDecoder().wrap(body))) {
                 return MemberCsv.readLimited(gzip);
             }
         } catch (IOException e) {
+            if (TransferFailure.of(e) == TransferFailure.CLIENT_GONE) {
+                throw e;
+            }
             throw new Refusal(Code.INVALID_REQUEST);
         }
     }
