@@ -19,6 +19,10 @@ final class BackupCommand extends BackupFileCommand {
     @Override
     void run() throws IOException, SQLException {
         try (HikariDataSource pool = settings.open()) {
+            for (String schema : Backup.otherOutboxSchemas(pool)) {
+                System.err.println("bookpost: The outbox in the schema " + schema + " is not part of this backup."
+                        + " Back it up together with its application's tables, for example with pg_dump.");
+            }
             System.out.printf("Backed up %,d rows to %s.%n", Backup.write(pool, file), file);
         }
         Path keyFile = SecretKeyFile.in(settings.dataDir);

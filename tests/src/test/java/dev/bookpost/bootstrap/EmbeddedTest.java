@@ -85,6 +85,27 @@ class EmbeddedTest {
     }
 
     @Test
+    void what_an_interrupted_start_leaves_behind_is_removed() throws IOException {
+        Path draft = Files.createDirectories(folder.resolve(".postgres.initdb-123/base"));
+        Files.writeString(draft.resolveSibling("PG_VERSION"), "18\n");
+        PostgresServer.start(folder).close();
+        assertThat(draft.getParent()).doesNotExist();
+
+        Files.createFile(folder.resolve("postgres/postmaster.pid")); // killed before it wrote its process id
+        PostgresServer.start(folder).close();
+    }
+
+    @Test
+    void an_incomplete_data_directory_is_explained_and_left_alone() throws IOException {
+        Path base = Files.createDirectories(folder.resolve("postgres/base"));
+        assertThatThrownBy(() -> PostgresServer.start(folder)).hasMessageContaining("move the directory away");
+
+        Files.writeString(base.resolveSibling("PG_VERSION"), "18\n");
+        assertThatThrownBy(() -> PostgresServer.start(folder)).hasMessageContaining("move the directory away");
+        assertThat(base.getParent().toFile().list()).contains("base", "PG_VERSION");
+    }
+
+    @Test
     void a_data_directory_that_cannot_be_created_names_the_setting() throws IOException {
         Path file = Files.createFile(folder.resolve("file"));
         assertThatThrownBy(() -> PostgresServer.start(file)).hasMessageContaining("BOOKPOST_DATA_DIR");

@@ -7,12 +7,10 @@ import dev.bookpost.db.schema.SchemaPart;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
@@ -60,23 +58,25 @@ public final class Backup {
             throw new IOException(
                     "Cannot write to " + directory + ". Check that the directory exists and is writable.");
         }
-        Path draft = Files.createTempFile(directory, ".bookpost-backup", ".partial"); // Readable only by its owner.
-        draft.toFile().deleteOnExit(); // For Ctrl-C.
-        try {
+        try (PartialFile draft = new PartialFile(directory)) {
             long rows;
             try (MaintenanceTransaction snapshot = MaintenanceTransaction.snapshot(database);
-                    OutputStream compressed = Files.newOutputStream(draft);
-                    OutputStream out =
-                            new BufferedOutputStream(new GZIPOutputStream(compressed, BUFFER_BYTES), BUFFER_BYTES)) {
+                    OutputStream out = new BufferedOutputStream(
+                            new GZIPOutputStream(draft.output(), BUFFER_BYTES), BUFFER_BYTES)) {
                 rows = dump(snapshot, out);
             }
-            try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.WRITE)) {
-                channel.force(true);
-            }
-            Files.move(draft, file);
+            draft.completeAs(file);
             return rows;
-        } finally {
-            Files.deleteIfExists(draft);
+        }
+    }
+
+    /** Returns the other schemas of the database that hold an outbox, such as a library's. A backup leaves them out. */
+    public static List<String> otherOutboxSchemas(DataSource database) throws SQLException {
+        try (MaintenanceTransaction transaction = MaintenanceTransaction.readOnlyWithTimeout(database)) {
+            return transaction.query(
+                    "select schemaname from pg_tables where tablename = ?"
+                            + " and schemaname is distinct from current_schema() order by schemaname",
+                    SchemaPart.OUTBOX.historyTable());
         }
     }
 
