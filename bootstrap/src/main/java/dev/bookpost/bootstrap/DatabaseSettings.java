@@ -49,6 +49,8 @@ public class DatabaseSettings {
             description = "Settings file, with lines such as BOOKPOST_HTTP_PORT=8080.")
     public Path config;
 
+    private boolean usesMigrationUrl;
+
     /** For commands that run beside the service. */
     HikariDataSource open() throws IOException {
         if (dbUrl == null && !hasEmbeddedData()) {
@@ -61,6 +63,7 @@ public class DatabaseSettings {
     HikariDataSource openAsOwner() throws IOException {
         if (dbMigrateUrl != null) {
             dbUrl = dbMigrateUrl;
+            usesMigrationUrl = true;
         }
         return openOrCreate();
     }
@@ -114,18 +117,24 @@ public class DatabaseSettings {
 
     /** Brings the schema up to date, on a connection outside the pool. */
     void migrate() {
-        if (outboxSchema == null) {
-            Migrations.migrate(migrationSource());
-        } else {
-            Migrator.migrateOutbox(migrationSource(), outboxSchema);
-        }
+        migrate(SchemaPart.OUTBOX);
     }
 
     /** An embedded outbox gets the tables for the console's accounts only when somebody needs them. */
     void migrateWithAccounts() {
-        migrate();
-        if (outboxSchema != null) {
-            Migrator.migrateInSchema(migrationSource(), outboxSchema, SchemaPart.BOOKPOST);
+        migrate(SchemaPart.OUTBOX, SchemaPart.BOOKPOST);
+    }
+
+    private void migrate(SchemaPart... partsOfEmbeddedOutbox) {
+        if (outboxSchema == null) {
+            Migrations.migrate(migrationSource());
+        } else {
+            for (SchemaPart part : partsOfEmbeddedOutbox) {
+                Migrator.migrateInSchema(migrationSource(), outboxSchema, part);
+            }
+        }
+        if (!usesMigrationUrl) { // or the service's own role would be reported
+            Migrator.warnAboutOtherRoles(dataSource("BOOKPOST_DB_URL", dbUrl), outboxSchema);
         }
     }
 

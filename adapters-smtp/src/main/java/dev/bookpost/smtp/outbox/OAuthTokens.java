@@ -105,8 +105,7 @@ public final class OAuthTokens {
         }
         String fetched = body.path("access_token").asText("");
         if (response.statusCode() != 200 || fetched.isEmpty()) {
-            String error = body.path("error").asText("");
-            String reason = "HTTP " + response.statusCode() + (error.matches("[a-z_]{1,40}") ? " " + error : "");
+            String reason = OAuthError.describe(response.statusCode(), body);
             throw REJECTION_STATUSES.contains(response.statusCode())
                     ? new RejectedException(describe(reason))
                     : failure(reason);

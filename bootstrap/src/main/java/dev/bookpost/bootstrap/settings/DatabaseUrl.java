@@ -54,6 +54,13 @@ public final class DatabaseUrl {
                 parameters.add(LIBPQ_NAMES.getOrDefault(pair[0], pair[0]) + "=" + value);
             }
         }
+        if (parameters.remove("sslrootcert=system")) {
+            // The driver would look for a file of that name. Anyone can get a certificate from a public authority, so
+            // the host name must be verified too, as libpq requires.
+            parameters.removeIf(parameter -> parameter.startsWith("sslmode="));
+            parameters.add("sslmode=verify-full");
+            parameters.add("sslfactory=org.postgresql.ssl.DefaultJavaSSLFactory");
+        }
     }
 
     /** Returns the URL, or nothing if the text is not a PostgreSQL URL. */

@@ -54,6 +54,7 @@ public enum SchemaPart {
     /** Applies the pending migrations up to and including the given version. */
     public void migrateTo(MaintenanceTransaction transaction, String version) throws SQLException {
         if (this != SAMPLE && version(transaction).isEmpty()) {
+            RequiredPrivileges.toCreateTables(transaction);
             flyway(transaction).target("1").skipExecutingMigrations(true).load().migrate();
             transaction.execute(this == OUTBOX ? firstOutboxScript() : firstBookingScript(transaction));
         }
@@ -71,8 +72,11 @@ public enum SchemaPart {
     /** Uses btree_gist in whichever schema it is installed. Default operator classes are found in any schema. */
     private static String firstBookingScript(MaintenanceTransaction transaction) throws SQLException {
         String script = Scripts.read("db/bookpost/V1__bookings.sql").replaceAll("extensions\\.gist_\\w+_ops", "");
-        boolean installed = transaction.exists("select from pg_extension where extname = 'btree_gist'");
-        return installed ? script.replaceAll("create (schema|extension) if not exists .*;", "") : script;
+        if (transaction.exists("select from pg_extension where extname = 'btree_gist'")) {
+            return script.replaceAll("create (schema|extension) if not exists .*;", "");
+        }
+        RequiredPrivileges.toInstallExtension(transaction, "btree_gist");
+        return script;
     }
 
     private FluentConfiguration flyway(MaintenanceTransaction transaction) throws SQLException {

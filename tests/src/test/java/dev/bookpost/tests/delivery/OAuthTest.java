@@ -111,6 +111,25 @@ class OAuthTest extends OutboxFixture {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "invalid_client, 7000222, AADSTS7000222. The client secret has expired",
+        "invalid_client, 7000215, not its ID",
+        "invalid_client, 42,      AADSTS42. The client ID or secret is wrong",
+        "invalid_grant,  '',      The refresh token has expired or was revoked"
+    })
+    void a_rejection_names_its_cause_without_quoting_the_endpoint(String error, String code, String cause)
+            throws IOException {
+        String body = "{\"error\": \"%s\", \"error_codes\": [%s], \"error_description\": \"hunter2 is wrong\"}";
+        try (MockEndpoint endpoint = new MockEndpoint(number -> body.formatted(error, code))) {
+            endpoint.status = 401;
+            OAuthTokens tokens = OAuthTokens.refreshToken(endpoint.url(), "id", "hunter2", "refresh");
+            RelayCheck check =
+                    new SmtpRelayCheck(provider.relay(), SENDER, MINUTE, SmtpOptions.DEFAULT.withOAuth(tokens));
+            assertThat(check.run(SENDER).reply().text()).contains(error, cause).doesNotContain("hunter2");
+        }
+    }
+
     @Test
     void a_token_that_the_imap_server_rejects_is_replaced_on_the_next_read() throws IOException {
         GreenMail server = new GreenMail(ServerSetupTest.IMAP.dynamicPort());

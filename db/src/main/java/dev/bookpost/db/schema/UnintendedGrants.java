@@ -1,0 +1,93 @@
+package dev.bookpost.db.schema;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import javax.sql.DataSource;
+import org.flywaydb.core.api.logging.Log;
+import org.flywaydb.core.api.logging.LogFactory;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Warns about roles that got access to our tables without anyone deciding so. Some hosted services grant every new table
+ * and function to the roles of their public API. Nothing is revoked, because the access may be intended.
+ */
+@NullMarked
+final class UnintendedGrants {
+
+    private static final Pattern CREATED =
+            Pattern.compile("(?im)^create (?:or replace |unlogged )?(?:table|view|function) (?:if not exists )?(\\w+)");
+
+    private static final String WARNING = "The database role %1$s can use Bookpost's tables or functions, probably"
+            + " through default privileges. It may be able to read personal data and send emails. Unless that is"
+            + " intended, run this as their owner: %2$s";
+
+    /**
+     * Finds grants to everyone, to a role that has default privileges, and to the usual anonymous roles, which keep
+     * their grants when the default privileges are removed. The connected role's own access is intended.
+     */
+    private static final String QUERY = """
+            with here as (select oid from pg_namespace where nspname = current_schema()),
+            ours as (select unnest(string_to_array(?, ',')) as name),
+            tables as (select c.* from pg_class c, here, ours where relnamespace = here.oid and relname = name),
+            objects (kind, name, owner, acl) as (
+                select 'TABLE', format('%I.%I', current_schema(), relname), relowner, relacl from pg_class
+                where oid in (select oid from tables)
+                   or relkind = 'S' and oid in (
+                       select objid from pg_depend
+                       where classid = 'pg_class'::regclass and refobjid in (select oid from tables))
+                union all
+                select 'FUNCTION', format('%I.%I', current_schema(), proname), proowner, proacl
+                from pg_proc, here, ours where pronamespace = here.oid and proname = name and prosecdef),
+            grants as (
+                select coalesce(quote_ident(rolname), 'PUBLIC') as role, kind,
+                       string_agg(distinct name, ', ' order by name) as names
+                from objects cross join aclexplode(acl) granted left join pg_roles on pg_roles.oid = grantee
+                where grantee <> owner
+                  and has_schema_privilege(coalesce(rolname, 'public'), current_schema(), 'usage')
+                  and case when grantee = 0 then true
+                           else pg_has_role(owner, 'usage') or not pg_has_role(grantee, 'usage') end
+                  and (grantee = 0 or rolname in ('anon', 'anonymous', 'web_anon', 'authenticated') or exists (
+                      select from pg_default_acl, aclexplode(defaclacl) automatic
+                      where defaclrole = owner and defaclnamespace in (0, (select oid from here))
+                        and automatic.grantee = granted.grantee
+                        and (defaclobjtype = 'f') = (kind = 'FUNCTION')))
+                  and rolname is distinct from current_user
+                group by rolname, kind)
+            select format(?, role, string_agg(format('REVOKE ALL ON %s %s FROM %s;', kind, names, role), ' '))
+            from grants group by role order by role
+            """;
+
+    private UnintendedGrants() {}
+
+    static void warn(DataSource database, @Nullable String schema) {
+        Log log = LogFactory.getLog(UnintendedGrants.class);
+        try (MaintenanceTransaction transaction = MaintenanceTransaction.readOnlyWithTimeout(database)) {
+            if (schema != null) {
+                transaction.execute("set local search_path = " + MaintenanceTransaction.quote(schema));
+            }
+            transaction.query(QUERY, String.join(",", ourNames(transaction)), WARNING).forEach(log::warn);
+        } catch (SQLException e) {
+            log.warn("Could not check which database roles can use Bookpost's tables: " + e.getMessage());
+        }
+    }
+
+    /** Takes the names from the migrations, because the schema may also hold another application's tables. */
+    private static List<String> ourNames(MaintenanceTransaction transaction) throws SQLException {
+        List<String> names = new ArrayList<>();
+        for (SchemaPart part : SchemaPart.values()) {
+            if (transaction.hasTable(part.historyTable())) {
+                names.add(part.historyTable());
+                for (String file : transaction.query("select script from " + part.historyTable() + " where type = 'SQL'")) {
+                    String resource = "db/" + part.folder() + "/" + file;
+                    if (Scripts.class.getResource("/" + resource) != null) { // a newer release may have added it
+                        CREATED.matcher(Scripts.read(resource)).results().forEach(found -> names.add(found.group(1)));
+                    }
+                }
+            }
+        }
+        return names;
+    }
+}
