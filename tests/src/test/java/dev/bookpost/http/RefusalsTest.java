@@ -70,12 +70,7 @@ class RefusalsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "body,  100, false, 408",
-        "parts, 100, false, 408",
-        "body,  100, true,  408",
-        "parts, 3, false, 400"
-    })
+    @CsvSource({"body,  100, false, 408", "parts, 100, false, 408", "body,  100, true,  408", "parts, 3, false, 400"})
     void a_body_that_is_late_or_malformed_is_the_clients_error(String path, int length, boolean ends, int status)
             throws IOException {
         assertThat(statusOf("POST /api/" + path, length, ends)).isEqualTo(status);

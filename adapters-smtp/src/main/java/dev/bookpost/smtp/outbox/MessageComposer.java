@@ -3,6 +3,7 @@ package dev.bookpost.smtp.outbox;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -58,6 +59,7 @@ public final class MessageComposer implements EmailComposer {
             List<DecodedFile> attachments,
             byte @Nullable [] mime) {
 
+        @JsonCreator
         Decoded {
             headers = requireNonNullElse(headers, List.of());
             attachments = requireNonNullElse(attachments, List.of());
@@ -65,7 +67,10 @@ public final class MessageComposer implements EmailComposer {
     }
 
     @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
-    private record DecodedFile(String name, String contentType, @JsonProperty("base64") byte[] content) {}
+    private record DecodedFile(
+            String name,
+            String contentType,
+            @JsonProperty("base64") byte[] content) {}
 
     private record DecodedPayload(Decoded message) {}
 

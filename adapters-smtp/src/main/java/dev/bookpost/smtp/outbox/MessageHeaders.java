@@ -86,7 +86,8 @@ public final class MessageHeaders {
         String name = disposition == null ? null : new ContentDisposition(disposition[0]).getParameter("filename");
         if (name != null && HeaderText.looksEncoded(name)) {
             if (name.chars().allMatch(character -> character <= '~')) { // any other name is in that form already
-                String encoded = URLEncoder.encode(name, UTF_8).replace("+", "%20").replace("*", "%2A");
+                String encoded =
+                        URLEncoder.encode(name, UTF_8).replace("+", "%20").replace("*", "%2A");
                 part.setHeader("Content-Disposition", Part.ATTACHMENT + ";\r\n\tfilename*=UTF-8''" + encoded);
             }
             part.setHeader("Content-Type", withoutFileName(part.getContentType()));

@@ -57,7 +57,8 @@ class DkimTest {
         generator.initialize(2048);
         rsa = generator.generateKeyPair();
         ed25519 = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
-        options = new SmtpOptions(Duration.ZERO, null, null, null, null, List.of(key(folder, rsa), key(folder, ed25519)));
+        options =
+                new SmtpOptions(Duration.ZERO, null, null, null, null, List.of(key(folder, rsa), key(folder, ed25519)));
     }
 
     @Test
@@ -111,7 +112,8 @@ class DkimTest {
                         "/usr/bin/python3",
                         "-c",
                         VERIFIER,
-                        "v=DKIM1; k=ed25519; p=" + base64(Arrays.copyOfRange(wrapped, wrapped.length - 32, wrapped.length)),
+                        "v=DKIM1; k=ed25519; p="
+                                + base64(Arrays.copyOfRange(wrapped, wrapped.length - 32, wrapped.length)),
                         "v=DKIM1; k=rsa; p=" + base64(rsa.getPublic().getEncoded()))
                 .redirectErrorStream(true)
                 .start();

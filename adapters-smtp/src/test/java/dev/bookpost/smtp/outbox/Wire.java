@@ -28,8 +28,18 @@ final class Wire {
     static Mail mail(String kind, String payload) {
         UUID id = new UUID(1, 2);
         return new Mail(
-                id, kind, id, "ann@mail.example", Locale.ENGLISH, payload, Instant.EPOCH, null, false, Instant.EPOCH,
-                null, List.of());
+                id,
+                kind,
+                id,
+                "ann@mail.example",
+                Locale.ENGLISH,
+                payload,
+                Instant.EPOCH,
+                null,
+                false,
+                Instant.EPOCH,
+                null,
+                List.of());
     }
 
     static Mail mail(MessageContent content) {

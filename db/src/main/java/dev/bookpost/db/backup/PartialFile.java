@@ -85,7 +85,8 @@ final class PartialFile implements AutoCloseable {
             BasicFileAttributes facts =
                     Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
             boolean wasLocked = file.getFileName().toString().startsWith(PREFIX) && facts.size() > 0;
-            boolean isOld = facts.lastModifiedTime().toInstant().isBefore(Instant.now().minus(ABANDONED_AFTER));
+            boolean isOld =
+                    facts.lastModifiedTime().toInstant().isBefore(Instant.now().minus(ABANDONED_AFTER));
             if (facts.isRegularFile() && (wasLocked || isOld)) {
                 try (FileChannel other = FileChannel.open(file, StandardOpenOption.WRITE)) {
                     if (other.tryLock() != null) {

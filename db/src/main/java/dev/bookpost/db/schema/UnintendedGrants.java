@@ -68,7 +68,9 @@ final class UnintendedGrants {
             if (schema != null) {
                 transaction.execute("set local search_path = " + MaintenanceTransaction.quote(schema));
             }
-            transaction.query(QUERY, String.join(",", ourNames(transaction)), WARNING).forEach(log::warn);
+            transaction
+                    .query(QUERY, String.join(",", ourNames(transaction)), WARNING)
+                    .forEach(log::warn);
         } catch (SQLException e) {
             log.warn("Could not check which database roles can use Bookpost's tables: " + e.getMessage());
         }
@@ -80,7 +82,8 @@ final class UnintendedGrants {
         for (SchemaPart part : SchemaPart.values()) {
             if (transaction.hasTable(part.historyTable())) {
                 names.add(part.historyTable());
-                for (String file : transaction.query("select script from " + part.historyTable() + " where type = 'SQL'")) {
+                for (String file :
+                        transaction.query("select script from " + part.historyTable() + " where type = 'SQL'")) {
                     String resource = "db/" + part.folder() + "/" + file;
                     if (Scripts.class.getResource("/" + resource) != null) { // a newer release may have added it
                         CREATED.matcher(Scripts.read(resource)).results().forEach(found -> names.add(found.group(1)));

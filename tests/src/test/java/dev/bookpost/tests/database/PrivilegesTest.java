@@ -71,7 +71,8 @@ class PrivilegesTest {
         grantByDefault("public");
         Cli.on(urlAsRole, "migrate", "--db-migrate-url", database.url()).succeeded();
         try (Inbox inbox = new Inbox()) {
-            Program.start(urlAsRole, inbox, settings -> settings.dbMigrateUrl = database.url()).close();
+            Program.start(urlAsRole, inbox, settings -> settings.dbMigrateUrl = database.url())
+                    .close();
         }
         assertThat(log.messages()).isEmpty();
     }
@@ -92,7 +93,8 @@ class PrivilegesTest {
 
     private void grantByDefault(String schema) {
         for (String objects : List.of("tables", "sequences", "functions")) {
-            database.execute("alter default privileges in schema %s grant all on %s to %s".formatted(schema, objects, role));
+            database.execute(
+                    "alter default privileges in schema %s grant all on %s to %s".formatted(schema, objects, role));
         }
     }
 

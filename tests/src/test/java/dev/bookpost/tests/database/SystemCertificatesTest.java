@@ -21,7 +21,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SystemCertificatesTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"sslrootcert=system", "sslmode=require&sslrootcert=system", "sslrootcert=system&sslmode=prefer"})
+    @ValueSource(
+            strings = {"sslrootcert=system", "sslmode=require&sslrootcert=system", "sslrootcert=system&sslmode=prefer"})
     void the_system_certificates_always_come_with_full_verification(String query) {
         assertThat(DatabaseUrl.parse("postgres://db.example/studio?" + query)
                         .orElseThrow()

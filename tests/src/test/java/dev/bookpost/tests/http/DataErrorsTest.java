@@ -40,7 +40,8 @@ class DataErrorsTest {
     @ValueSource(strings = {"0000-01-01", "9999-12-31"})
     void the_first_and_last_dates_are_no_internal_error(String day) {
         String time = day + "T00:00:00Z";
-        String resource = OPERATOR.get("/api/resources").json().at("/items/0/id").asText();
+        String resource =
+                OPERATOR.get("/api/resources").json().at("/items/0/id").asText();
         for (String path : List.of(
                 "/api/outbox?since=" + time,
                 "/api/bookings?from=" + time + "&to=2000-01-01T00:00:00Z",
