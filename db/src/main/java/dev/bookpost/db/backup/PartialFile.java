@@ -35,9 +35,9 @@ final class PartialFile implements AutoCloseable {
     private final FileChannel channel;
 
     PartialFile(Path directory) throws IOException {
-        removeAbandoned(directory);
         path = Files.createTempFile(directory, PREFIX, SUFFIX);
         path.toFile().deleteOnExit(); // For Ctrl-C.
+        removeAbandoned(directory, Files.getLastModifiedTime(path).toInstant()); // The file system's own clock.
         channel = FileChannel.open(path, StandardOpenOption.WRITE);
         try {
             channel.lock();
@@ -72,21 +72,20 @@ final class PartialFile implements AutoCloseable {
         }
     }
 
-    private static void removeAbandoned(Path directory) {
+    private static void removeAbandoned(Path directory, Instant now) {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, ANY)) {
-            files.forEach(PartialFile::removeIfAbandoned);
+            files.forEach(file -> removeIfAbandoned(file, now));
         } catch (IOException unlistable) {
             // A directory can be writable without being readable.
         }
     }
 
-    private static void removeIfAbandoned(Path file) {
+    private static void removeIfAbandoned(Path file, Instant now) {
         try {
             BasicFileAttributes facts =
                     Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
             boolean wasLocked = file.getFileName().toString().startsWith(PREFIX) && facts.size() > 0;
-            boolean isOld =
-                    facts.lastModifiedTime().toInstant().isBefore(Instant.now().minus(ABANDONED_AFTER));
+            boolean isOld = facts.lastModifiedTime().toInstant().isBefore(now.minus(ABANDONED_AFTER));
             if (facts.isRegularFile() && (wasLocked || isOld)) {
                 try (FileChannel other = FileChannel.open(file, StandardOpenOption.WRITE)) {
                     if (other.tryLock() != null) {
