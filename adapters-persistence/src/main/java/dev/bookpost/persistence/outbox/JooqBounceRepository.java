@@ -88,6 +88,7 @@ public final class JooqBounceRepository implements BounceRepository {
                     .onConflictDoNothing()
                     .execute();
             if (added > 0 && type == BounceType.HARD) {
+                waitForErasure(db, emailId);
                 String reply = "Bounced: the address does not exist" + (status == null ? "" : " (" + status + ")");
                 db.insertInto(EMAIL_SUPPRESSION)
                         .columns(
@@ -104,6 +105,20 @@ public final class JooqBounceRepository implements BounceRepository {
             }
             return added > 0;
         });
+    }
+
+    /** Without these locks, the suppression could bring back an address that is being erased. */
+    private static void waitForErasure(DSLContext db, UUID emailId) {
+        db.selectOne()
+                .from(EMAIL_OUTBOX)
+                .where(EMAIL_OUTBOX.ID.eq(emailId))
+                .forKeyShare()
+                .execute();
+        db.selectOne()
+                .from(EMAIL_HISTORY)
+                .where(EMAIL_HISTORY.ID.eq(emailId))
+                .forShare()
+                .execute();
     }
 
     @Override

@@ -361,12 +361,7 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
 
     @Override
     public void erase(EmailAddress address) {
-        liftSuppression(address);
-        db.update(OUTBOX_DISPATCHER) // earlier releases stored replies with the recipient in them
-                .setNull(OUTBOX_DISPATCHER.LAST_ERROR)
-                .where(OUTBOX_DISPATCHER.LAST_ERROR.containsIgnoreCase(address.value()))
-                .execute();
-        db.update(OUTBOX_ACT).set(OUTBOX_ACT.OPERATOR, "").where(OUTBOX_ACT.OPERATOR.eq(address.value())).execute();
+        new AddressErasure(db, address).run();
     }
 
     @Override

@@ -126,7 +126,7 @@ public record Accounts(
 
     public void erase(Member member, String password) {
         prove(member, password);
-        transactions.run(tx -> eraseUnlessLastOperator(tx, member.id()));
+        transactions.run(tx -> eraseUnlessLastOperator(tx, member.id(), false));
     }
 
     /** A session may have been left open on a shared computer. */
@@ -155,40 +155,40 @@ public record Accounts(
 
     public void erase(Member actor, UUID id) {
         Access.toChange(actor);
-        transactions.run(tx -> eraseUnlessLastOperator(tx, id));
+        transactions.run(tx -> eraseUnlessLastOperator(tx, id, true));
     }
 
-    private void eraseUnlessLastOperator(Transaction tx, UUID id) {
+    private void eraseUnlessLastOperator(Transaction tx, UUID id, boolean byOperator) {
         tx.resources().lockStudio(); // otherwise the last two operators could erase each other
         if (tx.members().operators().stream().map(Member::id).toList().equals(List.of(id))) {
             throw Refusal.because(Code.WRONG_STATE, "fault.operator.last");
         }
-        erase(tx, id);
+        erase(tx, id, byOperator);
     }
 
     /** Keeps what the welcome mail promises to people who did not sign up themselves. */
     public void forget() {
         Instant now = clock.instant();
-        transactions.run(tx -> {
-            tx.members().removeExpiredTokens(now);
-            tx.members().lockForgotten(now.minus(UNCONFIRMED_FOR), MOST_AT_ONCE)
-                    .forEach(member -> erase(tx, member.id()));
-        });
+        transactions.run(tx -> tx.members().removeExpiredTokens(now));
+        int erased = 0;
+        while (erased < MOST_AT_ONCE && transactions.call(tx -> forgetOne(tx, now))) {
+            erased++;
+        }
+    }
+
+    /** One to a transaction, because each erasure reads the whole email history. */
+    private boolean forgetOne(Transaction tx, Instant now) {
+        List<Member> forgotten = tx.members().lockForgotten(now.minus(UNCONFIRMED_FOR), 1);
+        forgotten.forEach(member -> erase(tx, member.id(), false));
+        return !forgotten.isEmpty();
     }
 
     /** Cancels what is ahead without a mail, and leaves no name and no address behind. */
-    private void erase(Transaction tx, UUID id) {
+    private void erase(Transaction tx, UUID id, boolean byOperator) {
         BookingLocks locks = lifecycle.lockMember(tx, id);
         Member member = locks.member(id);
         lifecycle.erase(locks, member);
-        List<EmailAddress> formerAddresses = tx.outbox().about(List.of(id)).stream()
-                .flatMap(mail -> EmailAddress.parse(mail.recipient()).stream())
-                .distinct()
-                .filter(address -> tx.members().find(address).isEmpty())
-                .toList();
-        tx.outbox().erase(references(tx, member));
-        tx.mailDesk().erase(member.email());
-        formerAddresses.forEach(tx.mailDesk()::erase);
+        EmailErasure.erase(tx, member, references(tx, member), byOperator);
         tx.members().erase(member);
     }
 }

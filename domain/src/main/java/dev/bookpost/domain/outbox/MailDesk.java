@@ -165,7 +165,12 @@ public interface MailDesk {
 
     boolean liftSuppression(EmailAddress address);
 
-    /** Forgets the address where it is no recipient. */
+    /**
+     * Deletes the unfinished emails to the address, its suppression and its bounces, and removes it from the history and
+     * from the kind, reference, group, deduplication key and replies of any email. This reads every row of the history.
+     *
+     * <p>An email that is being sent may still arrive. The contents of unfinished emails to other people are unchanged.
+     */
     void erase(EmailAddress address);
 
     /**
