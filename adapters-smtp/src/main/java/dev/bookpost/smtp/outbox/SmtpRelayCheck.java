@@ -41,7 +41,9 @@ public record SmtpRelayCheck(Relay relay, EmailAddress sender, Duration deadline
                 null, List.of());
         try (SmtpMailGateway gateway = new SmtpMailGateway(relay, sender, this::compose, deadline, options)) {
             SendOutcome outcome = gateway.send(mail);
-            return new Result(finding(outcome), outcome.reply());
+            Reply reply = outcome.reply();
+            boolean denied = reply != null && RelayDenial.matches(reply);
+            return new Result(denied ? Finding.RELAY_DENIED : finding(outcome), reply);
         }
     }
 

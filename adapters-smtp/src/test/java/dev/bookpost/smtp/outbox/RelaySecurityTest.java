@@ -192,7 +192,8 @@ class RelaySecurityTest {
         "TLS,      TLS,      unknown.example, NOOP, ,                       NAME_UNKNOWN",
         "TLS,      TLS,      relay.example,   AUTH, 535 wrong password,     PASSWORD_REFUSED",
         "STARTTLS, STARTTLS, relay.example,   MAIL, 553 5.7.1 not your own, SENDER_REFUSED",
-        "STARTTLS, STARTTLS, relay.example,   RCPT, 554 5.7.1 no relaying,  RECIPIENT_REFUSED",
+        "STARTTLS, STARTTLS, relay.example,   RCPT, 554 5.7.1 no relaying,  RELAY_DENIED",
+        "STARTTLS, STARTTLS, relay.example,   RCPT, 550 5.1.1 no such user, RECIPIENT_REFUSED",
         "STARTTLS, STARTTLS, relay.example,   EHLO, 421 too many,           OTHER"
     })
     void a_test_mail_names_what_is_wrong(

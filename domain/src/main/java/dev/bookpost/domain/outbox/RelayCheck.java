@@ -23,7 +23,9 @@ public interface RelayCheck {
         /** The OAuth token endpoint could not be reached, or is overloaded. */
         OAUTH_UNAVAILABLE,
         /** No mail server is configured. */
-        NOT_CONFIGURED
+        NOT_CONFIGURED,
+        /** The server does not send to other domains without a login, or not for this account. */
+        RELAY_DENIED
     }
 
     record Result(Finding finding, Reply reply) {}
