@@ -63,7 +63,9 @@
           <div><dt>${page.text("mail.id")}</dt><dd><code>${mail.id().toString()}</code></dd></div></dl></section>
       </div>
       <section class="stack"><h2>${page.text("mail.preview")}</h2>
-        @if(isUnfinished)
+        @if(shown.hidesContents())
+          <p class="soft">${page.text("mail.hidden")}</p>
+        @elseif(isUnfinished)
           <iframe class="mail" src="${base}/console/mails/${mail.id().toString()}/preview" title="${page.text("mail.preview")}" sandbox="allow-popups"></iframe>
         @else
           <p class="soft">${page.text("mail.gone")}</p>

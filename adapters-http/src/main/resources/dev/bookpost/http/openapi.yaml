@@ -402,6 +402,7 @@ paths:
     get:
       tags: [Outbox]
       summary: Preview a queued email (operators, viewers)
+      description: Only operators can preview an email that an application enqueued, because its links cannot be masked.
       parameters:
         - { $ref: '#/components/parameters/Id' }
         - { name: part, in: query, schema: { enum: [html, text, calendar, source], default: html } }

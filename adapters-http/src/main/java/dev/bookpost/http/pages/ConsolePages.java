@@ -57,7 +57,9 @@ public final class ConsolePages {
         routes.get("/console/check", ctx -> pages.go(ctx, "/console/mails?state=DEAD"));
         routes.get("/console/mails/{id}", ctx -> {
             Page page = pages.page(ctx);
-            pages.render(ctx, "mail.jte", new MailPage(page, mails.story(pages.member(page), ResourcePages.id(ctx))));
+            Member reader = pages.member(page);
+            UUID id = ResourcePages.id(ctx);
+            pages.render(ctx, "mail.jte", new MailPage(page, mails.story(reader, id), mails.hidesContents(reader, id)));
         });
         routes.post("/console/mails/{id}", this::act);
         routes.get("/console/mails/{id}/preview", ctx -> {
@@ -146,7 +148,7 @@ public final class ConsolePages {
         pages.render(ctx, "console.jte", new Overview(page, now, MailFlow.of(now), figures.mailboxFailure(), acts));
     }
 
-    record MailPage(Page page, Story story) {
+    record MailPage(Page page, Story story, boolean hidesContents) {
 
         /** How one attempt looks, and its key in the catalogue. */
         static Map.Entry<Look, String> lookOf(Attempt attempt) {

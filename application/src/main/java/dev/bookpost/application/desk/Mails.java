@@ -9,6 +9,7 @@ import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.MemberQuery;
+import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailDesk;
@@ -20,6 +21,7 @@ import dev.bookpost.domain.outbox.MailDesk.Objection;
 import dev.bookpost.domain.outbox.MailPreview;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.MailboxStatus;
+import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.RelayCheck;
 import dev.bookpost.domain.outbox.TrackedMail;
 import java.time.Instant;
@@ -170,18 +172,32 @@ public record Mails(Transactions transactions, MailPreview preview, RelayCheck r
         return tx.mailDesk().find(id).orElseThrow(Refusal::notFound);
     }
 
-    /** Returns the JSON template data of an unfinished email, with its tokens masked. */
+    /** Returns the JSON contents of an unfinished email, with its tokens masked, unless they are hidden from the reader. */
     public Optional<String> payload(Member reader, UUID id) {
+        return unfinished(reader, id).filter(mail -> mayRead(reader, mail)).map(mail -> mail.masked().contents());
+    }
+
+    /** Whether the email still has contents, but this reader may not see them. */
+    public boolean hidesContents(Member reader, UUID id) {
+        return reader.role() != Role.OPERATOR && unfinished(reader, id).filter(mail -> !mayRead(reader, mail)).isPresent();
+    }
+
+    private Optional<Mail> unfinished(Member reader, UUID id) {
         Access.toRead(reader);
-        return transactions.call(tx -> tx.mailDesk().findUnfinished(id)).map(mail -> mail.masked().contents());
+        return transactions.call(tx -> tx.mailDesk().findUnfinished(id));
+    }
+
+    /** The secrets in an application's email can have any form, so they cannot be masked. */
+    private static boolean mayRead(Member reader, Mail mail) {
+        return reader.role() == Role.OPERATOR || !MessageContent.isPayloadOf(mail);
     }
 
     public String preview(Member reader, UUID id, MailPreview.Part part) {
-        Access.toRead(reader);
-        return transactions.call(tx -> tx.mailDesk().findUnfinished(id))
-                .map(Mail::masked)
-                .flatMap(mail -> preview.show(mail, part))
-                .orElseThrow(Refusal::notFound);
+        Mail mail = unfinished(reader, id).orElseThrow(Refusal::notFound);
+        if (!mayRead(reader, mail)) {
+            throw new Refusal(Code.FORBIDDEN);
+        }
+        return preview.show(mail.masked(), part).orElseThrow(Refusal::notFound);
     }
 
     /**
