@@ -32,7 +32,6 @@ class ImapBounceSourceTest {
 
     private final GreenMail server = new GreenMail(ServerSetupTest.IMAP.dynamicPort());
     private final List<String> recipients = new ArrayList<>();
-    private final Consumer<BounceReport> handler = report -> recipients.add(report.recipient());
     private ImapProxy proxy;
     private BounceSource mailbox;
 
@@ -54,16 +53,20 @@ class ImapBounceSourceTest {
         server.stop();
     }
 
+    private void handle(BounceReport report) {
+        recipients.add(report.recipient());
+    }
+
     private void assertReadFails() {
-        assertThatThrownBy(() -> mailbox.read(handler)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> mailbox.read(this::handle)).isInstanceOf(IOException.class);
     }
 
     /** The IMAP client cannot parse what Dovecot makes of a sender such as {@code From: MAILER-DAEMON}. */
     @Test
     void messages_are_read_once_and_without_the_servers_summary_of_them() throws IOException {
         proxy.fail(".*(ENVELOPE|BODYSTRUCTURE).*", Failure.DISCONNECT);
-        mailbox.read(handler);
-        mailbox.read(handler);
+        mailbox.read(this::handle);
+        mailbox.read(this::handle);
         assertThat(recipients).containsExactly(ANN, BOB);
     }
 
@@ -76,7 +79,7 @@ class ImapBounceSourceTest {
         assertThat(recipients).containsExactly(BOB);
 
         proxy.fail("", failure);
-        mailbox.read(handler);
+        mailbox.read(this::handle);
         assertThat(recipients).containsExactly(BOB, ANN);
     }
 
@@ -86,7 +89,7 @@ class ImapBounceSourceTest {
         for (int read = 0; read < 10; read++) {
             assertReadFails();
         }
-        mailbox.read(handler);
+        mailbox.read(this::handle);
         assertThat(recipients).containsExactly(BOB);
     }
 
@@ -96,14 +99,14 @@ class ImapBounceSourceTest {
             if (ANN.equals(report.recipient())) {
                 throw new IllegalStateException("Not this one");
             }
-            handler.accept(report);
+            handle(report);
         };
         for (int read = 0; read < 2; read++) {
             assertThatThrownBy(() -> mailbox.read(failsForAnn)).hasMessage("Not this one");
         }
         assertThat(recipients).containsExactly(BOB);
 
-        mailbox.read(handler);
+        mailbox.read(this::handle);
         assertThat(recipients).containsExactly(BOB, ANN);
     }
 }
