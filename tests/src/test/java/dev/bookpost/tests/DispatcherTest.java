@@ -14,6 +14,8 @@ import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OutboxRepository;
+import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
@@ -30,6 +32,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -96,16 +100,57 @@ class DispatcherTest {
 
     @Test
     void a_result_is_kept_while_the_database_is_away() {
+        AtomicInteger failures = new AtomicInteger();
+        OutboxTransactions counting = new OutboxTransactions() {
+            @Override
+            public <R> R call(Function<OutboxRepository, R> work) {
+                try {
+                    return outbox.call(work);
+                } catch (IllegalStateException e) {
+                    failures.incrementAndGet();
+                    throw e;
+                }
+            }
+        };
+        DispatcherSettings settings = new DispatcherSettings(4, 20, MOMENT, Duration.ofSeconds(1), MOMENT);
+        dispatcher = new Dispatcher(counting, gateway, RULES, settings, new DispatchObserver() {});
         gateway.answerWith(mail -> {
             outbox.setAway(true);
             return new FakeGateway().send(mail);
         });
         List<UUID> mails = add(1, null);
         dispatcher.start();
-        Eventually.until(() -> !gateway.given().isEmpty());
+        Eventually.until(() -> failures.get() >= 5);
+        assertThat(progress(mails)).allMatch(progress -> progress.state() == MailState.SENDING);
         outbox.setAway(false);
         untilSent(mails);
         assertThat(gateway.given()).hasSize(1);
+    }
+
+    @Test
+    void an_observer_that_throws_does_not_affect_sending() {
+        DispatchObserver broken = new DispatchObserver() {
+            @Override
+            public void claimed(Collection<Mail> mails, Duration time) {
+                failFor(mails);
+            }
+
+            @Override
+            public void settled(Collection<Mail> mails, Duration time) {
+                failFor(mails);
+            }
+
+            private void failFor(Collection<Mail> mails) {
+                if (!mails.isEmpty()) {
+                    throw new NoClassDefFoundError("A broken observer");
+                }
+            }
+        };
+        dispatcher = new Dispatcher(outbox, gateway, RULES, DispatcherSettings.DEFAULT, broken);
+        List<UUID> mails = add(2, "group");
+        dispatcher.start();
+        untilSent(mails);
+        assertThat(gateway.given()).hasSize(2);
     }
 
     @Test

@@ -33,6 +33,15 @@ public final class ResultRow {
         return read(field, indexOf(field));
     }
 
+    /** Returns a selected text or JSON value as the driver received it, without decoding it. */
+    public byte[] getUtf8(Field<?> field) {
+        try {
+            return result.getBytes(indexOf(field));
+        } catch (SQLException e) {
+            throw new DataAccessException("Could not read " + field.getName(), e);
+        }
+    }
+
     /** Fills a record of a table whose columns were all selected, in their own order. */
     public <R extends Record> R into(R row) {
         Field<?>[] fields = row.fields();

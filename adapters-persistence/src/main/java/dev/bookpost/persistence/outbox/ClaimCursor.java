@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import org.jooq.DSLContext;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -42,7 +43,8 @@ public final class ClaimCursor {
         }
     }
 
-    record Found(Mail mail, Position position) {}
+    /** A locked email. If it is large, its contents are still empty. */
+    record Found(Mail mail, int bytes, Position position) {}
 
     private record Scan(Position reached, long startedAt) {}
 
@@ -50,6 +52,7 @@ public final class ClaimCursor {
     private final Map<SqlTemplate, Scan> scans = new ConcurrentHashMap<>();
 
     private final LongSupplier clock;
+    private final ParkedGroups parkedGroups;
 
     public ClaimCursor() {
         this(System::nanoTime);
@@ -58,22 +61,31 @@ public final class ClaimCursor {
     /** Takes a monotonic clock in nanoseconds. */
     public ClaimCursor(LongSupplier clock) {
         this.clock = clock;
+        parkedGroups = new ParkedGroups(clock);
+    }
+
+    /** Brings back the parked emails whose turn is near. They appear behind the cursor, so it starts again. */
+    void unpark(DSLContext db) {
+        if (parkedGroups.unparkNext(db, !scans.isEmpty())) {
+            scans.clear();
+        }
     }
 
     /** Continues the scan of a query. The function runs it, and locks up to {@code limit} emails after a position. */
-    List<Mail> next(SqlTemplate query, int limit, Function<Position, List<Found>> lockAfter) {
+    List<Found> next(SqlTemplate query, int limit, Function<Position, List<Found>> lockAfter) {
         Scan scan = scans.remove(query);
         List<Found> found = List.of();
-        if (scan != null && clock.getAsLong() - scan.startedAt() < RESTART_AFTER) {
+        if (scan != null && limit > 1 && clock.getAsLong() - scan.startedAt() < RESTART_AFTER) {
             found = lockAfter.apply(scan.reached());
         }
         if (scan == null || found.size() < limit) {
             found = lockAfter.apply(Position.START);
             scan = new Scan(Position.START, clock.getAsLong());
         }
-        if (!found.isEmpty() && found.size() == limit) {
+        // A claim of one follows a failed claim, which was rolled back, and must find the same email every time.
+        if (limit > 1 && found.size() == limit) {
             scans.put(query, new Scan(found.getLast().position(), scan.startedAt()));
         }
-        return found.stream().map(Found::mail).toList();
+        return found;
     }
 }

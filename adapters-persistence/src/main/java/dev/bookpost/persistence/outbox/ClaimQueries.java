@@ -6,6 +6,7 @@ import static dev.bookpost.persistence.generated.tables.EmailSuppression.EMAIL_S
 import static dev.bookpost.persistence.jdbc.SqlTemplate.SQL;
 import static dev.bookpost.persistence.outbox.JooqOutboxRepository.currentInstant;
 
+import dev.bookpost.domain.outbox.ClaimLimits;
 import dev.bookpost.domain.outbox.NewMail;
 import dev.bookpost.persistence.jdbc.SqlTemplate;
 import java.time.Instant;
@@ -13,6 +14,7 @@ import java.time.OffsetDateTime;
 import java.util.UUID;
 import org.jooq.Condition;
 import org.jooq.Field;
+import org.jooq.JSONB;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 
@@ -29,6 +31,14 @@ final class ClaimQueries {
                     .isNotNull())
             .as("suppressed");
 
+    static final Field<Integer> BYTES = DSL.coalesce(EMAIL_OUTBOX.PAYLOAD_BYTES, 0);
+
+    /** Null for a large email. */
+    static final Field<JSONB> SMALL_PAYLOAD =
+            DSL.when(BYTES.le(ClaimLimits.SMALL_BYTES), EMAIL_OUTBOX.PAYLOAD).as("small_payload");
+
+    static final Field<Integer> MAX_BYTES = DSL.param("max_bytes", Integer.class);
+    static final Field<UUID[]> SKIPPED_IDS = DSL.param("skipped_ids", UUID[].class);
     static final Field<Integer> LIMIT = DSL.param("limit", Integer.class);
     static final Field<String[]> SKIPPED_DOMAINS = DSL.param("skipped_domains", String[].class);
     static final Field<OffsetDateTime> AFTER_TIME = DSL.param("after_time", OffsetDateTime.class);
@@ -37,7 +47,7 @@ final class ClaimQueries {
     static final Field<UUID[]> LEASES = DSL.param("leases", UUID[].class);
 
     static final Condition IS_IN_BATCH = EMAIL_OUTBOX.ID.eq(DSL.any(IDS));
-    private static final Condition IS_DUE = EMAIL_OUTBOX.NEXT_ATTEMPT_AT.le(currentInstant());
+    static final Condition IS_DUE = EMAIL_OUTBOX.NEXT_ATTEMPT_AT.le(currentInstant());
     private static final Condition HAS_KNOWN_VERSION = EMAIL_OUTBOX.VERSION.le(NewMail.VERSION);
 
     /** It does not matter which email has which lease, because all of them belong to publishers. */
@@ -47,11 +57,12 @@ final class ClaimQueries {
     static final Condition IS_WAITING = EMAIL_OUTBOX.LEASE.isNull().andNot(EMAIL_OUTBOX.DEAD);
 
     /** This must stay identical to the condition of the index {@code email_outbox_urgent_claim}. */
-    private static final Condition IS_WAITING_AND_URGENT = hiddenFromPlanner(IS_WAITING.andNot(EMAIL_OUTBOX.BULK));
+    static final Condition IS_WAITING_AND_URGENT = hiddenFromPlanner(IS_WAITING.andNot(EMAIL_OUTBOX.BULK));
 
     static final SqlTemplate LOCK_URGENT = lock(isReady().and(IS_WAITING_AND_URGENT));
     static final SqlTemplate LOCK_BULK = lock(isReady().and(IS_WAITING).and(EMAIL_OUTBOX.BULK));
-    static final SqlTemplate LOCK_ABANDONED = lock(IS_DUE.and(EMAIL_OUTBOX.LEASE.isNotNull()));
+    static final SqlTemplate LOCK_ABANDONED =
+            lock(IS_DUE.and(EMAIL_OUTBOX.LEASE.isNotNull()), EMAIL_OUTBOX.BULK, EMAIL_OUTBOX.SEQ);
     static final SqlTemplate LOCK_PUBLISHED = lock(IS_PUBLISHED);
     static final SqlTemplate FIND_PUBLISHED =
             new SqlTemplate(SQL.select(EMAIL_OUTBOX.ID).from(EMAIL_OUTBOX).where(IS_PUBLISHED, HAS_KNOWN_VERSION));
@@ -74,12 +85,16 @@ final class ClaimQueries {
     }
 
     private static SqlTemplate lock(Condition condition) {
+        return lock(condition, EMAIL_OUTBOX.NEXT_ATTEMPT_AT, EMAIL_OUTBOX.SEQ);
+    }
+
+    private static SqlTemplate lock(Condition condition, Field<?> orderBy, Field<?> thenBy) {
         return new SqlTemplate(SQL.select(MailRows.COLUMNS)
-                .select(EMAIL_OUTBOX.NEXT_ATTEMPT_AT, EMAIL_OUTBOX.SEQ, READ_AT, SUPPRESSED)
+                .select(EMAIL_OUTBOX.NEXT_ATTEMPT_AT, EMAIL_OUTBOX.SEQ, READ_AT, SUPPRESSED, BYTES, SMALL_PAYLOAD)
                 .from(EMAIL_OUTBOX)
-                .where(condition, HAS_KNOWN_VERSION)
+                .where(condition, HAS_KNOWN_VERSION, BYTES.le(MAX_BYTES), EMAIL_OUTBOX.ID.ne(DSL.all(SKIPPED_IDS)))
                 .andNotExists(DSL.selectOne().from(OUTBOX_CONTROL).where(OUTBOX_CONTROL.PAUSED_SINCE.isNotNull()))
-                .orderBy(EMAIL_OUTBOX.NEXT_ATTEMPT_AT, EMAIL_OUTBOX.SEQ)
+                .orderBy(orderBy, thenBy)
                 .limit(LIMIT)
                 .forUpdate()
                 .of(EMAIL_OUTBOX)

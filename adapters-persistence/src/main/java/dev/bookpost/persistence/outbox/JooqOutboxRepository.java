@@ -1,20 +1,20 @@
 package dev.bookpost.persistence.outbox;
 
 import static dev.bookpost.persistence.generated.Tables.*;
+import static dev.bookpost.persistence.generated.tables.EmailOutbox.EMAIL_OUTBOX;
 import static java.util.stream.Collectors.groupingBy;
 import static org.jooq.impl.DSL.*;
 
+import dev.bookpost.domain.outbox.ClaimLimits;
 import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.persistence.generated.tables.EmailOutbox;
-import dev.bookpost.persistence.jdbc.ResultRow;
 import dev.bookpost.persistence.jdbc.SqlTemplate;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -43,44 +43,34 @@ public record JooqOutboxRepository(DSLContext db, ClaimCursor cursor, Set<String
     }
 
     @Override
+    public OutboxRepository within(ClaimLimits limits) {
+        return new LimitedClaims(this, limits);
+    }
+
+    @Override
     public List<Mail> lockDue(int limit) {
-        List<Mail> mails = new ArrayList<>(lockNext(ClaimQueries.LOCK_URGENT, limit));
-        if (mails.size() < limit) {
-            mails.addAll(lockNext(ClaimQueries.LOCK_BULK, limit - mails.size()));
-        }
-        return mails;
+        return within(LimitedClaims.NO_LIMITS).lockDue(limit);
     }
 
     @Override
     public Optional<Mail> lockLost() {
-        return ClaimQueries.LOCK_ABANDONED.on(db).bind(ClaimQueries.LIMIT, 1).fetchFirst(JooqOutboxRepository::toMail);
+        return within(LimitedClaims.NO_LIMITS).lockLost();
     }
 
     @Override
     public Set<UUID> findPublished(Map<UUID, UUID> leases) {
-        return new HashSet<>(published(ClaimQueries.FIND_PUBLISHED, leases).fetch(row -> row.get(EMAIL_OUTBOX.ID)));
+        return new HashSet<>(
+                bindLeases(ClaimQueries.FIND_PUBLISHED.on(db), leases).fetch(row -> row.get(EMAIL_OUTBOX.ID)));
     }
 
     @Override
     public List<Mail> lockPublished(Map<UUID, UUID> leases, int limit) {
-        return published(ClaimQueries.LOCK_PUBLISHED, leases)
-                .bind(ClaimQueries.LIMIT, limit)
-                .fetch(JooqOutboxRepository::toMail);
+        return within(LimitedClaims.NO_LIMITS).lockPublished(leases, limit);
     }
 
-    private SqlTemplate.Call published(SqlTemplate query, Map<UUID, UUID> leases) {
-        return query.on(db)
-                .bind(ClaimQueries.IDS, leases.keySet().toArray(UUID[]::new))
+    static SqlTemplate.Call bindLeases(SqlTemplate.Call call, Map<UUID, UUID> leases) {
+        return call.bind(ClaimQueries.IDS, leases.keySet().toArray(UUID[]::new))
                 .bind(ClaimQueries.LEASES, leases.values().toArray(UUID[]::new));
-    }
-
-    private List<Mail> lockNext(SqlTemplate query, int limit) {
-        return cursor.next(query, limit, after -> query.on(db)
-                .bind(ClaimQueries.SKIPPED_DOMAINS, skippedDomains.toArray(String[]::new))
-                .bind(ClaimQueries.AFTER_TIME, after.time())
-                .bind(ClaimQueries.AFTER_SEQ, after.seq())
-                .bind(ClaimQueries.LIMIT, limit)
-                .fetch(row -> new ClaimCursor.Found(toMail(row), ClaimCursor.Position.of(row))));
     }
 
     /** The OR prevents a join, and the row comparison fits only the group index, so each email takes one lookup. */
@@ -133,6 +123,11 @@ public record JooqOutboxRepository(DSLContext db, ClaimCursor cursor, Set<String
     }
 
     @Override
+    public boolean deleteWithoutHistory(UUID id) {
+        return db.deleteFrom(EMAIL_OUTBOX).where(EMAIL_OUTBOX.ID.eq(id)).execute() == 1;
+    }
+
+    @Override
     public Instant report(UUID dispatcher, RelayState relay, String lastError) {
         return report(dispatcher, new DispatcherReport(relay, lastError, 0, 0));
     }
@@ -150,9 +145,5 @@ public record JooqOutboxRepository(DSLContext db, ClaimCursor cursor, Set<String
 
     static Condition isOneOf(Collection<UUID> ids) {
         return EMAIL_OUTBOX.ID.eq(any(ids.toArray(UUID[]::new)));
-    }
-
-    private static Mail toMail(ResultRow row) {
-        return MailRows.toMail(row::getOrNull, row.get(ClaimQueries.READ_AT), row.get(ClaimQueries.SUPPRESSED));
     }
 }

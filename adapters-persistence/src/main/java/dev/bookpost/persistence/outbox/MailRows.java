@@ -24,14 +24,13 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class MailRows {
 
-    /** What {@link #toMail} reads. */
+    /** What {@link #toMail} reads, apart from the payload. */
     static final List<Field<?>> COLUMNS = List.of(
             EMAIL_OUTBOX.ID,
             EMAIL_OUTBOX.KIND,
             EMAIL_OUTBOX.REFERENCE,
             EMAIL_OUTBOX.RECIPIENT,
             EMAIL_OUTBOX.LOCALE,
-            EMAIL_OUTBOX.PAYLOAD,
             EMAIL_OUTBOX.DUE_AT,
             EMAIL_OUTBOX.EXPIRES_AT,
             EMAIL_OUTBOX.LEASE,
@@ -58,13 +57,17 @@ final class MailRows {
     private MailRows() {}
 
     static Mail toMail(Row row, Instant readAt, boolean suppressed) {
+        return toMail(row, row.get(EMAIL_OUTBOX.PAYLOAD).data(), readAt, suppressed);
+    }
+
+    static Mail toMail(Row row, String contents, Instant readAt, boolean suppressed) {
         return new Mail(
                 row.get(EMAIL_OUTBOX.ID),
                 row.get(EMAIL_OUTBOX.KIND),
                 row.get(EMAIL_OUTBOX.REFERENCE),
                 row.get(EMAIL_OUTBOX.RECIPIENT),
                 Locale.forLanguageTag(row.get(EMAIL_OUTBOX.LOCALE)),
-                row.get(EMAIL_OUTBOX.PAYLOAD).data(),
+                contents,
                 row.get(EMAIL_OUTBOX.DUE_AT),
                 row.getOrNull(EMAIL_OUTBOX.EXPIRES_AT),
                 suppressed,

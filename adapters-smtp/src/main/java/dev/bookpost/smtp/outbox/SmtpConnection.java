@@ -143,8 +143,12 @@ final class SmtpConnection extends SMTPTransport {
         Reply said = refused ? new Reply(code, reply) : new Reply(0, explain(failure));
         boolean namesRecipient = stage == Stage.RCPT && NAMES_RECIPIENT.matcher(reply).lookingAt();
         boolean noSuchAddress = stage == Stage.RCPT && NO_SUCH_ADDRESS.matcher(reply).lookingAt();
-        Reason forGood = noSuchAddress ? Reason.NO_SUCH_ADDRESS : code >= 500 ? Reason.REFUSED : null;
+        Reason forGood = noSuchAddress ? Reason.NO_SUCH_ADDRESS : isFinal(said, namesRecipient) ? Reason.REFUSED : null;
         return new Rejected(said, forGood, namesRecipient, stage == Stage.DOT && !refused, cause, stage == Stage.RCPT);
+    }
+
+    private boolean isFinal(Reply said, boolean namesRecipient) {
+        return code >= 500 && (namesRecipient || SmtpReplies.isFinal(said, stage == Stage.RCPT));
     }
 
     private boolean usesOAuth() {

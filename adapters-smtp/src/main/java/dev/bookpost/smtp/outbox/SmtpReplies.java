@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
-/** The replies that we recognise as saying nothing about the email. Any other rejection counts as an attempt. */
+/** The replies that we recognise. The dispatcher works out from experience what any other reply means. */
 @NullMarked
 final class SmtpReplies {
 
@@ -44,6 +44,10 @@ final class SmtpReplies {
             rule(RejectionCause.SENDER, "^550[ -]5\\.7\\.60\\b|SendAsDenied|sender verify failed"),
             // SendGrid: 550 The from address does not match a verified Sender Identity
             rule(RejectionCause.SENDER, "verified sender identity|sender (address )?(is )?not verified"),
+            // Other servers: 554 5.7.1 The sender address is unauthorized
+            rule(
+                    RejectionCause.SENDER,
+                    "(sender|from) (address|domain) (is )?(unauthori[sz]ed|not (authori[sz]ed|allowed|permitted))"),
             // Postgrey: 450 4.2.0 Greylisted. Milters: 451 4.7.1
             rule(RejectionCause.GREYLISTING, "^4.*gr[ae]y-?list|^451[ -]4\\.7\\.1\\b"),
             // Postfix: 451 4.3.0 Temporary lookup failure. RFC 3463: 4.4.3 is a directory server failure
@@ -55,7 +59,21 @@ final class SmtpReplies {
     /** Postfix puts this before what the recipient's own server said, which is never about our account. */
     private static final String QUOTES_ANOTHER_SERVER = " said: ";
 
+    /** RFC 5321 and RFC 3463: the message is too large, or its content is invalid. */
+    private static final Pattern INVALID_MESSAGE = Pattern.compile("552\\b|5\\d\\d[ -]5\\.(3\\.4|6\\.\\d+)\\b");
+
+    /** For servers that send no enhanced code. */
+    private static final Pattern UNKNOWN_RECIPIENT = Pattern.compile(
+            "(?i)(unknown|no such|invalid) (user|recipient|mailbox)|(user|recipient|mailbox) (unknown|unavailable|not found)");
+
     private SmtpReplies() {}
+
+    /** Whether a 5xx reply clearly concerns the message or its recipient, so that another attempt is pointless. */
+    static boolean isFinal(Reply reply, boolean atRecipient) {
+        return INVALID_MESSAGE.matcher(reply.text()).lookingAt()
+                || (atRecipient
+                        && UNKNOWN_RECIPIENT.matcher(reply.withoutAddresses()).find());
+    }
 
     private static Rule rule(RejectionCause cause, String pattern) {
         return new Rule(cause, Pattern.compile(pattern, Pattern.CASE_INSENSITIVE));

@@ -5,29 +5,65 @@ import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
+import dev.bookpost.domain.outbox.Reply;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Step one: leases due emails to this process, in a short transaction that commits before anything is sent. */
 @NullMarked
 public final class ClaimEmailsUseCase {
 
+    private static final Logger log = LoggerFactory.getLogger(ClaimEmailsUseCase.class);
+    private static final Reply TOO_LARGE = new Reply(0, "The email is too large to be loaded.");
+
+    /** When more emails than this cannot be leased, the cause is not in their rows. */
+    private static final int MAX_SKIPPED = 100;
+
     private final OutboxTransactions transactions;
     private final MailGateway gateway;
     private final MailRules rules;
     private final DispatchObserver observer;
+    private final Supplier<MemoryBudget> budget;
 
+    /** When the database last rejected the lease of each email. */
+    private final Map<UUID, Long> rejectedAt = new ConcurrentHashMap<>();
+
+    /** Limits the memory of each claim separately. A {@link Dispatcher} limits it for the whole process. */
     public ClaimEmailsUseCase(
             OutboxTransactions transactions, MailGateway gateway, MailRules rules, DispatchObserver observer) {
+        this(
+                transactions,
+                gateway,
+                rules,
+                observer,
+                () -> new MemoryBudget(Runtime.getRuntime().maxMemory()));
+    }
+
+    /** The caller must release the reserved bytes of each leased email. */
+    ClaimEmailsUseCase(
+            OutboxTransactions transactions,
+            MailGateway gateway,
+            MailRules rules,
+            DispatchObserver observer,
+            Supplier<MemoryBudget> budget) {
         this.transactions = transactions;
         this.gateway = gateway;
         this.rules = rules;
-        this.observer = observer;
+        this.observer = new GuardedObserver(observer);
+        this.budget = budget;
     }
 
     /**
@@ -44,30 +80,84 @@ public final class ClaimEmailsUseCase {
     }
 
     Batch claimDue(int limit, Set<String> busyDomains) {
-        return claim(outbox -> gateway.lockDue(outbox.skippingDomains(busyDomains), limit));
+        return claim(limit, (outbox, most) -> gateway.lockDue(outbox.skippingDomains(busyDomains), most));
     }
 
     /** Claims at most one email whose lease expired because its process crashed or froze. */
     public Batch claimAbandoned() {
-        return claim(outbox -> gateway.lockLost(outbox).stream().toList());
+        return claim(1, (outbox, most) -> gateway.lockLost(outbox).stream().toList());
     }
 
-    private Batch claim(Function<OutboxRepository, List<Mail>> lock) {
+    private Batch claim(int limit, BiFunction<OutboxRepository, Integer, List<Mail>> lock) {
         Lease lease = Lease.begin(rules.leaseLength());
         long start = System.nanoTime();
-        List<Mail> found = transactions.call(outbox -> {
-            List<Mail> decided = lock.apply(outbox).stream()
-                    .map(mail -> mail.with(rules.onClaim(mail, lease.id())))
-                    .toList();
-            outbox.save(decided);
-            return decided;
-        });
-        observer.claimed(found, Duration.ofNanos(System.nanoTime() - start));
-        List<ClaimedEmail> leased = found.stream()
-                .filter(Mail::isLeased)
-                .map(mail -> new ClaimedEmail(mail, lease))
-                .toList();
-        return new Batch(leased, found.size());
+        try (ClaimReservations limits = new ClaimReservations(budget.get(), skippedIds())) {
+            BiFunction<OutboxRepository, Integer, List<Mail>> lockAndDecide =
+                    (outbox, most) -> lock.apply(outbox.within(limits), most).stream()
+                            .map(mail -> decide(mail, lease, limits))
+                            .toList();
+            List<Mail> claimed;
+            int found;
+            try {
+                claimed = transactions.call(outbox -> {
+                    List<Mail> decided = lockAndDecide.apply(outbox, limit);
+                    outbox.save(decided);
+                    return decided;
+                });
+                found = claimed.size();
+            } catch (RuntimeException e) {
+                claimed = claimAlone(
+                        e, outbox -> lockAndDecide.apply(outbox, 1).stream().findFirst());
+                found = limit; // the rest of the batch is still due
+            }
+            observer.claimed(claimed, Duration.ofNanos(System.nanoTime() - start));
+            return new Batch(
+                    claimed.stream()
+                            .filter(Mail::isLeased)
+                            .map(mail -> new ClaimedEmail(mail, lease, limits.handOver(mail.id())))
+                            .toList(),
+                    found);
+        }
+    }
+
+    private Mail decide(Mail mail, Lease lease, ClaimReservations limits) {
+        Mail decided = mail.with(rules.onClaim(mail, lease.id()));
+        return decided.isLeased() && limits.isTooLarge(mail.id())
+                ? decided.with(MailRules.onUnusable(decided), TOO_LARGE)
+                : decided;
+    }
+
+    private Set<UUID> skippedIds() {
+        long now = System.nanoTime();
+        long patience = IsolatedWrites.PATIENCE.toNanos();
+        rejectedAt.values().removeIf(time -> now - time > 20 * patience);
+        return rejectedAt.entrySet().stream()
+                .filter(rejection -> now - rejection.getValue() < patience)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * After a row has made a claim fail, claims only the first email. If that is the one, it is skipped for a while, and
+     * given up if it then fails again. The same error is thrown if no row can be blamed.
+     */
+    private List<Mail> claimAlone(RuntimeException error, Function<OutboxRepository, Optional<Mail>> lockFirst) {
+        if (!IsolatedWrites.isCausedByRow(error) || skippedIds().size() >= MAX_SKIPPED) {
+            throw error;
+        }
+        Mail first = transactions.call(lockFirst).orElseThrow(() -> error);
+        boolean mayGiveUp = !first.isLeased() || rejectedAt.containsKey(first.id());
+        IsolatedWrites.Outcome outcome = new IsolatedWrites(transactions)
+                .write(
+                        mayGiveUp ? IsolatedWrites.ALL : IsolatedWrites.LOSSLESS,
+                        outbox ->
+                                lockFirst.apply(outbox).filter(mail -> mail.id().equals(first.id())));
+        if (outcome.rejected() && rejectedAt.put(first.id(), System.nanoTime()) == null) {
+            log.atError()
+                    .addKeyValue("mail", first.id())
+                    .log("The database rejects the claim of email {}. Other emails are sent meanwhile", first.id());
+        }
+        return Stream.ofNullable(outcome.written()).toList();
     }
 
     /** Extends the leases that are still ours. An email that is locked or was taken over keeps its old expiry. */
@@ -75,6 +165,19 @@ public final class ClaimEmailsUseCase {
         if (emails.isEmpty()) {
             return;
         }
+        try {
+            renewTogether(emails);
+        } catch (RuntimeException e) {
+            if (!IsolatedWrites.isCausedByRow(e)) {
+                throw e;
+            }
+            if (emails.size() > 1) { // alone, the email that caused it simply keeps its old expiry
+                emails.forEach(email -> renew(List.of(email)));
+            }
+        }
+    }
+
+    private void renewTogether(List<ClaimedEmail> emails) {
         long newEnd = System.nanoTime() + rules.leaseLength().toNanos();
         List<ClaimedEmail> renewed = transactions.call(outbox -> {
             Map<UUID, UUID> leases = outbox.lockLeased(

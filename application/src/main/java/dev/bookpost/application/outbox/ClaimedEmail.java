@@ -10,9 +10,15 @@ import org.jspecify.annotations.NullMarked;
 public final class ClaimedEmail {
 
     private final Mail mail;
+    private final long reservedBytes;
     private volatile Lease lease;
 
     ClaimedEmail(Mail mail, Lease lease) {
+        this(mail, lease, 0);
+    }
+
+    ClaimedEmail(Mail mail, Lease lease, long reservedBytes) {
+        this.reservedBytes = reservedBytes;
         this.mail = mail;
         this.lease = lease;
     }
@@ -20,6 +26,11 @@ public final class ClaimedEmail {
     /** Returns the email as it was claimed. */
     public Mail mail() {
         return mail;
+    }
+
+    /** Returns its share of the {@link MemoryBudget}. */
+    long reservedBytes() {
+        return reservedBytes;
     }
 
     Lease lease() {

@@ -6,13 +6,11 @@ import dev.bookpost.domain.outbox.OutboxTransactions;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,44 +22,39 @@ import org.slf4j.LoggerFactory;
 public final class Dispatcher implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(Dispatcher.class);
-    private static final Duration STUCK_AFTER = Duration.ofSeconds(20);
-    private static final Duration BUSY_POLL = Duration.ofMillis(500);
     private static final Duration BUSY_DOMAIN_DELAY = Duration.ofSeconds(1);
-    private static final Duration GATHER_TIME = Duration.ofMillis(50);
-    private static final Duration SETTLE_INTERVAL = Duration.ofMillis(50);
-    private static final int BURST_THRESHOLD = 3;
     private static final Duration TIME_TO_SETTLE = Duration.ofSeconds(3);
 
     private final ClaimEmailsUseCase claim;
     private final SendEmailUseCase send;
+    private final SettleEmailsUseCase settle;
     private final DispatcherSettings settings;
     private final Duration renewWhenLeft;
+    private final DispatchSchedule schedule;
     private final SendQueue queue;
     private final RelayReports reports;
     private final BlockingQueue<SendResult> results = new LinkedBlockingQueue<>();
     private final Thread thread = Thread.ofPlatform().daemon().name("outbox").unstarted(this::run);
-    private final AtomicInteger recentCommits = new AtomicInteger();
+    private volatile List<ClaimedEmail> lastAbandoned = List.of();
     private volatile boolean closed;
-    private volatile OptionalLong roundStart = OptionalLong.empty();
 
     // Used only by the dispatcher thread:
     private final Set<ClaimedEmail> held = new HashSet<>();
     private final Settlements settlements;
-    private List<ClaimedEmail> lastAbandoned = List.of();
-    private long nextLookForLostMails;
-    private long settledAt = System.nanoTime();
-    private long commitsCountedSince = System.nanoTime();
+    private final SideTask renewal = new SideTask("renew leases");
+    private final SideTask reporting = new SideTask("report the sending state");
     private boolean lastBatchWasFull;
-    private boolean databaseFailed;
 
     public Dispatcher(
             OutboxTransactions transactions, MailGateway gateway, MailRules rules, DispatcherSettings settings,
             DispatchObserver observer) {
         settings.requireShorterThan(rules.leaseLength());
         this.settings = settings;
-        claim = new ClaimEmailsUseCase(transactions, gateway, rules, observer);
+        claim = new ClaimEmailsUseCase(transactions, gateway, rules, observer, () -> MemoryBudget.PROCESS);
         send = new SendEmailUseCase(gateway, rules, settings, observer);
-        settlements = new Settlements(new SettleEmailsUseCase(transactions, observer), held::remove);
+        settle = new SettleEmailsUseCase(transactions, observer);
+        settlements = new Settlements(settle, this::forget);
+        schedule = new DispatchSchedule(settings, System::nanoTime);
         queue = new SendQueue(settings, send.pacer(), System::nanoTime);
         reports = new RelayReports(transactions, send.health());
         renewWhenLeft = rules.leaseLength().plus(settings.margin()).dividedBy(2);
@@ -73,26 +66,38 @@ public final class Dispatcher implements AutoCloseable {
         for (int i = 0; i < queue.maxConnections(); i++) {
             senders.start(this::sendUntilClosed);
         }
-        waitBeforeLostMails();
+        schedule.restart();
         thread.start();
     }
 
     /** To be called after a commit that enqueued mails; without it they wait for the next poll. */
     public void wakeUp() {
-        recentCommits.incrementAndGet();
+        schedule.onCommit();
         LockSupport.unpark(thread);
     }
 
     /** Whether a call to the database has been blocking this dispatcher for too long. Meant for health checks. */
     public boolean isStuck() {
-        OptionalLong start = roundStart;
-        return start.isPresent() && System.nanoTime() - start.getAsLong() > STUCK_AFTER.toNanos();
+        return schedule.isStuck();
+    }
+
+    /**
+     * Whether this dispatcher has done nothing for a minute, although no send is in flight and no pause explains it. An
+     * empty outbox is no reason: finding that out counts as progress.
+     */
+    public boolean isStalled() {
+        return !closed && schedule.isStalled() && !isWaitingForMailServer();
+    }
+
+    private boolean isWaitingForMailServer() {
+        return !queue.inFlight().isEmpty() || send.isPaused() || send.pacer().isHoldingBack();
     }
 
     /** Finishes the sends under way and gives back the other mails. */
     @Override
     public void close() {
         send.stop();
+        settle.stop();
         closed = true;
         wakeUp();
         try {
@@ -109,25 +114,33 @@ public final class Dispatcher implements AutoCloseable {
     private void run() {
         while (!isDone()) {
             boolean moreMayBeDue = false;
-            roundStart = OptionalLong.of(System.nanoTime());
+            schedule.onRoundStart();
             try {
                 moreMayBeDue = round();
-                databaseFailed = false;
+                schedule.onRoundEnd(false);
             } catch (RuntimeException | Error e) { // whatever it is, mails must go on
-                if (!databaseFailed) { // else the same line every second
+                if (!schedule.isFailing()) { // else the same line every second
                     log.warn("Could not read or write the outbox. Retrying until it is available", e);
                 }
-                databaseFailed = true;
-                waitBeforeLostMails();
+                schedule.onRoundEnd(true);
             }
-            roundStart = OptionalLong.empty();
             if (!moreMayBeDue && !isDone()) {
-                waitForNextRound();
+                LockSupport.parkNanos(schedule.nextWait(!held.isEmpty(), !results.isEmpty()));
             }
         }
         settlements.close();
-        if (!databaseFailed) {
-            reports.end();
+        List.copyOf(held).forEach(this::forget);
+        if (!schedule.isFailing()) {
+            reporting.run(reports::end);
+        }
+    }
+
+    private void forget(ClaimedEmail email) {
+        if (held.remove(email)) {
+            MemoryBudget.PROCESS.release(email.reservedBytes());
+        }
+        if (lastAbandoned.contains(email)) {
+            lastAbandoned = List.of();
         }
     }
 
@@ -135,29 +148,12 @@ public final class Dispatcher implements AutoCloseable {
         return closed && (held.isEmpty() || thread.isInterrupted());
     }
 
-    private void waitForNextRound() {
-        long poll = settings.poll().toNanos();
-        if (!held.isEmpty()) { // leases need renewing, however rarely the outbox is polled
-            poll = Math.min(poll, BUSY_POLL.toNanos());
-        }
-        if (!results.isEmpty()) {
-            poll = Math.min(poll, SETTLE_INTERVAL.toNanos());
-        }
-        LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(poll * 3 / 4, poll * 5 / 4));
-    }
-
     /** In a burst, waits briefly after a partial batch, so that the next claim serves many commits at once. */
     private void gatherCommits() {
-        long now = System.nanoTime();
-        boolean isBurst = recentCommits.get() >= BURST_THRESHOLD;
-        if (isBurst || now - commitsCountedSince > GATHER_TIME.toNanos()) {
-            recentCommits.set(0);
-            commitsCountedSince = now;
-        }
-        if (isBurst) {
+        if (schedule.shouldGatherCommits()) {
             try {
                 // Sleeps instead of parking, because each new commit unparks this thread and would end the wait.
-                Thread.sleep(GATHER_TIME);
+                Thread.sleep(DispatchSchedule.GATHER_TIME);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
@@ -169,10 +165,17 @@ public final class Dispatcher implements AutoCloseable {
     private boolean round() {
         Set<String> busyDomains = queue.busyDomains();
         releaseBlocked(busyDomains);
-        settleResults();
-        claim.renew(queue.inFlight().stream().filter(email -> !email.lease().lastsAnother(renewWhenLeft)).toList());
-        reports.exchange(send.report(queue.slowSends()));
-        if (closed || send.isPaused()) {
+        try {
+            settleResults();
+        } finally {
+            renewal.run(this::renewLeases);
+            reporting.run(() -> reports.exchange(send.report(queue.slowSends())));
+        }
+        if (isWaitingForMailServer()) {
+            schedule.onProgress();
+        }
+        // While many results cannot be written, sending more would only put more emails at risk of being repeated.
+        if (closed || send.isPaused() || settle.rejectedResults() >= settings.batch()) {
             return false;
         }
         claimAbandoned();
@@ -180,12 +183,25 @@ public final class Dispatcher implements AutoCloseable {
         if (wanted == 0) {
             return false;
         }
-        lastBatchWasFull = enqueue(claim.claimDue(wanted, busyDomains)).found() == wanted;
+        ClaimEmailsUseCase.Batch batch = claim.claimDue(wanted, busyDomains);
+        held.addAll(batch.leased());
+        queue.add(batch.leased());
+        if (queue.isEmpty()) {
+            schedule.onProgress(); // there is nothing to send
+        }
+        lastBatchWasFull = batch.found() == wanted;
         if (!lastBatchWasFull) {
             gatherCommits();
         }
         // Settling may unblock the next email of a group.
         return lastBatchWasFull || !results.isEmpty() || settlements.hasBackgroundWrite();
+    }
+
+    /** Also keeps the leases of results that cannot be written yet, or another process would send those emails again. */
+    private void renewLeases() {
+        claim.renew(Stream.concat(queue.inFlight().stream(), settlements.unsettled().stream())
+                .filter(email -> !email.lease().lastsAnother(renewWhenLeft))
+                .toList());
     }
 
     /** Returns emails that cannot start soon to the outbox, which makes room for others. */
@@ -204,12 +220,10 @@ public final class Dispatcher implements AutoCloseable {
 
     private void settleResults() {
         // After a failure, the results must be written before anything more is claimed.
-        boolean isDraining = !closed && !databaseFailed && (queue.room() == 0 || lastBatchWasFull);
-        boolean hasFewResults = results.size() < 2 * settings.batch(); // a crash would send them again
-        if (isDraining && hasFewResults && System.nanoTime() - settledAt < SETTLE_INTERVAL.toNanos()) {
-            return; // another round follows, and one transaction then settles more emails
+        boolean isDraining = !closed && !schedule.isFailing() && (queue.room() == 0 || lastBatchWasFull);
+        if (!schedule.shouldSettle(isDraining && !isAbandonedEmailDone(), results.size())) {
+            return;
         }
-        settledAt = System.nanoTime();
         if (isDraining && queue.isFast()) {
             settlements.writeInBackground(results); // the senders would run out of emails meanwhile
         } else {
@@ -225,40 +239,53 @@ public final class Dispatcher implements AutoCloseable {
         return queue.room();
     }
 
-    /** Leaves other processes time to write their results after a database outage. */
-    private void waitBeforeLostMails() {
-        nextLookForLostMails = System.nanoTime() + settings.margin().toNanos();
-    }
-
-    /** One at a time: if an email crashes its process, no other abandoned email loses an attempt with it. */
+    /**
+     * One at a time: if an email crashes its process, no other abandoned email loses an attempt with it. It has already
+     * waited for a whole lease, so it goes before the emails that are queued.
+     */
     private void claimAbandoned() {
-        if (lastAbandoned.stream().anyMatch(held::contains) || System.nanoTime() - nextLookForLostMails < 0) {
+        if (!lastAbandoned.isEmpty() || !schedule.shouldLookForAbandoned()) {
             return;
         }
-        ClaimEmailsUseCase.Batch batch = enqueue(claim.claimAbandoned());
+        ClaimEmailsUseCase.Batch batch = claim.claimAbandoned();
         lastAbandoned = batch.leased();
+        held.addAll(batch.leased());
+        batch.leased().forEach(queue::addFirst);
         if (batch.found() == 0) {
-            waitBeforeLostMails();
+            schedule.postponeAbandoned();
         }
     }
 
-    private ClaimEmailsUseCase.Batch enqueue(ClaimEmailsUseCase.Batch batch) {
-        held.addAll(batch.leased());
-        queue.add(batch.leased());
-        return batch;
+    /** Whether the next abandoned email is only waiting for a result to be written. */
+    private boolean isAbandonedEmailDone() {
+        return !lastAbandoned.isEmpty() && results.stream().anyMatch(result -> lastAbandoned.contains(result.claim()));
     }
 
     private void sendUntilClosed() {
         try {
-            for (ClaimedEmail email = queue.take(null); email != null; email = queue.take(email)) {
-                results.add(send.send(email));
-                Thread.interrupted(); // a gateway may leave the flag set, which must not end this sender
-                if (queue.room() > 0) {
-                    LockSupport.unpark(thread);
-                }
+            while (sendNext()) {
+                schedule.onProgress();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** A method of its own, so that an idle sender does not keep its last email in memory. */
+    private boolean sendNext() throws InterruptedException {
+        ClaimedEmail email = queue.take();
+        if (email == null) {
+            return false;
+        }
+        try {
+            results.add(send.send(email));
+        } finally {
+            queue.finish(email);
+        }
+        Thread.interrupted(); // a gateway may leave the flag set, which must not end this sender
+        if (queue.room() > 0 || lastAbandoned.contains(email)) {
+            LockSupport.unpark(thread);
+        }
+        return true;
     }
 }

@@ -70,6 +70,18 @@ final class Pacer {
         return 0;
     }
 
+    /** Whether the next turn to send is still in the future. */
+    synchronized boolean isHoldingBack() {
+        return lastStart + interval() - clock.getAsLong() > 0;
+    }
+
+    /** Returns to the configured rate, because the rejections that lowered it were not a rate limit. */
+    synchronized void restoreRate() {
+        rate = maxRate;
+        rejectingSince = OptionalLong.empty();
+        throttledAt = clock.getAsLong() - FORGET_AFTER;
+    }
+
     /**
      * A rejected email uses up no allowance. The next try keeps the regular distance from the last accepted email, and
      * further tries back off until one is accepted.

@@ -5,6 +5,12 @@ import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendOutcome.*;
+import dev.bookpost.domain.outbox.SendOutcome.Delivered;
+import dev.bookpost.domain.outbox.SendOutcome.NotStarted;
+import dev.bookpost.domain.outbox.SendOutcome.Published;
+import dev.bookpost.domain.outbox.SendOutcome.Rejected;
+import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
+import dev.bookpost.domain.outbox.SendOutcome.Unsendable;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.UUID;
@@ -59,6 +65,9 @@ final class RelayHealth {
             case Rejected rejection -> {
                 pause = 0;
                 lastError = rejection.reply().withoutAddresses();
+                if (accountTrouble == RelayState.THROTTLED) { // it would hide that every email is now rejected
+                    accountTrouble = null;
+                }
                 yield isOneOfMany(mailId, rejection);
             }
             case Unreachable unreachable -> {

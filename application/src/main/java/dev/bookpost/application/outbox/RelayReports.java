@@ -37,7 +37,7 @@ final class RelayReports {
         if (unchanged && !relay.isPaused() && System.nanoTime() - toldAt < interval) {
             return;
         }
-        Instant asked = transactions.call(outbox -> outbox.report(dispatcher, report));
+        Instant asked = write(report);
         if (!Objects.equals(asked, retryAt)) {
             relay.endPause();
         }
@@ -52,6 +52,20 @@ final class RelayReports {
         toldSlowSends = report.slowSends();
         toldAt = System.nanoTime();
         retryAt = asked;
+    }
+
+    private Instant write(DispatcherReport report) {
+        try {
+            return transactions.call(outbox -> outbox.report(dispatcher, report));
+        } catch (RuntimeException e) {
+            if (report.lastError() == null || !IsolatedWrites.isCausedByRow(e)) {
+                throw e;
+            }
+            DispatcherReport inAscii = new DispatcherReport(
+                    report.state(), IsolatedWrites.inAscii(report.lastError()), report.sendsPerSecond(),
+                    report.slowSends());
+            return transactions.call(outbox -> outbox.report(dispatcher, inAscii));
+        }
     }
 
     /** Or operators would read of the troubles of a process that has ended. */

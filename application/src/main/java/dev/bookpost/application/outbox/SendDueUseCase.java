@@ -25,6 +25,7 @@ public record SendDueUseCase(
         ClaimEmailsUseCase claim = new ClaimEmailsUseCase(transactions, gateway, rules, observer);
         SendEmailUseCase send = new SendEmailUseCase(gateway, rules, settings, observer);
         SettleEmailsUseCase settle = new SettleEmailsUseCase(transactions, observer);
+        settle.stop(); // no later round could write a result
         Set<UUID> attempted = new HashSet<>();
         int sent = 0;
         for (ClaimEmailsUseCase.Batch batch = claim.claimDue(1); batch.found() > 0; batch = claim.claimDue(1)) {

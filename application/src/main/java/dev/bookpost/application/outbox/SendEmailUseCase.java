@@ -2,10 +2,13 @@ package dev.bookpost.application.outbox;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.bookpost.application.outbox.UnknownReplies.Verdict;
 import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
+import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailRules;
+import dev.bookpost.domain.outbox.RejectionCause;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
@@ -16,6 +19,7 @@ import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,15 +39,27 @@ public final class SendEmailUseCase {
     private final DispatchObserver observer;
     private final RelayHealth health = new RelayHealth();
     private final Pacer pacer;
+    private final UnknownReplies unknownReplies;
     private volatile OptionalLong stoppedAt = OptionalLong.empty();
 
     public SendEmailUseCase(
             MailGateway gateway, MailRules rules, DispatcherSettings settings, DispatchObserver observer) {
+        this(gateway, rules, settings, observer, System::nanoTime);
+    }
+
+    /** Takes the monotonic clock by which sending is paced. */
+    SendEmailUseCase(
+            MailGateway gateway,
+            MailRules rules,
+            DispatcherSettings settings,
+            DispatchObserver observer,
+            LongSupplier clock) {
         this.gateway = gateway;
         this.rules = rules;
         this.settings = settings;
-        this.observer = observer;
-        this.pacer = new Pacer(settings.maxPerSecond(), System::nanoTime);
+        this.observer = new GuardedObserver(observer);
+        this.pacer = new Pacer(settings.maxPerSecond(), clock);
+        this.unknownReplies = new UnknownReplies(pacer, clock);
     }
 
     /** Attempts the email, unless the mail server is being left alone or the send could outlast the lease. */
@@ -52,19 +68,35 @@ public final class SendEmailUseCase {
             return release(email, Duration.ZERO);
         }
         Mail mail = email.mail();
+        pacer.onStart();
         SendOutcome outcome = attempt(email);
-        observe(outcome);
-        boolean serverIsAtFault = health.learn(mail.id(), outcome);
-        Mail decided = mail.with(rules.onOutcome(mail, outcome, serverIsAtFault), outcome.reply());
+        observer.attempted(outcome);
+        Mail decided = mail.with(decide(mail, outcome), outcome.reply());
         if (outcome instanceof Published published) {
             decided = decided.publishedAt(published.position());
         }
         return new SendResult(email, decided);
     }
 
+    /** Tells the pacer and the health record what the outcome means, and applies the rules. */
+    private MailProgress decide(Mail mail, SendOutcome outcome) {
+        Verdict verdict = rules.policy().countAllFailures() ? new Verdict.None() : unknownReplies.judge(mail, outcome);
+        if (verdict instanceof Verdict.RateLimit limit) {
+            Rejected throttled = Rejected.because(RejectionCause.RATE_LIMIT, outcome.reply());
+            pacer.onFinish(limit.slowDown() ? throttled : outcome);
+            health.learn(mail.id(), throttled);
+            return rules.onSuspectedRateLimit(mail, outcome.reply());
+        }
+        pacer.onFinish(outcome);
+        boolean serverIsAtFault = health.learn(mail.id(), outcome) || verdict instanceof Verdict.ServerFault;
+        return verdict instanceof Verdict.EmailFault fault
+                ? rules.onOwnRejection(mail, (Rejected) outcome, fault.earlierRefusals())
+                : rules.onOutcome(mail, outcome, serverIsAtFault);
+    }
+
     /** Returns the email to the outbox without an attempt. */
     SendResult release(ClaimedEmail email, Duration delay) {
-        observe(new NotStarted());
+        observer.attempted(new NotStarted());
         return new SendResult(email, email.mail().with(email.mail().progress().waitingFor(delay)));
     }
 
@@ -84,23 +116,16 @@ public final class SendEmailUseCase {
 
     private SendOutcome attempt(ClaimedEmail email) {
         Mail mail = email.mail();
-        pacer.onStart();
-        SendOutcome outcome;
         try {
-            outcome = requireNonNull(gateway.send(mail, () -> mayKeepWaiting(email)), "The gateway returned null");
+            SendOutcome outcome =
+                    requireNonNull(gateway.send(mail, () -> mayKeepWaiting(email)), "The gateway returned null");
+            if (outcome instanceof Rejected || outcome instanceof Unreachable) {
+                requireNonNull(outcome.reply(), "The gateway returned a failure without a reply");
+            }
+            return outcome;
         } catch (Throwable e) { // also an Error: without a result, the email would stay in flight
             log.atError().addKeyValue("mail", mail.id()).setCause(e).log("The gateway failed on email {}", mail.id());
-            outcome = new Rejected(new Reply(0, "The sender failed. See the log for the cause."), null, false, true);
-        }
-        pacer.onFinish(outcome);
-        return outcome;
-    }
-
-    private void observe(SendOutcome outcome) {
-        try {
-            observer.attempted(outcome);
-        } catch (RuntimeException e) { // losing the result would send the email twice
-            log.warn("The dispatch observer failed", e);
+            return new Rejected(new Reply(0, "The sender failed. See the log for the cause."), null, false, true);
         }
     }
 

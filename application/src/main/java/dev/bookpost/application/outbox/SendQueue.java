@@ -62,16 +62,29 @@ final class SendQueue {
         });
     }
 
-    /**
-     * Blocks until an email may start, or returns null once the queue is closed.
-     *
-     * @param finished the email that the calling thread sent last, if any
-     */
+    /** Adds an email that goes before all others. */
+    void addFirst(ClaimedEmail email) {
+        locked(() -> {
+            waiting.addFirst(email);
+            return wakeSender();
+        });
+    }
+
+    /** Whether no email is waiting to start. */
+    boolean isEmpty() {
+        return locked(waiting::isEmpty);
+    }
+
+    /** Frees the connection of an email that was taken. Its sender is expected to take the next one. */
+    void finish(ClaimedEmail email) {
+        locked(() -> startTimes.remove(email));
+    }
+
+    /** Blocks until an email may start, or returns null once the queue is closed. */
     @Nullable
-    ClaimedEmail take(@Nullable ClaimedEmail finished) throws InterruptedException {
+    ClaimedEmail take() throws InterruptedException {
         lock.lock();
         try {
-            startTimes.remove(finished);
             while (!closed) {
                 ClaimedEmail next = nextToStart();
                 long wait = next == null ? Long.MAX_VALUE : pacer.tryAcquire();

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,20 +27,55 @@ public final class SettleEmailsUseCase {
     private final OutboxTransactions transactions;
     private final DispatchObserver observer;
 
+    /** Since when the database has been rejecting each result. */
+    private final Map<UUID, Long> rejectedSince = new ConcurrentHashMap<>();
+
+    private volatile boolean stopping;
+
     public SettleEmailsUseCase(OutboxTransactions transactions, DispatchObserver observer) {
         this.transactions = transactions;
-        this.observer = observer;
+        this.observer = new GuardedObserver(observer);
     }
 
     /**
      * Writes the results. If this throws, call it again with the same results.
      *
-     * @return the results to try again later, because another transaction has locked their emails
+     * @return the results to try again later, because their emails are locked or the database rejects them
      */
     public List<SendResult> settle(List<SendResult> results) {
         if (results.isEmpty()) {
             return List.of();
         }
+        if (!hasRejected(results)) {
+            try {
+                return settleTogether(results);
+            } catch (RuntimeException e) {
+                if (!IsolatedWrites.isCausedByRow(e)) {
+                    throw e;
+                }
+            }
+        }
+        return settleSeparately(results);
+    }
+
+    /** Returns how many results are being kept because the database rejects them. */
+    int rejectedResults() {
+        return rejectedSince.size();
+    }
+
+    /** From now on, a rejected result is not kept for another try, because the email would be sent again. */
+    void stop() {
+        stopping = true;
+    }
+
+    private boolean hasRejected(List<SendResult> results) {
+        return !rejectedSince.isEmpty()
+                && results.stream()
+                        .anyMatch(result ->
+                                rejectedSince.containsKey(result.mail().id()));
+    }
+
+    private List<SendResult> settleTogether(List<SendResult> results) {
         long start = System.nanoTime();
         Map<UUID, UUID> leases = transactions.call(outbox -> {
             Map<UUID, UUID> stored = outbox.lockLeased(
@@ -50,9 +86,74 @@ public final class SettleEmailsUseCase {
         observer.settled(held(results, leases), Duration.ofNanos(System.nanoTime() - start));
         return stillPending(results.stream()
                 .filter(result -> !result.claim().isHeld(leases))
-                // A consumer can take a published email before its publisher settles. That is not an error.
-                .filter(result -> result.mail().progress().state() != MailState.PUBLISHED)
                 .toList());
+    }
+
+    /**
+     * Isolates the rows that the database rejects. Their results are simplified only once the row is clearly the cause,
+     * because another email could be finished, or after waiting in vain.
+     */
+    private List<SendResult> settleSeparately(List<SendResult> results) {
+        List<SendResult> rejected = new ArrayList<>();
+        List<SendResult> unwritten = new ArrayList<>();
+        boolean historyWorks = false;
+        for (SendResult result : results) {
+            IsolatedWrites.Outcome outcome = write(result, IsolatedWrites.LOSSLESS);
+            if (outcome.written() != null) {
+                historyWorks |= IsolatedWrites.isFinished(result.mail());
+            } else {
+                (outcome.rejected() ? rejected : unwritten).add(result);
+            }
+        }
+        List<SendResult> pending = new ArrayList<>();
+        for (SendResult result : rejected) {
+            if (historyWorks || stopping || hasWaitedInVain(result)) {
+                giveUp(result, unwritten);
+            } else {
+                pending.add(result);
+            }
+        }
+        pending.addAll(stillPending(unwritten));
+        return pending;
+    }
+
+    private boolean hasWaitedInVain(SendResult result) {
+        UUID id = result.mail().id();
+        long now = System.nanoTime();
+        Long since = rejectedSince.putIfAbsent(id, now);
+        if (since == null) {
+            log.atWarn().addKeyValue("mail", id).log("The database rejects the result of email {}. Retrying", id);
+        }
+        return since != null && now - since > IsolatedWrites.PATIENCE.toNanos();
+    }
+
+    private void giveUp(SendResult result, List<SendResult> unwritten) {
+        IsolatedWrites.Outcome outcome = write(result, IsolatedWrites.ALL);
+        UUID id = result.mail().id();
+        rejectedSince.remove(id);
+        if (outcome.rejected()) {
+            log.atError().addKeyValue("mail", id).log("The database rejects every change to email {}", id);
+        } else if (outcome.written() == null) {
+            unwritten.add(result);
+        }
+    }
+
+    private IsolatedWrites.Outcome write(SendResult result, List<IsolatedWrites.Form> forms) {
+        long start = System.nanoTime();
+        UUID id = result.mail().id();
+        IsolatedWrites.Outcome outcome = new IsolatedWrites(transactions)
+                .write(
+                        forms,
+                        outbox -> held(List.of(result), outbox.lockLeased(List.of(id))).stream()
+                                .findFirst());
+        if (!outcome.rejected()) {
+            rejectedSince.remove(id);
+        }
+        Mail written = outcome.written();
+        if (written != null) {
+            observer.settled(List.of(written), Duration.ofNanos(System.nanoTime() - start));
+        }
+        return outcome;
     }
 
     private static List<Mail> held(List<SendResult> results, Map<UUID, UUID> leases) {
@@ -62,7 +163,11 @@ public final class SettleEmailsUseCase {
                 .toList();
     }
 
-    private List<SendResult> stillPending(List<SendResult> unwritten) {
+    private List<SendResult> stillPending(List<SendResult> notHeld) {
+        List<SendResult> unwritten = notHeld.stream()
+                // A consumer can take a published email before its publisher settles. That is not an error.
+                .filter(result -> result.mail().progress().state() != MailState.PUBLISHED)
+                .toList();
         if (unwritten.isEmpty()) {
             return List.of();
         }

@@ -43,6 +43,11 @@ final class Settlements implements AutoCloseable {
         backgroundWrite = CompletableFuture.supplyAsync(() -> settle.settle(unwritten), background);
     }
 
+    /** Returns the emails whose results were taken from the queue and are not known to be written. */
+    List<ClaimedEmail> unsettled() {
+        return unwritten.stream().map(SendResult::claim).toList();
+    }
+
     /** Whether a background write has not been waited for yet. */
     boolean hasBackgroundWrite() {
         return backgroundWrite != null;

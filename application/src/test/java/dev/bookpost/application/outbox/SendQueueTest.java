@@ -39,7 +39,7 @@ class SendQueueTest {
         Duration second = Duration.ofSeconds(1);
         queue = queue(new DispatcherSettings(40, 20, second, second, second));
         for (int left = fill(); left > 0; left--) {
-            queue.take(null);
+            queue.take();
         }
 
         assertThat(fill()).isEqualTo(40);
@@ -50,10 +50,9 @@ class SendQueueTest {
     }
 
     private void sendTwoBatches(Duration each) throws InterruptedException {
-        ClaimedEmail previous = null;
         for (int left = fill(); left > 0; left--) {
             now += each.toNanos();
-            previous = queue.take(previous);
+            queue.finish(queue.take());
         }
     }
 

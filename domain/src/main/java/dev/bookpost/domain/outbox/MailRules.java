@@ -1,6 +1,12 @@
 package dev.bookpost.domain.outbox;
 
 import dev.bookpost.domain.outbox.SendOutcome.*;
+import dev.bookpost.domain.outbox.SendOutcome.Delivered;
+import dev.bookpost.domain.outbox.SendOutcome.NotStarted;
+import dev.bookpost.domain.outbox.SendOutcome.Published;
+import dev.bookpost.domain.outbox.SendOutcome.Rejected;
+import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
+import dev.bookpost.domain.outbox.SendOutcome.Unsendable;
 import java.time.Duration;
 import java.util.UUID;
 
@@ -64,6 +70,34 @@ public record MailRules(
             case Unsendable unsendable -> progress.counted().ended(MailState.DEAD, Reason.UNSENDABLE);
             case Rejected rejected -> onRejection(mail, rejected, relayIsAtFault);
         };
+    }
+
+    /** What becomes of an email after a rejection that may be a rate limit. Nothing else delays the next attempt. */
+    public MailProgress onSuspectedRateLimit(Mail mail, Reply reply) {
+        MailProgress next = onOutcome(mail, Rejected.because(RejectionCause.RATE_LIMIT, reply), true);
+        boolean isTooSoon = next.state() == MailState.PENDING && next.delay().compareTo(SHORTEST_DELAY) < 0;
+        return isTooSoon ? next.waitingFor(SHORTEST_DELAY) : next;
+    }
+
+    /**
+     * What becomes of an email whose rejection turned out not to be a rate limit. Its earlier rejections now count too,
+     * but they never take away its last attempt.
+     *
+     * @param earlier how often it drew the same reply before
+     */
+    public MailProgress onOwnRejection(Mail mail, Rejected rejected, int earlier) {
+        MailProgress progress = mail.progress();
+        while (progress.attempts() < Math.min(earlier, maxAttempts - 2)) {
+            progress = progress.counted();
+        }
+        return onOutcome(mail.with(progress), rejected, false);
+    }
+
+    /** Ends an email that cannot be loaded or written. If it was accepted, it becomes uncertain, as a warning not to requeue it. */
+    public static MailProgress onUnusable(Mail mail) {
+        MailProgress progress = mail.progress();
+        return (progress.state() == MailState.SENT ? progress.markedUncertain() : progress)
+                .ended(MailState.DEAD, Reason.UNSENDABLE);
     }
 
     private MailProgress onRejection(Mail mail, Rejected rejected, boolean relayIsAtFault) {

@@ -32,7 +32,8 @@ public interface OutboxRepository {
 
     /**
      * Writes the progress of locked mails. Finished ones move to the history, and addresses that do not exist are
-     * suppressed.
+     * suppressed. An error that a particular email causes must have a {@link java.sql.SQLException} of class 22 or 23
+     * among its causes, or it is taken for an outage.
      */
     void save(Collection<Mail> mails);
 
@@ -62,5 +63,20 @@ public interface OutboxRepository {
     /** Leaves locked, published emails waiting in Kafka, and makes them due for another check after the delay. */
     default void keepPublished(Collection<Mail> mails, Duration delay) {
         save(mails.stream().map(mail -> mail.with(mail.progress().publishedFor(delay))).toList());
+    }
+
+    /** Returns a view whose claims keep to the limits. Only a store that already has all contents in memory may ignore them. */
+    default OutboxRepository within(ClaimLimits limits) {
+        return this;
+    }
+
+    /**
+     * Deletes a locked email without recording it in the history. It is the last resort when {@link #save} cannot
+     * finish that email.
+     *
+     * @return false if this store cannot do that, in which case the email is kept as dead
+     */
+    default boolean deleteWithoutHistory(UUID id) {
+        return false;
     }
 }

@@ -12,14 +12,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntFunction;
 
 /** An HTTP server on loopback that records request bodies. */
-final class MockEndpoint implements AutoCloseable {
+public final class MockEndpoint implements AutoCloseable {
 
-    final List<String> requests = new CopyOnWriteArrayList<>();
+    public final List<String> requests = new CopyOnWriteArrayList<>();
     volatile int status = 200;
     private final HttpServer server;
 
     /** Takes the response body for each request number, starting at 1. */
-    MockEndpoint(IntFunction<String> response) throws IOException {
+    public MockEndpoint(IntFunction<String> response) throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             try (exchange) {
@@ -31,7 +31,7 @@ final class MockEndpoint implements AutoCloseable {
         server.start();
     }
 
-    URI url() {
+    public URI url() {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/");
     }
 

@@ -52,9 +52,13 @@ public final class MockProvider implements AutoCloseable {
 
     /** Accepts this many emails in any one second, like Amazon SES. */
     static Script rateLimit(int perSecond, String refusal) {
+        return rateLimit(perSecond, "DOT", refusal);
+    }
+
+    static Script rateLimit(int perSecond, String limitedStage, String refusal) {
         Deque<Long> recent = new ArrayDeque<>();
         return (stage, argument) -> {
-            if (!stage.equals("DOT")) {
+            if (!stage.equals(limitedStage)) {
                 return null;
             }
             synchronized (recent) {

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bookpost.application.outbox.DispatcherSettings;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.tests.Eventually;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -85,5 +87,28 @@ class ProviderBurstTest extends OutboxFixture {
         System.out.printf(
                 "burst: %s: %.2f times the minimum%n", name, (System.nanoTime() - begin) / 1e9 / minimumSeconds);
         awaitSentOnce(emails);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DOT, 459 Hold your horses", "DOT, 559 Hold your horses", "MAIL, 459 Easy there", "MAIL, 559 Easy there"
+    })
+    void a_rate_limit_in_unknown_words(String stage, String reply) {
+        AtomicInteger refusals = new AtomicInteger();
+        MockProvider.Script limit = MockProvider.rateLimit(10, stage, reply);
+        provider.script = (asked, argument) -> {
+            String answer = limit.reply(asked, argument);
+            refusals.addAndGet(answer == null ? 0 : 1);
+            return answer;
+        };
+        enqueue(500, "mail.example");
+        start();
+        long begin = System.nanoTime();
+        Eventually.within(Duration.ofMinutes(4), () -> provider.accepted.size() >= 490);
+        System.out.printf(
+                "burst: %s at %s: 490 sent in %.0f s, %d refusals%n",
+                reply, stage, (System.nanoTime() - begin) / 1e9, refusals.get());
+        Eventually.within(Duration.ofMinutes(2), () -> provider.accepted.size() >= 500);
+        await(500, "state = 'SENT' and not uncertain");
+        assertThat(provider.recipients()).hasSize(500).doesNotHaveDuplicates();
     }
 }

@@ -3,6 +3,7 @@ package dev.bookpost.tests.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.outbox.Dispatcher;
+import dev.bookpost.application.outbox.DispatcherSettings;
 import dev.bookpost.domain.outbox.Backoff;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.MailFlow;
@@ -12,6 +13,7 @@ import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.RetryPolicy;
 import dev.bookpost.smtp.outbox.SmtpRelayCheck;
 import dev.bookpost.tests.Eventually;
+import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,6 +54,7 @@ class ProviderLimitsTest extends OutboxFixture {
             RCPT | 550 5.4.5 Daily user sending limit exceeded                  | QUOTA_EXCEEDED
             RCPT | 550 5.1.0 <studio@hangang.example>: Sender address rejected  | SENDER_REFUSED
             DOT  | 554 Message rejected: Email address is not verified.         | SENDER_REFUSED
+            DOT  | 554 5.7.1 The sender address is unauthorized                 | SENDER_REFUSED
             """)
     void a_problem_with_our_account_is_named_and_kills_nothing(String stage, String reply, MailFlow flow) {
         provider.answer(stage, reply);
@@ -161,5 +164,21 @@ class ProviderLimitsTest extends OutboxFixture {
         provider.answer(stage, reply);
         RelayCheck check = new SmtpRelayCheck(provider.relay(), SENDER, MINUTE);
         assertThat(check.run(new EmailAddress("ann@mail.example")).finding()).isEqualTo(finding);
+    }
+
+    @Test
+    void abandoned_urgent_emails_go_before_a_throttled_backlog_of_reminders() {
+        settings = new DispatcherSettings(4, 20, MOMENT, Duration.ofSeconds(20), MOMENT).withMaxPerSecond(10);
+        enqueue(500, "reminder.example");
+        db.execute("update email_outbox set bulk = true");
+        db.execute("update email_outbox set lease = id where recipient like '1_@%'");
+        enqueue(10, "urgent.example");
+        db.execute("update email_outbox set lease = id where not bulk");
+        start();
+
+        Eventually.until(() -> provider.accepted.size() >= 20);
+        assertThat(provider.recipients().subList(0, 20))
+                .filteredOn(recipient -> recipient.endsWith("@urgent.example"))
+                .hasSize(10);
     }
 }

@@ -1,0 +1,113 @@
+package dev.bookpost.persistence.outbox;
+
+import static dev.bookpost.persistence.generated.tables.EmailOutbox.EMAIL_OUTBOX;
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.bookpost.domain.outbox.ClaimLimits;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.persistence.jdbc.SqlTemplate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.NullMarked;
+
+/** Loads the contents that a claim's query left out because of their size. */
+@NullMarked
+final class LargePayloads {
+
+    private static final SqlTemplate LOAD = new SqlTemplate(SqlTemplate.SQL
+            .select(EMAIL_OUTBOX.ID, EMAIL_OUTBOX.PAYLOAD)
+            .from(EMAIL_OUTBOX)
+            .where(ClaimQueries.IS_IN_BATCH));
+
+    /** From this size on, the memory that {@link #toAsciiJson} saves is worth its time. */
+    private static final int COMPACT_FROM_BYTES = 1024 * 1024;
+
+    private static final int ESCAPE_LENGTH = 6;
+
+    private LargePayloads() {}
+
+    /** Returns the emails that the limits admit, in the same order and with their contents. */
+    static List<Mail> load(DSLContext db, List<ClaimCursor.Found> found, ClaimLimits limits) {
+        List<Mail> admitted = new ArrayList<>();
+        List<UUID> toLoad = new ArrayList<>();
+        for (ClaimCursor.Found email : found) {
+            if (email.bytes() > ClaimLimits.SMALL_BYTES) {
+                ClaimLimits.Admission admission = limits.admit(email.mail().id(), email.bytes());
+                if (admission == ClaimLimits.Admission.LATER) {
+                    continue;
+                }
+                if (admission == ClaimLimits.Admission.LOAD) {
+                    toLoad.add(email.mail().id());
+                }
+            }
+            admitted.add(email.mail());
+        }
+        if (!toLoad.isEmpty()) {
+            Map<UUID, byte[]> payloads = read(db, toLoad);
+            admitted.replaceAll(mail -> {
+                byte[] json = payloads.remove(mail.id());
+                return json == null ? mail : mail.withContents(decode(json));
+            });
+        }
+        return admitted;
+    }
+
+    private static Map<UUID, byte[]> read(DSLContext db, List<UUID> ids) {
+        Map<UUID, byte[]> payloads = new HashMap<>();
+        LOAD.on(db)
+                .bind(ClaimQueries.IDS, ids.toArray(UUID[]::new))
+                .fetch(row -> Map.entry(row.get(EMAIL_OUTBOX.ID), row.getUtf8(EMAIL_OUTBOX.PAYLOAD)))
+                .forEach(entry -> payloads.put(entry.getKey(), entry.getValue()));
+        return payloads;
+    }
+
+    private static String decode(byte[] json) {
+        return json.length < COMPACT_FROM_BYTES ? new String(json, UTF_8) : toAsciiJson(json);
+    }
+
+    /**
+     * Escapes every character outside ASCII. A single Korean character would otherwise double the size of the whole
+     * string, which is mostly Base64, and decoding it would briefly take four times its size.
+     */
+    static String toAsciiJson(byte[] json) {
+        int length = 0;
+        for (byte each : json) {
+            length += each >= 0 ? 1 : ESCAPE_LENGTH * charsStartingAt(each);
+        }
+        if (length == json.length) {
+            return new String(json, US_ASCII);
+        }
+        StringBuilder ascii = new StringBuilder(length);
+        int next = 0;
+        while (next < json.length) {
+            int start = next;
+            while (next < json.length && json[next] < 0) {
+                next++;
+            }
+            if (next == start) {
+                ascii.append((char) json[next++]);
+            } else {
+                new String(json, start, next - start, UTF_8)
+                        .chars()
+                        .forEach(unit ->
+                                ascii.append("\\u").append(HexFormat.of().toHexDigits((char) unit)));
+            }
+        }
+        return ascii.toString();
+    }
+
+    /** Returns how many Java characters a non-ASCII byte of UTF-8 begins: none, one, or a surrogate pair. */
+    private static int charsStartingAt(byte utf8) {
+        int value = Byte.toUnsignedInt(utf8);
+        if (value < 0xC0) {
+            return 0;
+        }
+        return value < 0xF0 ? 1 : 2;
+    }
+}

@@ -1,0 +1,39 @@
+package dev.bookpost.application.outbox;
+
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullMarked;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Work that a dispatcher does between claims, and whose failure must not hold them up. */
+@NullMarked
+final class SideTask {
+
+    private static final Logger log = LoggerFactory.getLogger(SideTask.class);
+    private static final long RETRY_AFTER = TimeUnit.SECONDS.toNanos(1);
+
+    private final String description;
+    private OptionalLong failedAt = OptionalLong.empty();
+
+    /** Takes the words that complete "Could not". */
+    SideTask(String description) {
+        this.description = description;
+    }
+
+    /** Runs the work, unless it has just failed. Only the first of a series of failures is logged. */
+    void run(Runnable work) {
+        if (failedAt.isPresent() && System.nanoTime() - failedAt.getAsLong() < RETRY_AFTER) {
+            return;
+        }
+        try {
+            work.run();
+            failedAt = OptionalLong.empty();
+        } catch (RuntimeException e) {
+            if (failedAt.isEmpty()) {
+                log.warn("Could not {}", description, e);
+            }
+            failedAt = OptionalLong.of(System.nanoTime());
+        }
+    }
+}

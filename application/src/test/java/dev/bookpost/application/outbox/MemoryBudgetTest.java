@@ -1,0 +1,53 @@
+package dev.bookpost.application.outbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bookpost.domain.outbox.ClaimLimits;
+import java.util.Set;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+class MemoryBudgetTest {
+
+    private static final long MIB = 1024 * 1024;
+
+    private final MemoryBudget budget = new MemoryBudget(154 * MIB);
+
+    private ClaimReservations claim() {
+        return new ClaimReservations(budget, Set.of());
+    }
+
+    @Test
+    void the_largest_email_is_admitted_alone_until_it_is_released() {
+        UUID id = UUID.randomUUID();
+        long reserved;
+        try (ClaimReservations first = claim()) {
+            assertThat(first.admit(id, 20 * MIB)).isEqualTo(ClaimLimits.Admission.LOAD);
+            assertThat(first.admit(id, 20 * MIB))
+                    .as("in a repeated transaction")
+                    .isEqualTo(ClaimLimits.Admission.LOAD);
+            assertThat(first.admit(UUID.randomUUID(), MIB)).isEqualTo(ClaimLimits.Admission.LATER);
+            reserved = first.handOver(id);
+        }
+        assertThat(claim().acceptsLarge()).isFalse();
+
+        budget.release(reserved);
+
+        assertThat(claim().acceptsLarge()).isTrue();
+    }
+
+    @Test
+    void a_claim_that_leases_nothing_keeps_nothing() {
+        try (ClaimReservations failed = claim()) {
+            failed.admit(UUID.randomUUID(), 20 * MIB);
+            assertThat(budget.hasRoom()).isFalse();
+        }
+        assertThat(budget.hasRoom()).isTrue();
+    }
+
+    @Test
+    void an_email_beyond_the_limit_is_never_loaded() {
+        assertThat(claim().admit(UUID.randomUUID(), 25 * MIB)).isEqualTo(ClaimLimits.Admission.TOO_LARGE);
+        assertThat(budget.hasRoom()).isTrue();
+    }
+}
