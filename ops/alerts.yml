@@ -23,6 +23,12 @@ groups:
         annotations:
           summary: No process has polled the outbox for two minutes
           runbook: docs/operations.md#sending-has-stopped
+      - alert: DispatcherStalled
+        expr: bookpost_dispatcher_stalled == 1
+        labels: { severity: page }
+        annotations:
+          summary: A dispatcher has made no progress for a minute, although emails are waiting
+          runbook: docs/operations.md#sending-has-stopped
       - alert: MailsDie
         expr: delta(bookpost_outbox_mails{state="dead"}[1h]) > 10
         labels: { severity: ticket }

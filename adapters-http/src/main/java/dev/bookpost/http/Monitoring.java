@@ -1,10 +1,12 @@
 package dev.bookpost.http;
 
+import dev.bookpost.http.internal.DispatcherHealth;
 import io.javalin.Javalin;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
 import io.javalin.router.Endpoint;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -37,6 +39,8 @@ public record Monitoring(BooleanSupplier database, PrometheusMeterRegistry metri
         config.routes.head("/health/live", this::live);
         config.routes.get("/health/ready", this::ready);
         config.routes.head("/health/ready", this::ready); // else it would say that all is well
+        config.routes.get("/health/sending", this::sending);
+        config.routes.head("/health/sending", this::sending);
         if (withMetrics) {
             config.routes.get("/metrics", ctx ->
                     ctx.contentType("text/plain; version=0.0.4; charset=utf-8").result(metrics.scrape()));
@@ -44,17 +48,30 @@ public record Monitoring(BooleanSupplier database, PrometheusMeterRegistry metri
     }
 
     private void live(Context ctx) {
-        answer(ctx, dispatcher.getAsBoolean() ? Map.of() : Map.of("dispatcher", "stuck"));
+        answer(ctx, dispatcher.getAsBoolean() ? Map.of() : Map.of("dispatcher", "stuck"), toleratesStall());
     }
 
     private void ready(Context ctx) {
         answer(ctx, dispatcher.getAsBoolean()
                 ? Map.of("database", database.getAsBoolean() ? "ok" : "cannot be read")
-                : Map.of("dispatcher", "stuck", "database", "not responding"));
+                : Map.of("dispatcher", "stuck", "database", "not responding"), toleratesStall());
     }
 
-    private static void answer(Context ctx, Map<String, String> parts) {
-        boolean healthy = parts.values().stream().allMatch("ok"::equals);
+    private void sending(Context ctx) {
+        answer(ctx, dispatcher.getAsBoolean() ? Map.of() : Map.of("dispatcher", "stuck"), false);
+    }
+
+    private boolean toleratesStall() {
+        return dispatcher instanceof DispatcherHealth health && health.servesRequests();
+    }
+
+    private void answer(Context ctx, Map<String, String> checked, boolean toleratesStall) {
+        boolean healthy = checked.values().stream().allMatch("ok"::equals);
+        Map<String, String> parts = new HashMap<>(checked);
+        if (healthy && dispatcher instanceof DispatcherHealth health && health.stalled().getAsBoolean()) {
+            parts.put("dispatcher", "stalled");
+            healthy = toleratesStall;
+        }
         ctx.status(healthy ? 200 : 503).json(Map.of("status", healthy ? "ok" : "unavailable", "parts", parts));
     }
 

@@ -5,20 +5,25 @@ import static java.util.Objects.requireNonNullElse;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import com.zaxxer.hikari.HikariDataSource;
-import dev.bookpost.application.desk.Mails;
+import dev.bookpost.application.outbox.internal.OutboxAdapters;
+import dev.bookpost.application.outbox.internal.OutboxRuntime;
 import dev.bookpost.bootstrap.Settings.ProcessRole;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailPreview;
+import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.http.HttpServer;
 import dev.bookpost.http.Monitoring;
+import dev.bookpost.http.internal.DispatcherHealth;
 import dev.bookpost.http.pages.InboxPages.Inbox;
+import dev.bookpost.metrics.outbox.internal.MicrometerMetrics;
 import dev.bookpost.persistence.Database;
 import dev.bookpost.persistence.outbox.AesPayloadCipher;
+import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import dev.bookpost.smtp.BookpostComposer;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
@@ -38,6 +43,14 @@ public final class Bookpost implements AutoCloseable {
 
     /** @param gateway sends the emails in place of the SMTP adapter, unless it is null. The caller closes it. */
     public Bookpost(Settings settings, Inbox inbox, MailGateway gateway) {
+        this(settings, inbox, gateway, null);
+    }
+
+    /**
+     * @param store serves claims, retention, statistics and alerts in place of the PostgreSQL adapter, unless it is
+     *     null. Bookings still write their emails to {@code email_outbox}, in their own transactions.
+     */
+    public Bookpost(Settings settings, Inbox inbox, MailGateway gateway, OutboxStore store) {
         // PostgreSQL keeps microseconds; more would make an answer differ from what is read later.
         Clock clock = Clock.tick(Clock.systemUTC(), Duration.ofNanos(1_000));
         boolean sendsOnly = settings.outboxSchema != null && !settings.roles.contains(ProcessRole.HTTP);
@@ -48,16 +61,21 @@ public final class Bookpost implements AutoCloseable {
         }
         HikariDataSource pool = running.add(settings.pool());
         Database database = settings.database(pool);
-        Metrics metrics = new Metrics(clock, database.transactions(() -> {}));
-        metrics.addBounceGauges(database.bounces());
-        pool.setMetricRegistry(metrics.registry);
+        PrometheusMeterRegistry registry = Metrics.newRegistry();
+        pool.setMetricRegistry(registry);
+
         AtomicReference<byte[]> logo = new AtomicReference<>();
         BookpostComposer composer = composer(settings, logo::get);
-        DeliveryService delivery = new DeliveryService(settings, database, running);
-        delivery.addDispatchers(gateway == null ? delivery.smtpGateway(composer) : gateway, metrics);
-
+        OutboxStore storage = store == null ? new JooqOutboxStore(pool, database.schema()) : store;
+        OutboxWiring wiring = new OutboxWiring(settings, running);
+        OutboxRuntime outbox = new OutboxRuntime(wiring.options(), storage, clock);
+        OutboxAdapters adapters = wiring.adapters(
+                gateway == null ? wiring.smtpGateway(composer) : gateway,
+                new MicrometerMetrics(registry, outbox, storage.bounces(), clock),
+                BounceCommands.useCase(database, clock), clock);
+        running.add(outbox);
         Transactions transactions = new LimitedTransactions(
-                database.transactions(delivery::wakeUp, new AesPayloadCipher(settings.secretKey)), settings.dbPoolSize);
+                database.transactions(outbox::wakeUp, new AesPayloadCipher(settings.secretKey)), settings.dbPoolSize);
         BookingService bookings =
                 sendsOnly ? null : new BookingService(settings, transactions, composer, clock, running);
         if (bookings != null) {
@@ -65,18 +83,14 @@ public final class Bookpost implements AutoCloseable {
             readLogo.run(); // before the first mail leaves
             running.every(Duration.ofSeconds(5), readLogo);
         }
-        // A console alone leaves retention to the application, whose period may be longer than ours.
-        if (settings.outboxSchema == null || !settings.roles.equals(Set.of(ProcessRole.HTTP))) {
-            Mails mails = new Mails(transactions, composer, null);
-            running.every(Duration.ofHours(1), () -> mails.forget(clock.instant().minus(settings.historyRetention)));
-        }
         // Cached, because anybody can call the health check.
         LoadingCache<Database, Boolean> writable =
                 Caffeine.newBuilder().expireAfterWrite(Duration.ofSeconds(2)).build(Database::isWritable);
         Monitoring monitoring = new Monitoring(
-                () -> metrics.canReadDatabase() && writable.get(database), metrics.registry, delivery::isResponsive);
+                () -> outbox.stats().isPresent() && writable.get(database), registry,
+                new DispatcherHealth(outbox::isStuck, outbox::isStalled, settings.roles.contains(ProcessRole.HTTP)));
         answer(settings, bookings, monitoring, inbox);
-        delivery.start(BounceCommands.useCase(database, clock), clock);
+        outbox.start(adapters);
     }
 
     static MailPreview preview(Settings settings) {

@@ -2,8 +2,10 @@ package dev.bookpost.bootstrap;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.bookpost.application.outbox.internal.OutboxOptions;
 import dev.bookpost.domain.outbox.Backoff;
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.internal.Loopback;
 import dev.bookpost.smtp.outbox.DkimKey;
 import dev.bookpost.smtp.outbox.OAuthTokens;
 import dev.bookpost.smtp.outbox.Relay;
@@ -70,6 +72,12 @@ public final class DeliverySettings {
     @Option(names = "--dkim-domain", description = "DKIM signing domain. Defaults to the sender's.")
     public @Nullable String dkimDomain;
 
+    @Option(
+            names = "--outbox-final-reply-timeout",
+            description = "Wait for the reply to a complete message. Defaults to 10m, or to 0 if you set the send"
+                    + " deadline. With 0, the send deadline includes this wait.")
+    public @Nullable Duration outboxFinalReplyTimeout;
+
     @Option(names = "--outbox-backoff", description = "Delay between attempts: ${COMPLETION-CANDIDATES}.")
     public Backoff outboxBackoff = Backoff.FIXED;
 
@@ -101,7 +109,7 @@ public final class DeliverySettings {
     public String bounceImapFolder = "INBOX";
 
     @Option(names = "--bounce-poll", description = "How often to read the bounce mailbox.")
-    public Duration bouncePoll = Duration.ofMinutes(1);
+    public Duration bouncePoll = OutboxOptions.DEFAULT.bouncePoll();
 
     @Option(
             names = "--alert-webhook-url",
@@ -125,6 +133,9 @@ public final class DeliverySettings {
         errors.addAll(bounceErrors());
         if (smtpMaxPerSecond != null && !(smtpMaxPerSecond >= 0.001)) {
             errors.add("BOOKPOST_SMTP_MAX_PER_SECOND must be at least 0.001.");
+        }
+        if (finalReplyTimeout(settings).compareTo(SmtpOptions.DEFAULT.finalReplyTimeout()) > 0) {
+            errors.add("BOOKPOST_OUTBOX_FINAL_REPLY_TIMEOUT must be at most 10m.");
         }
         if (alertWebhookUrl != null && httpUrl(alertWebhookUrl).isEmpty()) {
             errors.add("BOOKPOST_ALERT_WEBHOOK_URL must be an http:// or https:// URL.");
@@ -154,7 +165,7 @@ public final class DeliverySettings {
         if (bounceImapPassword == null && !usesOAuth()) {
             errors.add("BOOKPOST_BOUNCE_IMAP_PASSWORD is missing.");
         }
-        if (bounceImapSecurity == Relay.Security.NONE && !bounceImapHost.matches("localhost|127(\\.\\d+){3}|::1")) {
+        if (bounceImapSecurity == Relay.Security.NONE && !Loopback.matches(bounceImapHost)) {
             errors.add("BOOKPOST_BOUNCE_IMAP_SECURITY=none would send the password unencrypted. Use tls or starttls.");
         }
         return errors;
@@ -168,12 +179,24 @@ public final class DeliverySettings {
         }
     }
 
+    Duration finalReplyTimeout(Settings settings) {
+        return requireNonNullElse(
+                outboxFinalReplyTimeout,
+                settings.hasExplicitSendDeadline() ? Duration.ZERO : SmtpOptions.DEFAULT.finalReplyTimeout());
+    }
+
+    List<String> warnings(Settings settings) {
+        return outboxFinalReplyTimeout == null && settings.hasExplicitSendDeadline()
+                ? List.of("BOOKPOST_OUTBOX_SEND_DEADLINE is set, so it also limits the wait for the final reply, and a"
+                        + " slow mail server can cause duplicates. Set BOOKPOST_OUTBOX_FINAL_REPLY_TIMEOUT to 10m to"
+                        + " wait longer, or to 0 to keep this.")
+                : List.of();
+    }
+
     SmtpOptions smtpOptions(Settings settings) {
-        Duration finalReplyTimeout =
-                settings.hasExplicitSendDeadline() ? Duration.ZERO : SmtpOptions.DEFAULT.finalReplyTimeout();
         EmailAddress replyTo = mailReplyTo == null ? settings.mailFrom : mailReplyTo;
         return new SmtpOptions(
-                finalReplyTimeout, mailEnvelopeFrom, replyTo, tls(), oauth(), dkimKeys(settings.mailFrom));
+                finalReplyTimeout(settings), mailEnvelopeFrom, replyTo, tls(), oauth(), dkimKeys(settings.mailFrom));
     }
 
     private @Nullable SSLContext tls() {

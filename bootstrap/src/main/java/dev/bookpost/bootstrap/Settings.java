@@ -3,6 +3,7 @@ package dev.bookpost.bootstrap;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.outbox.DispatcherSettings;
+import dev.bookpost.application.outbox.internal.OutboxOptions;
 import dev.bookpost.bootstrap.legacy.LegacySettings;
 import dev.bookpost.bootstrap.settings.DatabaseUrl;
 import dev.bookpost.bootstrap.settings.Secrets;
@@ -11,6 +12,7 @@ import dev.bookpost.domain.member.Passwords;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.RelayCheck;
 import dev.bookpost.domain.outbox.Reply;
+import dev.bookpost.domain.outbox.internal.Loopback;
 import dev.bookpost.http.HttpSettings;
 import dev.bookpost.kafka.outbox.Topic;
 import dev.bookpost.kafka.outbox.TopicLayout;
@@ -39,6 +41,8 @@ import picocli.CommandLine.Spec.Target;
 
 /** Everything that can be set. Where each value comes from: {@link SettingsSource}. */
 public final class Settings extends DatabaseSettings {
+
+    private static final OutboxOptions DEFAULTS = OutboxOptions.DEFAULT;
 
     static final String NO_MAIL_SERVER = "BOOKPOST_SMTP_HOST is not set, so emails go to a test inbox and are not"
             + " delivered. Set it and restart before you take real bookings.";
@@ -78,7 +82,7 @@ public final class Settings extends DatabaseSettings {
     @Option(names = "--smtp-security", description = "Encryption of SMTP connections: ${COMPLETION-CANDIDATES}.")
     public Security smtpSecurity = Security.STARTTLS;
     @Option(names = "--smtp-connections", description = "Number of emails sent concurrently.")
-    public int smtpConnections = 4;
+    public int smtpConnections = DEFAULTS.dispatching().senders();
 
     @Option(names = "--mail-from", description = "Sender address of all emails.")
     public EmailAddress mailFrom;
@@ -88,20 +92,20 @@ public final class Settings extends DatabaseSettings {
     public EmailAddress operatorsMail;
 
     @Option(names = "--outbox-poll", description = "How often to check for due emails.")
-    public Duration outboxPoll = Duration.ofSeconds(1);
+    public Duration outboxPoll = DEFAULTS.dispatching().poll();
     @Option(names = "--outbox-batch", description = "Maximum number of emails claimed at once.")
-    public int outboxBatch = 20;
+    public int outboxBatch = DEFAULTS.dispatching().batch();
     @Option(names = "--outbox-lease", description = "How long a claimed email is reserved for its process.")
-    public Duration outboxLease = Duration.ofSeconds(60);
+    public Duration outboxLease = DEFAULTS.rules().leaseLength();
     @Option(names = "--outbox-send-deadline", description =
-            "Timeout for sending one email. Unless you set it, the final reply may take ten more minutes.")
+            "Timeout for sending one email, up to the end of the message.")
     public Duration outboxSendDeadline = DispatcherSettings.DEFAULT.sendDeadline();
     @Option(names = "--outbox-max-attempts", description = "Number of failed attempts after which an email is dead.")
-    public int outboxMaxAttempts = 3;
+    public int outboxMaxAttempts = DEFAULTS.rules().maxAttempts();
     @Option(names = "--outbox-retry-delay", description = "Delay before a failed email is retried.")
-    public Duration outboxRetryDelay = Duration.ofSeconds(60);
+    public Duration outboxRetryDelay = DEFAULTS.rules().retryDelay();
     @Option(names = "--history-retention", description = "How long finished and dead emails are kept.")
-    public Duration historyRetention = Duration.ofDays(30);
+    public Duration historyRetention = DEFAULTS.retention();
 
     @Option(names = "--kafka-bootstrap", description = "Kafka brokers, as host:port,host:port.")
     public String kafkaBootstrap;
@@ -141,6 +145,7 @@ public final class Settings extends DatabaseSettings {
 
     /** Each as a line of a properties file. */
     List<String> inForce() {
+        delivery.outboxFinalReplyTimeout = delivery.finalReplyTimeout(this); // its default depends on another setting
         return command.options().stream()
                 .filter(option -> option.getValue() != null && !option.inherited())
                 .map(option -> SettingsSource.nameOf(option) + "=" + display(option).replace("\\", "\\\\"))
@@ -167,6 +172,7 @@ public final class Settings extends DatabaseSettings {
         SettingsSource source = (SettingsSource) command.defaultValueProvider();
         CommandErrors.print(source.warnings());
         CommandErrors.print(legacy.warnings());
+        CommandErrors.print(delivery.warnings(this));
         List<String> faults = faults();
         CommandErrors.print(faults);
         return faults.isEmpty();
@@ -230,12 +236,6 @@ public final class Settings extends DatabaseSettings {
         return new Topic(kafkaTopic, clientConfig, outboxSendDeadline, layout);
     }
 
-    DispatcherSettings dispatching(ProcessRole role) {
-        Duration poll = role == ProcessRole.CONSUMER ? Duration.ofMillis(100) : outboxPoll; // Kafka wakes nobody up
-        return new DispatcherSettings(
-                smtpConnections, outboxBatch, poll, outboxSendDeadline, DispatcherSettings.DEFAULT.margin());
-    }
-
     /** @return what cannot work, all at once */
     List<String> faults() {
         Map<String, Boolean> faults = new LinkedHashMap<>();
@@ -257,7 +257,7 @@ public final class Settings extends DatabaseSettings {
                 kafkaClientConfig != null && !Files.isReadable(kafkaClientConfig));
         faults.put("BOOKPOST_SMTP_SECURITY=none would send the password in clear text. Use starttls or tls.",
                 smtpSecurity == Security.NONE && smtpUser != null && smtpHost != null
-                        && !smtpHost.matches("localhost|127\\..*|::1"));
+                        && !Loopback.matches(smtpHost));
         faults.put("BOOKPOST_SMTP_USER and BOOKPOST_SMTP_PASSWORD must be set together.",
                 !delivery.usesOAuth() && (smtpUser == null) != (smtpPassword == null));
         delivery.errors(this).forEach(error -> faults.put(error, true));
@@ -275,8 +275,8 @@ public final class Settings extends DatabaseSettings {
                 case Integer number when !isPort && number < 1 -> " must be 1 or more.";
                 case String host when option.longestName().endsWith("-host") && host.matches(".*[\\h/\"'“‘].*") ->
                     " must be a host name or an IP address.";
-                case Duration time when time.isZero() && option.longestName().equals("--history-retention") -> "";
-                case Duration time when !time.isPositive() || time.toDays() > 3_650 ->
+                case Duration time when time.isZero() && option.longestName().matches("--history-retention|.*-reply-timeout") -> "";
+                case Duration time when time.toMillis() <= 0 || time.toDays() > 3_650 ->
                     " must be greater than zero and at most ten years.";
                 case null, default -> "";
             };

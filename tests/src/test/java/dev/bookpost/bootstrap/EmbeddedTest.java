@@ -3,18 +3,12 @@ package dev.bookpost.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.bookpost.domain.Transaction;
-import dev.bookpost.domain.Transactions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Clock;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.jooq.impl.DSL;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -51,21 +45,6 @@ class EmbeddedTest {
             assertThat(DSL.using(server.url()).fetchCount(DSL.table("kept"))).isZero();
         }
         assertThat(Files.getPosixFilePermissions(folder)).isEqualTo(rights);
-    }
-
-    @Test
-    void many_who_ask_for_the_state_of_the_service_cost_one_look() {
-        AtomicInteger looks = new AtomicInteger();
-        Transactions away = new Transactions() {
-            @Override
-            public <R> R call(Function<Transaction, R> work) {
-                looks.incrementAndGet();
-                throw new IllegalStateException("The database is away");
-            }
-        };
-        Metrics metrics = new Metrics(Clock.systemUTC(), away);
-        assertThat(IntStream.range(0, 100).parallel().mapToObj(i -> metrics.canReadDatabase())).containsOnly(false);
-        assertThat(looks).hasValue(1);
     }
 
     @Test

@@ -2,25 +2,32 @@ package dev.bookpost.persistence.outbox;
 
 import static dev.bookpost.persistence.generated.tables.EmailOutbox.EMAIL_OUTBOX;
 
+import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.BounceRepository;
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.NewMessage;
+import dev.bookpost.domain.outbox.OutboxActivity;
 import dev.bookpost.domain.outbox.OutboxRepository;
-import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.persistence.Json;
 import dev.bookpost.persistence.jdbc.JdbcTransactions;
+import dev.bookpost.persistence.outbox.internal.JooqMailboxStatus;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -36,23 +43,30 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** An outbox in a schema of its own, inside another application's database. */
+/** The outbox in PostgreSQL, for both the service and the library. */
 @NullMarked
-public final class JooqOutboxStore implements OutboxTransactions {
+public final class JooqOutboxStore implements LibraryStore {
+
+    /** Appears as the operator in the console's log of actions. */
+    private static final EmailAddress APPLICATION = new EmailAddress("application@localhost.localdomain");
 
     private final JdbcTransactions transactions;
     private final JdbcTransactions dispatcherTransactions;
     private final Settings qualifiedNames;
     private final String insert;
     private final ClaimCursor cursor = new ClaimCursor();
+    private final DatabaseEncoding encoding = new DatabaseEncoding();
 
-    public JooqOutboxStore(DataSource dataSource, String schema) {
+    /** Uses the tables in the given schema, or on the search path if it is null. */
+    public JooqOutboxStore(DataSource dataSource, @Nullable String schema) {
         transactions = JdbcTransactions.withCustomPlans(dataSource, schema);
         dispatcherTransactions = JdbcTransactions.forDispatcher(dataSource, schema);
         // On the caller's connection, names are qualified, because even SET LOCAL would affect the caller's own SQL.
-        qualifiedNames = new Settings()
-                .withRenderMapping(new RenderMapping()
-                        .withSchemata(new MappedSchema().withInput("").withOutput(schema)));
+        qualifiedNames = new Settings();
+        if (schema != null) {
+            qualifiedNames.setRenderMapping(new RenderMapping()
+                    .withSchemata(new MappedSchema().withInput("").withOutput(schema)));
+        }
         String function = DSL.using(SQLDialect.POSTGRES).render(DSL.quotedName(schema, "outbox_insert"));
         insert = "select " + function + "(?, ?::jsonb, ?, ?, ?, ?, ?, ?, ?)";
     }
@@ -67,17 +81,79 @@ public final class JooqOutboxStore implements OutboxTransactions {
         return transactions.call(db -> work.apply(new JooqMailDesk(db)));
     }
 
+    @Override
+    public MailDesk.Stats stats() {
+        return manage(MailDesk::stats);
+    }
+
+    @Override
+    public OutboxActivity activitySince(Instant since) {
+        return OutboxActivity.of(manage(desk -> desk.overview(since)));
+    }
+
+    @Override
+    public int applyRetention(Duration retention, int limit) {
+        return manage(desk -> desk.forget(desk.now().minus(retention), limit));
+    }
+
+    @Override
+    public boolean tidy() {
+        return dispatcherTransactions.call(ParkedGroups::park) > 0;
+    }
+
+    @Override
     public BounceRepository bounces() {
         return new JooqBounceRepository(transactions);
     }
 
-    /** Returns all emails with this reference, oldest first. */
+    @Override
+    public MailboxStatus mailboxStatus() {
+        return new JooqMailboxStatus(transactions);
+    }
+
+    @Override
+    public AlertRepository alerts() {
+        return new JooqAlertRepository(transactions);
+    }
+
+    @Override
+    public Optional<TrackedMail> find(UUID id) {
+        return manage(desk -> desk.find(id));
+    }
+
+    @Override
+    public boolean requeue(UUID id) {
+        MailDesk.DeadFilter only =
+                new MailDesk.DeadFilter(new MailDesk.Filter(null, null, null, null), List.of(id), null, null);
+        return manage(desk -> desk.findDead(only, 0, 1).stream()
+                        .anyMatch(dead -> dead.objection().isEmpty())
+                && desk.requeue(List.of(id), UUID.randomUUID(), APPLICATION) > 0);
+    }
+
+    @Override
+    public boolean liftSuppression(EmailAddress address) {
+        return manage(desk -> desk.liftSuppression(address));
+    }
+
+    @Override
+    public void erase(EmailAddress address) {
+        manage(desk -> {
+            desk.erase(address);
+            return address;
+        });
+    }
+
+    @Override
     public List<TrackedMail> findByReference(UUID reference) {
         return transactions.call(db -> new JooqOutbox(db, new AtomicBoolean()).about(List.of(reference)));
     }
 
-    /** Stores the email in the caller's transaction, with one round trip, and returns its id. */
+    @Override
     public UUID add(Connection connection, NewMessage email) throws SQLException {
+        return encoding.write(connection, () -> insert(connection, email));
+    }
+
+    private UUID insert(Connection connection, NewMessage email) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(insert)) {
             statement.setString(1, email.recipient().value());
             statement.setString(
@@ -100,7 +176,7 @@ public final class JooqOutboxStore implements OutboxTransactions {
         return time == null ? null : time.atOffset(ZoneOffset.UTC);
     }
 
-    /** Withdraws the email in the caller's transaction, unless it is in flight or finished. */
+    @Override
     public boolean withdraw(Connection connection, UUID id) throws SQLException {
         try {
             DSLContext db = DSL.using(connection, SQLDialect.POSTGRES, qualifiedNames);

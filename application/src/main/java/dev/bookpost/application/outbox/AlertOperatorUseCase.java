@@ -3,12 +3,14 @@ package dev.bookpost.application.outbox;
 import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.MailDesk;
-import dev.bookpost.domain.outbox.MailFlow;
+import dev.bookpost.domain.outbox.OutboxActivity;
+import dev.bookpost.domain.outbox.OutboxStore;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +29,8 @@ public final class AlertOperatorUseCase {
     private static final Duration QUIET_AFTER_DEATH = Duration.ofMinutes(15);
     private static final Duration SENT_RECENTLY = Duration.ofMinutes(1);
 
-    private final Function<Instant, MailDesk.Overview> overviewSince;
+    private final Function<Instant, OutboxActivity> activitySince;
+    private final BooleanSupplier isStalled;
     private final AlertRepository alerts;
     private final AlertChannel channel;
     private final InstantSource clock;
@@ -35,6 +38,7 @@ public final class AlertOperatorUseCase {
     private Instant changedAt;
     private Instant databaseSeenAt;
     private boolean databaseAlertSent;
+    private boolean stallAlertSent;
 
     /** Takes a function that reads {@link MailDesk#overview} in a transaction. */
     public AlertOperatorUseCase(
@@ -42,7 +46,23 @@ public final class AlertOperatorUseCase {
             AlertRepository alerts,
             AlertChannel channel,
             InstantSource clock) {
-        this.overviewSince = overviewSince;
+        this(overviewSince.andThen(OutboxActivity::of), () -> false, alerts, channel, clock);
+    }
+
+    /** Takes the store, and a check of whether this process has stopped sending for no known reason. */
+    public AlertOperatorUseCase(
+            OutboxStore store, BooleanSupplier isStalled, AlertChannel channel, InstantSource clock) {
+        this(store::activitySince, isStalled, store.alerts(), channel, clock);
+    }
+
+    private AlertOperatorUseCase(
+            Function<Instant, OutboxActivity> activitySince,
+            BooleanSupplier isStalled,
+            AlertRepository alerts,
+            AlertChannel channel,
+            InstantSource clock) {
+        this.activitySince = activitySince;
+        this.isStalled = isStalled;
         this.alerts = alerts;
         this.channel = channel;
         this.clock = clock;
@@ -53,9 +73,9 @@ public final class AlertOperatorUseCase {
     /** Sends the alerts that are due. One that cannot be delivered is tried again by a later call. */
     public synchronized void check() {
         Instant now = clock.instant();
-        MailDesk.Overview overview;
+        OutboxActivity activity;
         try {
-            overview = overviewSince.apply(now.minus(SENT_RECENTLY));
+            activity = activitySince.apply(now.minus(SENT_RECENTLY));
         } catch (RuntimeException e) {
             // Processes cannot agree on anything without the database, so each of them reports this.
             if (!databaseAlertSent && now.isAfter(databaseSeenAt.plus(STABLE_AFTER))) {
@@ -67,15 +87,27 @@ public final class AlertOperatorUseCase {
         if (databaseAlertSent) {
             databaseAlertSent = !post("The database is available again.");
         }
-        checkSending(overview, now);
-        checkDeaths(overview, now);
+        checkThisProcess();
+        checkSending(activity, now);
+        checkDeaths(activity, now);
     }
 
-    private void checkSending(MailDesk.Overview overview, Instant now) {
-        if (overview.stats().paused()) {
+    /** Needs no reservation, because it is about one process, and the database may be refusing writes. */
+    private void checkThisProcess() {
+        boolean stalled = isStalled.getAsBoolean();
+        String message = stalled
+                ? "A dispatcher has made no progress for a minute, although emails are waiting. See its log."
+                : "The dispatcher is no longer stalled.";
+        if (stalled != stallAlertSent && post(message)) {
+            stallAlertSent = stalled;
+        }
+    }
+
+    private void checkSending(OutboxActivity activity, Instant now) {
+        if (activity.stats().paused()) {
             return; // an operator did this, and it hides whether sending would work
         }
-        Optional<String> cause = Optional.ofNullable(causeOfStop(overview));
+        Optional<String> cause = Optional.ofNullable(causeOfStop(activity));
         if (stopped != cause.isPresent()) {
             stopped = cause.isPresent();
             changedAt = now;
@@ -84,38 +116,42 @@ public final class AlertOperatorUseCase {
             return;
         }
         if (cause.isPresent()) {
-            int queued = overview.waiting();
+            int queued = activity.waiting();
             announce("stopped", true, "Email sending has stopped: " + cause.get() + ". Queued emails: " + queued + ".");
-        } else if (overview.sent() > 0) { // an idle sender has not shown that it works
+        } else if (activity.sent() > 0) { // an idle sender has not shown that it works
             announce("stopped", false, "Email sending has recovered.");
         }
     }
 
-    private static @Nullable String causeOfStop(MailDesk.Overview overview) {
-        return switch (MailFlow.of(overview)) {
-            case FLOWING, PAUSED -> null;
-            case NO_DISPATCHER -> "no dispatcher is running";
+    private static @Nullable String causeOfStop(OutboxActivity activity) {
+        return switch (activity.stats().relay().state()) {
+            case UNKNOWN -> "no dispatcher is running";
             case UNREACHABLE -> "the mail server is unreachable";
             case NOT_ENCRYPTED -> "the connection to the mail server cannot be encrypted";
             case PASSWORD_REFUSED -> "the mail server rejects the credentials";
             case SENDER_REFUSED -> "the mail server rejects the sender address";
-            case REJECTING -> overview.waiting() > 0 ? "the mail server rejects every email" : null;
+            case REJECTING -> activity.waiting() > 0 ? "the mail server rejects every email" : null;
             case QUOTA_EXCEEDED -> "the sending quota is used up";
             case KAFKA_UNAVAILABLE -> "Kafka is unavailable";
             case KEY_MISSING -> "some emails were encrypted with another BOOKPOST_SECRET_KEY";
-            case KAFKA_BEHIND -> overview.sent() == 0 ? "no consumer is reading from Kafka" : null;
-            case THROTTLED, RELAY_SLOW, DATABASE_BEHIND ->
-                isStalled(overview) ? "nothing was sent in the last minute" : null;
+            case THROTTLED -> causeOfDelay(activity, activity.oldestWaitingSeconds());
+            case REACHABLE -> causeOfDelay(activity, activity.stats().oldestDueSeconds());
         };
     }
 
-    private static boolean isStalled(MailDesk.Overview overview) {
-        return overview.sent() == 0 && overview.oldestSeconds() > SENT_RECENTLY.toSeconds();
+    private static @Nullable String causeOfDelay(OutboxActivity activity, int waitedSeconds) {
+        if (activity.sent() > 0 || waitedSeconds <= SENT_RECENTLY.toSeconds()) {
+            return null;
+        }
+        boolean waitsInKafka =
+                activity.stats().published() > 0 && activity.stats().sending() == 0;
+        return waitsInKafka ? "no consumer is reading from Kafka" : "nothing was sent in the last minute";
     }
 
-    private void checkDeaths(MailDesk.Overview overview, Instant now) {
-        if (overview.dead().stream().anyMatch(group -> group.latest().isAfter(now.minus(QUIET_AFTER_DEATH)))) {
-            int dead = overview.stats().dead();
+    private void checkDeaths(OutboxActivity activity, Instant now) {
+        Instant lastDeath = activity.lastDeath();
+        if (lastDeath != null && lastDeath.isAfter(now.minus(QUIET_AFTER_DEATH))) {
+            int dead = activity.stats().dead();
             announce("dead", true, "Some emails failed and will not be retried. Dead emails: " + dead + ".");
         } else {
             announce("dead", false, "Recovered: there are no new dead emails.");

@@ -1,20 +1,22 @@
 package dev.bookpost.outbox;
 
-import dev.bookpost.application.outbox.DispatcherSettings;
+import dev.bookpost.application.outbox.internal.OutboxAdapters;
+import dev.bookpost.application.outbox.internal.OutboxOptions;
+import dev.bookpost.application.outbox.internal.Running;
+import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.kafka.outbox.KafkaMailConsumer;
 import dev.bookpost.kafka.outbox.KafkaMailPublisher;
 import dev.bookpost.kafka.outbox.Topic;
-import java.time.Duration;
+import java.util.EnumMap;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /** Passes emails through a Kafka topic on their way from the outbox to the mail server. */
 @NullMarked
 public final class KafkaTransport {
-
-    private static final Duration CONSUMER_POLL = Duration.ofMillis(100);
 
     /** What this process does with the topic. */
     public enum Mode {
@@ -37,26 +39,18 @@ public final class KafkaTransport {
         this.mode = mode;
     }
 
-    void start(OutboxWorkers workers, DispatcherSettings settings) {
-        Topic topic = new Topic(topicName, clientConfig, settings.sendDeadline());
-        workers.onClose(topic::close);
+    /** Returns the gateways for this mode. Those that need closing are added to {@code running}. */
+    Map<OutboxAdapters.Role, MailGateway> gateways(
+            Supplier<MailGateway> sender, OutboxOptions options, Running running) {
+        Topic topic = running.add(
+                new Topic(topicName, clientConfig, options.dispatching().sendDeadline()));
+        Map<OutboxAdapters.Role, MailGateway> gateways = new EnumMap<>(OutboxAdapters.Role.class);
         if (mode != Mode.CONSUME) {
-            KafkaMailPublisher publisher = new KafkaMailPublisher(topic);
-            workers.onClose(publisher::close);
-            workers.dispatch(publisher, settings.withMaxPerSecond(Double.POSITIVE_INFINITY));
+            gateways.put(OutboxAdapters.Role.PUBLISHER, running.add(new KafkaMailPublisher(topic)));
         }
         if (mode != Mode.PUBLISH) {
-            KafkaMailConsumer consumer = new KafkaMailConsumer(topic, workers.gateway());
-            workers.onClose(consumer::close);
-            workers.dispatch(
-                    consumer,
-                    new DispatcherSettings(
-                            settings.senders(),
-                            settings.batch(),
-                            CONSUMER_POLL,
-                            settings.sendDeadline(),
-                            settings.margin(),
-                            settings.maxPerSecond()));
+            gateways.put(OutboxAdapters.Role.CONSUMER, running.add(new KafkaMailConsumer(topic, sender.get())));
         }
+        return gateways;
     }
 }

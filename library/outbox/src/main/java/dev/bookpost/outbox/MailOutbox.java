@@ -1,5 +1,6 @@
 package dev.bookpost.outbox;
 
+import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.TrackedMail;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -26,6 +27,11 @@ public interface MailOutbox extends AutoCloseable {
      */
     static MailOutboxBuilder builder(DataSource dataSource) {
         return new MailOutboxBuilder(dataSource);
+    }
+
+    /** Returns a builder for an outbox in another store. The store creates its own tables, so no schema setting applies. */
+    static MailOutboxBuilder builderFor(LibraryStore store) {
+        return new MailOutboxBuilder(store);
     }
 
     /**

@@ -2,59 +2,53 @@ package dev.bookpost.outbox;
 
 import static dev.bookpost.outbox.EmailLimits.require;
 
-import dev.bookpost.application.outbox.DispatcherSettings;
+import dev.bookpost.application.outbox.internal.OutboxOptions;
+import dev.bookpost.db.schema.Migrator;
+import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.MailGateway;
-import dev.bookpost.domain.outbox.MailRules;
+import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import dev.bookpost.smtp.outbox.MessageComposer;
-import dev.bookpost.smtp.outbox.SmtpMailGateway;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
+import org.jooq.Log;
+import org.jooq.tools.JooqLogger;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Configures an outbox. To send, it needs {@link #smtp} or {@link #gateway}. */
+/** Configures an outbox. To send, it needs {@link #smtp} or {@link #gateway}. Later changes do not affect an outbox that was built. */
 @NullMarked
 public final class MailOutboxBuilder {
 
-    final DataSource dataSource;
-    String schema = "bookpost";
-    boolean migrate = true;
+    private static final int MAX_CONNECTIONS = 100;
 
-    @Nullable
-    EmailAddress from;
-
-    @Nullable
-    String fromName;
-
-    @Nullable
-    MailGateway gateway;
-
-    @Nullable
-    MailServer bounceMailbox;
-
-    @Nullable
-    KafkaTransport kafka;
-
-    @Nullable
-    OutboxMetrics metrics;
-
-    Consumer<String> onComplaint = address -> {};
-    Duration retention = Duration.ofDays(30);
-    private @Nullable MailServer smtp;
+    private final @Nullable DataSource dataSource;
+    private final @Nullable LibraryStore store;
+    private final OutboxOptions.Builder options = new OutboxOptions.Builder();
+    private String schema = "bookpost";
+    private boolean migrate = true;
+    private @Nullable EmailAddress from;
+    private @Nullable String fromName;
     private @Nullable EmailAddress envelopeFrom;
-    private int connections = DispatcherSettings.DEFAULT.senders();
-    private double maxPerSecond = Double.POSITIVE_INFINITY;
-    private int maxAttempts = 3;
-    private Duration retryDelay = Duration.ofMinutes(1);
-    private Duration lease = Duration.ofMinutes(1);
-    private Duration pollInterval = DispatcherSettings.DEFAULT.poll();
+    private @Nullable MailServer smtp;
+    private @Nullable MailGateway gateway;
+    private @Nullable MailServer bounceMailbox;
+    private @Nullable KafkaTransport kafka;
+    private @Nullable OutboxMetrics metrics;
+    private @Nullable AlertChannel alerts;
+    private Consumer<String> onComplaint = address -> {};
 
     MailOutboxBuilder(DataSource dataSource) {
         this.dataSource = Objects.requireNonNull(dataSource, "dataSource");
+        this.store = null;
+    }
+
+    MailOutboxBuilder(LibraryStore store) {
+        this.dataSource = null;
+        this.store = Objects.requireNonNull(store, "store");
     }
 
     /** Sets the mail server. */
@@ -106,45 +100,45 @@ public final class MailOutboxBuilder {
 
     /** Sets how many emails are sent at once. The default is 4. */
     public MailOutboxBuilder connections(int connections) {
-        require(connections >= 1 && connections <= 100, "connections must be from 1 to 100");
-        this.connections = connections;
+        require(connections >= 1 && connections <= MAX_CONNECTIONS, "connections must be from 1 to 100");
+        options.connections(connections);
         return this;
     }
 
     /** Sets a known rate limit for this process. Without one, the outbox adapts to the server's replies. */
     public MailOutboxBuilder maxPerSecond(double limit) {
-        maxPerSecond = limit;
+        options.maxPerSecond(limit);
         return this;
     }
 
     /** Sets how many failed attempts make an email dead. The default is 3. */
     public MailOutboxBuilder maxAttempts(int maxAttempts) {
-        require(maxAttempts >= 1, "maxAttempts must be at least 1");
-        this.maxAttempts = maxAttempts;
+        options.maxAttempts(maxAttempts);
         return this;
     }
 
     /** Sets the delay after a failed attempt. The default is one minute. */
     public MailOutboxBuilder retryDelay(Duration retryDelay) {
-        this.retryDelay = positive("retryDelay", retryDelay);
+        options.retryDelay(retryDelay);
         return this;
     }
 
     /** Sets how soon another process takes over after a crash. The default is one minute, and the minimum 5 s. */
     public MailOutboxBuilder lease(Duration lease) {
-        this.lease = positive("lease", lease);
+        options.lease(lease);
         return this;
     }
 
     /** Sets how often to look for due emails. The default is one second. */
     public MailOutboxBuilder pollInterval(Duration pollInterval) {
-        this.pollInterval = positive("pollInterval", pollInterval);
+        options.pollInterval(pollInterval);
         return this;
     }
 
     /** Sets how long history, deduplication keys and dead emails are kept. The default is 30 days. */
     public MailOutboxBuilder retention(Duration retention) {
-        this.retention = positive("retention", retention);
+        require(!retention.isZero(), "retention must be greater than zero"); // it would end deduplication
+        options.retention(retention);
         return this;
     }
 
@@ -173,6 +167,12 @@ public final class MailOutboxBuilder {
         return this;
     }
 
+    /** Reports to this channel when sending stops or emails die, and again when that is over. */
+    public MailOutboxBuilder alerts(AlertChannel channel) {
+        alerts = channel;
+        return this;
+    }
+
     /** Creates or upgrades the schema and starts sending. The mail server does not have to be available. */
     public PostgresMailOutbox start() {
         PostgresMailOutbox outbox = build();
@@ -182,43 +182,21 @@ public final class MailOutboxBuilder {
 
     /** Creates or upgrades the schema, but does not send until {@link PostgresMailOutbox#start} is called. */
     public PostgresMailOutbox build() {
-        require(lease.toSeconds() >= 5, "lease must be at least 5 seconds");
-        return new PostgresMailOutbox(this);
+        OutboxOptions checked = options.build();
+        LibraryWiring.Sending sending = new LibraryWiring.Sending(gateway, smtp, from, fromName, envelopeFrom);
+        return new PostgresMailOutbox(
+                checked,
+                store == null ? openPostgres(Objects.requireNonNull(dataSource)) : store,
+                new LibraryWiring(sending, kafka, bounceMailbox, onComplaint, metrics, alerts));
     }
 
-    private static Duration positive(String name, Duration time) {
-        require(
-                time.toMillis() > 0 && time.toDays() <= 3_650,
-                name + " must be greater than zero and at most ten years");
-        return time;
-    }
-
-    boolean usesSmtp() {
-        return smtp != null && gateway == null;
-    }
-
-    MailRules rules() {
-        return new MailRules(lease, maxAttempts, retryDelay);
-    }
-
-    /** Derives the timeouts from the lease, so that a send always fits into it. */
-    DispatcherSettings settings() {
-        return new DispatcherSettings(
-                        connections,
-                        DispatcherSettings.DEFAULT.batch(),
-                        pollInterval,
-                        lease.dividedBy(3),
-                        lease.dividedBy(6))
-                .withMaxPerSecond(maxPerSecond);
-    }
-
-    Optional<SmtpMailGateway> smtpGateway() {
-        return Optional.ofNullable(smtp)
-                .map(server -> new SmtpMailGateway(
-                        server.relay(),
-                        from,
-                        new MessageComposer(from, fromName),
-                        settings().sendDeadline(),
-                        server.options().withEnvelopeFrom(envelopeFrom)));
+    private LibraryStore openPostgres(DataSource database) {
+        // Silences our relocated jOOQ, not the host's. It prints a banner, and warns about all but the newest
+        // PostgreSQL.
+        JooqLogger.globalThreshold(Log.Level.ERROR);
+        if (migrate) {
+            Migrator.migrateOutbox(database, schema);
+        }
+        return new JooqOutboxStore(database, schema);
     }
 }

@@ -2,70 +2,67 @@ package dev.bookpost.outbox;
 
 import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.application.outbox.RecordBounceUseCase;
-import dev.bookpost.db.schema.Migrator;
+import dev.bookpost.application.outbox.internal.OutboxAdapters;
+import dev.bookpost.application.outbox.internal.OutboxOptions;
+import dev.bookpost.application.outbox.internal.OutboxRuntime;
+import dev.bookpost.application.outbox.internal.Running;
 import dev.bookpost.domain.outbox.BounceReport;
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.NewMessage;
 import dev.bookpost.domain.outbox.References;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import dev.bookpost.smtp.outbox.BounceParser;
 import java.io.IOException;
 import java.io.InputStream;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.jooq.Log;
-import org.jooq.tools.JooqLogger;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
-/** The outbox in PostgreSQL. Any number of processes can share one. It adds lifecycle and operations to the interface. */
+/** The outbox in PostgreSQL, or in the store that its builder was given. Any number of processes can share one. It adds lifecycle and operations to the interface. */
 @NullMarked
 public final class PostgresMailOutbox implements MailOutbox {
 
-    /** Appears as the operator in the console's log of actions. */
-    private static final EmailAddress APPLICATION = new EmailAddress("application@localhost.localdomain");
-
-    static {
-        // Silences our relocated jOOQ, not the host's. It prints a banner, and warns about all but the newest
-        // PostgreSQL.
-        JooqLogger.globalThreshold(Log.Level.ERROR);
-    }
-
-    private final MailOutboxBuilder config;
-    private final JooqOutboxStore store;
+    private final InstantSource clock = InstantSource.system();
+    private final OutboxOptions options;
+    private final LibraryStore store;
+    private final LibraryWiring wiring;
+    private final OutboxRuntime runtime;
     private final RecordBounceUseCase recordBounce;
     private final DispatchObserver observer;
-    private volatile @Nullable OutboxWorkers workers;
+    private final Running running = new Running();
+    private volatile boolean started;
 
-    PostgresMailOutbox(MailOutboxBuilder config) {
-        this.config = config;
-        if (config.migrate) {
-            Migrator.migrateOutbox(config.dataSource, config.schema);
-        }
-        store = new JooqOutboxStore(config.dataSource, config.schema);
-        recordBounce = new RecordBounceUseCase(store.bounces(), address -> config.onComplaint.accept(address.value()));
-        observer = config.metrics == null ? new DispatchObserver() {} : config.metrics.observe(this::stats);
+    PostgresMailOutbox(OutboxOptions options, LibraryStore store, LibraryWiring wiring) {
+        this.options = options;
+        this.store = store;
+        this.wiring = wiring;
+        runtime = new OutboxRuntime(options, store, clock);
+        recordBounce = new RecordBounceUseCase(
+                store.bounces(), address -> wiring.onComplaint().accept(address.value()));
+        OutboxMetrics metrics = wiring.metrics();
+        observer = metrics == null ? new DispatchObserver() {} : metrics.observe(runtime, store, clock);
     }
 
     /** Starts sending in the background, unless it is already running. It can be started again after {@link #close}. */
     public synchronized void start() {
-        if (workers != null) {
+        if (started) {
             return;
         }
-        OutboxWorkers started = new OutboxWorkers(config, store, observer);
         try {
-            started.start(recordBounce);
+            OutboxAdapters adapters = wiring.open(options, observer, recordBounce, clock, running);
+            running.add(runtime).start(adapters);
         } catch (RuntimeException e) {
-            started.close();
+            running.close();
             throw e;
         }
-        workers = started;
+        started = true;
     }
 
     @Override
@@ -88,16 +85,18 @@ public final class PostgresMailOutbox implements MailOutbox {
         if (content.from() != null) {
             return message;
         }
-        if (config.from == null) {
+        LibraryWiring.Sending sending = wiring.sending();
+        EmailAddress from = sending.from();
+        if (from == null) {
             throw new IllegalArgumentException(
                     "The email has no sender. Set from(...) on the email, or a default sender on the outbox");
         }
-        if (config.usesSmtp()) {
+        if (sending.usesSmtp()) {
             return message;
         }
         MessageContent withDefault = new MessageContent(
-                config.from.value(),
-                config.fromName,
+                from.value(),
+                sending.fromName(),
                 content.replyTo(),
                 content.subject(),
                 content.text(),
@@ -124,7 +123,7 @@ public final class PostgresMailOutbox implements MailOutbox {
 
     @Override
     public Optional<TrackedMail> status(UUID id) {
-        return store.manage(desk -> desk.find(id));
+        return store.find(id);
     }
 
     @Override
@@ -134,16 +133,20 @@ public final class PostgresMailOutbox implements MailOutbox {
 
     @Override
     public boolean requeue(UUID id) {
-        MailDesk.DeadFilter only =
-                new MailDesk.DeadFilter(new MailDesk.Filter(null, null, null, null), List.of(id), null, null);
-        return store.manage(desk -> desk.findDead(only, 0, 1).stream()
-                        .anyMatch(dead -> dead.objection().isEmpty())
-                && desk.requeue(List.of(id), UUID.randomUUID(), APPLICATION) > 0);
+        return store.requeue(id);
     }
 
     /** Allows emails to an address that was reported not to exist. Returns false if it was not suppressed. */
     public boolean liftSuppression(String address) {
-        return store.manage(desk -> desk.liftSuppression(EmailLimits.address("address", address)));
+        return store.liftSuppression(EmailLimits.address("address", address));
+    }
+
+    /**
+     * Deletes the queued emails to this address, and removes it from the history, bounces and suppressions. It runs in a
+     * transaction of its own. An email that is in flight may still arrive.
+     */
+    public void erase(String address) {
+        store.erase(EmailLimits.address("address", address));
     }
 
     /** Reads one incoming message, and returns whether it was a new bounce or complaint about one of our emails. */
@@ -157,41 +160,39 @@ public final class PostgresMailOutbox implements MailOutbox {
 
     /** Returns the size of the queue and the state of the mail server, across all processes. */
     public MailDesk.Stats stats() {
-        return store.manage(MailDesk::stats);
+        return store.stats();
     }
 
     /** Whether this process is sending in the background. */
     public boolean isRunning() {
-        return workers != null;
+        return started;
     }
 
     /** Whether a call to the database has been blocking the dispatcher for more than 20 seconds. */
     public boolean isStuck() {
-        OutboxWorkers current = workers;
-        return current != null && current.isStuck();
+        return runtime.isStuck();
+    }
+
+    /** Whether emails are waiting while this process has made no progress for a minute, for no known reason. */
+    public boolean isStalled() {
+        return runtime.isStalled();
     }
 
     @Override
     public void wakeUp() {
-        OutboxWorkers current = workers;
-        if (current != null) {
-            current.wakeUp();
-        }
+        runtime.wakeUp();
     }
 
     @Override
     public int sendDue() {
-        try (OutboxWorkers once = new OutboxWorkers(config, store, observer)) {
-            return once.sendDue();
+        try (Running once = new Running()) {
+            return runtime.sendDue(wiring.sending().open(options, once), observer);
         }
     }
 
     @Override
     public synchronized void close() {
-        OutboxWorkers current = workers;
-        workers = null;
-        if (current != null) {
-            current.close();
-        }
+        started = false;
+        running.close();
     }
 }

@@ -21,6 +21,9 @@ record OutboxHealth(String status, Map<String, Object> details) {
         if (postgres.isStuck()) {
             return new OutboxHealth("DOWN", Map.of("dispatcher", "stuck"));
         }
+        if (postgres.isStalled()) {
+            return new OutboxHealth("DOWN", Map.of("dispatcher", "stalled"));
+        }
         try {
             MailDesk.Stats stats = postgres.stats();
             return new OutboxHealth(

@@ -1,0 +1,21 @@
+package dev.bookpost.http.internal;
+
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The state of this process's dispatchers. As a supplier, it tells whether they are responsive.
+ *
+ * @param stuck whether a call to the database has been blocking one for too long
+ * @param stalled whether one has made no progress for a minute although emails are waiting
+ * @param servesRequests whether this process also serves pages and the API, which a stall must not take offline
+ */
+@NullMarked
+public record DispatcherHealth(BooleanSupplier stuck, BooleanSupplier stalled, boolean servesRequests)
+        implements BooleanSupplier {
+
+    @Override
+    public boolean getAsBoolean() {
+        return !stuck.getAsBoolean();
+    }
+}

@@ -1,0 +1,13 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>dev.bookpost</groupId><artifactId>bookpost</artifactId><version>0.4.0</version></parent>
+  <artifactId>adapters-metrics</artifactId>
+  <name>Bookpost adapters-metrics</name>
+
+  <dependencies>
+    <dependency><groupId>dev.bookpost</groupId><artifactId>application</artifactId></dependency>
+    <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId></dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,112 @@
+package dev.bookpost.metrics.outbox.internal;
+
+import dev.bookpost.application.outbox.DispatchObserver;
+import dev.bookpost.application.outbox.internal.OutboxRuntime;
+import dev.bookpost.domain.outbox.BounceRepository;
+import dev.bookpost.domain.outbox.BounceType;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.SendOutcome;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.Timer;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.NullMarked;
+
+/** Publishes the metrics of an outbox, under the same names in every host. */
+@NullMarked
+public final class MicrometerMetrics implements DispatchObserver {
+
+    private final MeterRegistry registry;
+    private final OutboxRuntime runtime;
+    private final InstantSource clock;
+    private final AtomicLong lastPoll = new AtomicLong();
+    private final Timer commitToSent;
+    private final Counter uncertain;
+
+    /** Registers the meters. Bounces are counted in the store, because any process may record them. */
+    public MicrometerMetrics(
+            MeterRegistry registry, OutboxRuntime runtime, BounceRepository bounces, InstantSource clock) {
+        this.registry = registry;
+        this.runtime = runtime;
+        this.clock = clock;
+        commitToSent = Timer.builder("bookpost.mail.commit.to.sent")
+                .publishPercentileHistogram()
+                .minimumExpectedValue(Duration.ofMillis(1))
+                .maximumExpectedValue(Duration.ofHours(1))
+                .register(registry);
+        uncertain = registry.counter("bookpost.mails.uncertain"); // from 0 on, or the first one would raise no alert
+        Gauge.builder("bookpost.last.poll.timestamp.seconds", lastPoll::get).register(registry);
+        Gauge.builder("bookpost.dispatcher.stalled", () -> runtime.isStalled() ? 1 : 0)
+                .register(registry);
+        addGauge("bookpost.outbox.mails", Tags.of("state", "pending"), MailDesk.Stats::pending);
+        addGauge("bookpost.outbox.mails", Tags.of("state", "due"), MailDesk.Stats::due);
+        addGauge("bookpost.outbox.mails", Tags.of("state", "sending"), MailDesk.Stats::sending);
+        addGauge("bookpost.outbox.mails", Tags.of("state", "published"), MailDesk.Stats::published);
+        addGauge("bookpost.outbox.mails", Tags.of("state", "dead"), MailDesk.Stats::dead);
+        addGauge("bookpost.outbox.oldest.due.seconds", Tags.empty(), MailDesk.Stats::oldestDueSeconds);
+        addGauge("bookpost.outbox.paused", Tags.empty(), now -> now.paused() ? 1 : 0);
+        addGauge("bookpost.relay.up", Tags.empty(), now -> now.relay().state().isUp() ? 1 : 0);
+        addGauge("bookpost.relay.throttled", Tags.empty(), now -> now.relay().state() == RelayState.THROTTLED ? 1 : 0);
+        for (BounceType type : List.of(BounceType.HARD, BounceType.SOFT, BounceType.COMPLAINT)) {
+            addGauge("bookpost.bounces", Tags.of("type", type.label()), now -> bounces.count(type));
+        }
+    }
+
+    /** The value is NaN while the store cannot be read. */
+    private void addGauge(String name, Tags tags, ToDoubleFunction<MailDesk.Stats> value) {
+        Gauge.builder(name, () -> runtime.stats().map(value::applyAsDouble).orElse(Double.NaN))
+                .tags(tags)
+                .register(registry);
+    }
+
+    @Override
+    public void claimed(Collection<Mail> mails, Duration time) {
+        registry.timer("bookpost.claim").record(time);
+        lastPoll.set(clock.instant().getEpochSecond());
+        mails.forEach(this::countIfFinished);
+    }
+
+    @Override
+    public void attempted(SendOutcome outcome) {
+        String name = outcome.getClass().getSimpleName().toLowerCase(Locale.ROOT);
+        registry.counter("bookpost.mail.attempts", "outcome", name).increment();
+    }
+
+    @Override
+    public void settled(Collection<Mail> mails, Duration time) {
+        registry.timer("bookpost.settle").record(time);
+        mails.forEach(this::countIfFinished);
+    }
+
+    private void countIfFinished(Mail mail) {
+        MailState state = mail.progress().state();
+        if (state == MailState.SENDING || state == MailState.PENDING || state == MailState.PUBLISHED) {
+            return;
+        }
+        registry.counter("bookpost.mails.finished", "kind", mail.kind(), "outcome", state.name())
+                .increment();
+        if (state == MailState.SENT) {
+            Duration delay = Duration.between(mail.dueAt(), clock.instant());
+            commitToSent.record(delay.isNegative() ? Duration.ZERO : delay); // the database has its own clock
+        }
+        if (state == MailState.DEAD) {
+            String reason = mail.progress().reason().name();
+            registry.counter("bookpost.mails.dead", "kind", mail.kind(), "reason", reason)
+                    .increment();
+        }
+        if (mail.progress().uncertain()) {
+            uncertain.increment();
+        }
+    }
+}

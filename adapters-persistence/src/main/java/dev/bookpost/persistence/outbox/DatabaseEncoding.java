@@ -1,0 +1,59 @@
+package dev.bookpost.persistence.outbox;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Savepoint;
+import java.sql.Statement;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps text that the database's encoding cannot hold from aborting the transaction of the application that enqueues it. */
+@NullMarked
+final class DatabaseEncoding {
+
+    private static final String UNTRANSLATABLE_CHARACTER = "22P05";
+
+    /** A write on the application's connection. */
+    interface Write<T> {
+        T run() throws SQLException;
+    }
+
+    private volatile @Nullable String name;
+
+    /** Runs the write. In a UTF-8 database that is all, and in any other it gets a savepoint. */
+    <T> T write(Connection connection, Write<T> write) throws SQLException {
+        String encoding = name(connection);
+        if (encoding.equals("UTF8") || connection.getAutoCommit()) {
+            return write.run();
+        }
+        Savepoint savepoint = connection.setSavepoint();
+        try {
+            T result = write.run();
+            connection.releaseSavepoint(savepoint);
+            return result;
+        } catch (SQLException e) {
+            if (!UNTRANSLATABLE_CHARACTER.equals(e.getSQLState())) {
+                throw e;
+            }
+            connection.rollback(savepoint);
+            throw new IllegalArgumentException(
+                    "The email has characters that the database's encoding, " + encoding
+                            + ", cannot hold. Remove them, or use a UTF8 database",
+                    e);
+        }
+    }
+
+    private String name(Connection connection) throws SQLException {
+        String known = name;
+        if (known == null) {
+            try (Statement statement = connection.createStatement();
+                    ResultSet result = statement.executeQuery("show server_encoding")) {
+                result.next();
+                known = result.getString(1);
+                name = known;
+            }
+        }
+        return known;
+    }
+}

@@ -1,0 +1,164 @@
+package dev.bookpost.application.outbox.internal;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.bookpost.application.outbox.AlertOperatorUseCase;
+import dev.bookpost.application.outbox.DispatchObserver;
+import dev.bookpost.application.outbox.Dispatcher;
+import dev.bookpost.application.outbox.DispatcherSettings;
+import dev.bookpost.application.outbox.SendDueUseCase;
+import dev.bookpost.application.outbox.internal.OutboxAdapters.Role;
+import dev.bookpost.domain.outbox.AlertChannel;
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.MailGateway;
+import dev.bookpost.domain.outbox.OutboxStore;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.NullMarked;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs an outbox: its dispatchers, retention, the bounce mailbox and alerts. The service and the library both use it, and
+ * only translate their settings and choose adapters. It can be started again after it was closed.
+ */
+@NullMarked
+public final class OutboxRuntime implements AutoCloseable {
+
+    private static final Logger log = LoggerFactory.getLogger(OutboxRuntime.class);
+    private static final int RETENTION_BATCH = 500;
+    private static final Duration RETENTION_PERIOD = Duration.ofHours(1);
+    private static final Duration TIDY_PERIOD = Duration.ofSeconds(2);
+    private static final Duration CHECK_PERIOD = Duration.ofSeconds(5);
+
+    /** No commit wakes a consumer. */
+    private static final Duration CONSUMER_POLL = Duration.ofMillis(100);
+
+    private final OutboxOptions options;
+    private final OutboxStore store;
+    private final InstantSource clock;
+    private final CachedStats stats;
+    private final Running running = new Running();
+    private final AtomicBoolean wasStalled = new AtomicBoolean();
+    private volatile List<Dispatcher> dispatchers = List.of();
+
+    public OutboxRuntime(OutboxOptions options, OutboxStore store, InstantSource clock) {
+        this.options = options;
+        this.store = store;
+        this.clock = clock;
+        stats = new CachedStats(store::stats, System::nanoTime);
+    }
+
+    /** Starts the background work. Call it after everything else that can fail, so that a failed start claims nothing. */
+    public synchronized void start(OutboxAdapters adapters) {
+        Set<Role> roles = adapters.gateways().keySet();
+        DispatchObserver observer = new GivenUpLog(adapters.metrics());
+        dispatchers = roles.stream()
+                .sorted()
+                .map(role -> running.add(new Dispatcher(
+                        store,
+                        requireNonNull(adapters.gateways().get(role)),
+                        options.rules(),
+                        settings(role, roles),
+                        observer)))
+                .toList();
+        dispatchers.forEach(Dispatcher::start);
+        if (!roles.isEmpty()) {
+            running.everyUntilShutdown(TIDY_PERIOD, () -> repeatWhile(store::tidy));
+            running.everyUntilShutdown(CHECK_PERIOD, this::logStall);
+        }
+        if (adapters.appliesRetention()) {
+            running.everyUntilShutdown(
+                    RETENTION_PERIOD,
+                    () -> repeatWhile(
+                            () -> store.applyRetention(options.retention(), RETENTION_BATCH) == RETENTION_BATCH));
+        }
+        OutboxAdapters.Mailbox mailbox = adapters.mailbox();
+        if (mailbox != null) {
+            ReadBouncesUseCase read =
+                    new ReadBouncesUseCase(mailbox.source(), mailbox.recordBounce(), store.mailboxStatus());
+            running.everyUntilShutdown(options.bouncePoll(), read::run);
+        }
+        AlertChannel alerts = adapters.alerts();
+        if (alerts != null) {
+            running.every(CHECK_PERIOD, new AlertOperatorUseCase(store, this::isStalled, alerts, clock)::check);
+        }
+    }
+
+    private DispatcherSettings settings(Role role, Set<Role> roles) {
+        DispatcherSettings all = options.dispatching();
+        if (role == Role.PUBLISHER) {
+            // Each record takes a thread, and a publisher usually holds two batches.
+            int senders = Math.min(options.publishers(), 2 * all.batch());
+            return new DispatcherSettings(senders, all.batch(), all.poll(), all.sendDeadline(), all.margin());
+        }
+        Duration poll = role == Role.CONSUMER ? CONSUMER_POLL : all.poll();
+        long sendingRoles =
+                roles.stream().filter(each -> each != Role.PUBLISHER).count();
+        return new DispatcherSettings(
+                all.senders(), all.batch(), poll, all.sendDeadline(), all.margin(), all.maxPerSecond() / sendingRoles);
+    }
+
+    private static void repeatWhile(BooleanSupplier step) {
+        while (step.getAsBoolean()) {
+            if (Thread.currentThread().isInterrupted()) {
+                return;
+            }
+        }
+    }
+
+    /** Sends what is due on the calling thread, and returns how many emails were sent. It is meant for tests. */
+    public int sendDue(MailGateway gateway, DispatchObserver metrics) {
+        return new SendDueUseCase(store, gateway, options.rules(), options.dispatching(), new GivenUpLog(metrics))
+                .run();
+    }
+
+    /** Looks for due emails now instead of at the next poll. */
+    public void wakeUp() {
+        dispatchers.forEach(Dispatcher::wakeUp);
+    }
+
+    /** Returns statistics that are at most two seconds old, or nothing while the store cannot be read. */
+    public Optional<MailDesk.Stats> stats() {
+        return stats.get();
+    }
+
+    /** Whether a call to the store has been blocking a dispatcher for too long. */
+    public boolean isStuck() {
+        return dispatchers.stream().anyMatch(Dispatcher::isStuck);
+    }
+
+    /**
+     * Whether emails are waiting while a dispatcher has done nothing for a minute, for no known reason. A store that
+     * cannot be read is a known reason: a restart would not help, and would lose the results that are kept in memory.
+     */
+    public boolean isStalled() {
+        return dispatchers.stream().anyMatch(Dispatcher::isStalled)
+                && stats().filter(now -> !now.paused() && now.due() + now.published() + now.sending() > 0)
+                        .isPresent();
+    }
+
+    private void logStall() {
+        boolean stalled = isStalled();
+        if (wasStalled.getAndSet(stalled) == stalled) {
+            return;
+        }
+        if (stalled) {
+            log.error("The dispatcher has made no progress for a minute, although emails are waiting");
+        } else {
+            log.info("The dispatcher is no longer stalled");
+        }
+    }
+
+    /** Finishes the sends in flight, and stops all background work. */
+    @Override
+    public synchronized void close() {
+        dispatchers = List.of();
+        running.close();
+    }
+}

@@ -1,0 +1,208 @@
+package dev.bookpost.application.outbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bookpost.application.outbox.internal.OutboxOptions;
+import dev.bookpost.domain.outbox.Attempt;
+import dev.bookpost.domain.outbox.Backoff;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MailGateway;
+import dev.bookpost.domain.outbox.MailProgress;
+import dev.bookpost.domain.outbox.MailRules;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.Reply;
+import dev.bookpost.domain.outbox.RetryPolicy;
+import dev.bookpost.domain.outbox.SendOutcome;
+import dev.bookpost.domain.outbox.SendOutcome.Delivered;
+import dev.bookpost.domain.outbox.SendOutcome.Rejected;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.Random;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Sends backlogs with the default rules on a simulated clock, to servers whose one refusal is on no list. */
+class UnknownRepliesSimulationTest {
+
+    private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
+    private static final long SEND_TIME = SECOND / 200;
+    private static final MailRules RULES = OutboxOptions.DEFAULT.rules();
+    private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+
+    private record Waiting(long dueAt, int number, Mail mail) {}
+
+    private final Queue<Waiting> outbox =
+            new PriorityQueue<>(Comparator.comparingLong(Waiting::dueAt).thenComparingInt(Waiting::number));
+    private final Map<Integer, Mail> finished = new HashMap<>();
+    private final Map<Integer, Integer> transmissions = new HashMap<>();
+    private final Deque<Long> acceptedAt = new ArrayDeque<>();
+    private int stopAfterAccepting = Integer.MAX_VALUE;
+    private long now;
+
+    @ParameterizedTest
+    @CsvSource({"10, 1, 500", "1, 1, 500", "1, 1, 20", "150, 1, 2000", "100, 60, 2000", "30, 60, 200", "1, 10, 100"})
+    void a_rate_limit_kills_nothing(int emailsPerWindow, int windowSeconds, int emails) {
+        drain(RULES, emails, number -> isOverLimit(emailsPerWindow, windowSeconds));
+
+        assertThat(finished.values())
+                .hasSize(emails)
+                .allMatch(mail -> mail.progress().state() == MailState.SENT);
+    }
+
+    private boolean isOverLimit(int emailsPerWindow, int windowSeconds) {
+        return acceptedAt.reversed().stream()
+                        .takeWhile(time -> now - time < windowSeconds * SECOND)
+                        .count()
+                >= emailsPerWindow;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 1", "100, 1", "0, 50", "49, 50"})
+    void twenty_refused_messages_get_three_attempts_and_do_not_slow_the_others(int first, int every) {
+        IntPredicate isRefused =
+                number -> number >= first && number < first + 20 * every && (number - first) % every == 0;
+
+        drain(RULES, 1_000, isRefused);
+
+        assertThat(IntStream.range(0, 1_000).filter(isRefused)).hasSize(20).allSatisfy(number -> {
+            assertThat(finished.get(number).progress().reason()).isEqualTo(Reason.ATTEMPTS);
+            assertThat(finished.get(number).progress().attempts()).isEqualTo(3);
+            assertThat(transmissions.get(number)).isEqualTo(3);
+        });
+        assertThat(acceptedAt).hasSize(980);
+        assertThat(acceptedAt.getLast()).isLessThan(2 * 1_000 * SEND_TIME);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {10, 45, 70})
+    void slowing_down_ends_when_it_does_not_reduce_the_refusals(int percentRefused) {
+        List<Integer> numbers = IntStream.range(0, 10_000).boxed().collect(Collectors.toList());
+        Collections.shuffle(numbers, new Random(percentRefused));
+        Set<Integer> refused = Set.copyOf(numbers.subList(0, 100 * percentRefused));
+        stopAfterAccepting = 100 * (100 - percentRefused);
+
+        drain(RULES, 10_000, number -> refused.contains(number));
+
+        assertThat(acceptedAt).hasSize(100 * (100 - percentRefused));
+        assertThat(acceptedAt.getLast()).isLessThan(2 * 10_000 * SEND_TIME);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {10, 110, 500})
+    void an_outage_in_the_middle_of_a_backlog_kills_nothing(int emailsBefore) {
+        drain(RULES, 520, number -> acceptedAt.size() >= emailsBefore && now < 3_600 * SECOND);
+
+        assertThat(acceptedAt).hasSize(520);
+    }
+
+    @Test
+    void a_server_that_never_recovers_is_given_up_after_three_days() {
+        drain(RULES, 200, number -> acceptedAt.size() >= 100 || isOverLimit(10, 1));
+
+        assertThat(finished.values())
+                .filteredOn(mail -> mail.progress().reason() == Reason.GIVEN_UP)
+                .hasSize(100);
+    }
+
+    @Test
+    void counting_all_failures_also_counts_these() {
+        RetryPolicy countAll = new RetryPolicy(true, Backoff.FIXED, Set.of());
+
+        drain(
+                new MailRules(RULES.leaseLength(), 3, RULES.retryDelay(), countAll, RULES.checkPublicationAfter()),
+                200,
+                number -> isOverLimit(10, 1));
+
+        assertThat(acceptedAt).hasSize(30);
+        assertThat(transmissions.values()).allMatch(count -> count <= 3);
+    }
+
+    /** Claims, sends and settles as a dispatcher does, until every email is sent or dead. */
+    private void drain(MailRules rules, int emails, IntPredicate refuses) {
+        MailProgress fresh = new MailProgress(MailState.PENDING, null, null, Duration.ZERO, 0, null, false);
+        IntStream.range(0, emails)
+                .forEach(number -> outbox.add(new Waiting(0, number, read(number, fresh, List.of()))));
+        MailGateway server = mail -> reply(Integer.parseInt(mail.contents()), refuses);
+        SendEmailUseCase send =
+                new SendEmailUseCase(server, rules, DispatcherSettings.DEFAULT, new DispatchObserver() {}, () -> now);
+        while (!outbox.isEmpty() && acceptedAt.size() < stopAfterAccepting) {
+            now = Math.max(now, outbox.element().dueAt());
+            for (ClaimedEmail email :
+                    claim(rules, (int) Math.min(20, Math.ceil(send.pacer().rate())))) {
+                for (long wait = send.pacer().tryAcquire();
+                        wait > 0;
+                        wait = send.pacer().tryAcquire()) {
+                    now += wait;
+                }
+                now += SEND_TIME;
+                settle(send.send(email).mail());
+            }
+        }
+    }
+
+    private SendOutcome reply(int number, IntPredicate refuses) {
+        transmissions.merge(number, 1, Integer::sum);
+        if (refuses.test(number)) {
+            return new Rejected(new Reply(554, "554 5.7.9 No thanks, id=" + now), null, false, false);
+        }
+        acceptedAt.add(now);
+        return new Delivered(new Reply(250, "250 OK"), false);
+    }
+
+    private List<ClaimedEmail> claim(MailRules rules, int limit) {
+        List<ClaimedEmail> batch = new ArrayList<>();
+        Lease lease = Lease.begin(Duration.ofHours(1));
+        while (batch.size() < limit && !outbox.isEmpty() && outbox.element().dueAt() <= now) {
+            Waiting next = outbox.remove();
+            Mail mail = read(next.number(), next.mail().progress(), next.mail().log());
+            batch.add(new ClaimedEmail(mail.with(rules.onClaim(mail, lease.id())), lease));
+        }
+        return batch;
+    }
+
+    private Mail read(int number, MailProgress progress, List<Attempt> log) {
+        UUID id = new UUID(0, number);
+        return new Mail(
+                id,
+                "test",
+                id,
+                "ann@mail.example",
+                Locale.ENGLISH,
+                String.valueOf(number),
+                START,
+                null,
+                false,
+                START.plusNanos(now),
+                progress,
+                log);
+    }
+
+    private void settle(Mail mail) {
+        int number = Integer.parseInt(mail.contents());
+        if (mail.progress().state() == MailState.PENDING) {
+            outbox.add(new Waiting(now + mail.progress().delay().toNanos(), number, mail));
+        } else {
+            finished.put(number, mail);
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package dev.bookpost.domain.outbox;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+
+/** The storage behind the library: that of a running outbox, plus what an application does with its own emails. */
+@NullMarked
+public interface LibraryStore extends OutboxStore {
+
+    /**
+     * Stores the email in the connection's transaction.
+     *
+     * @return its id, or that of the first email with the same deduplication key
+     * @throws IllegalArgumentException if the database cannot hold it; the transaction must stay usable
+     */
+    UUID add(Connection connection, NewMessage email) throws SQLException;
+
+    /** Withdraws the email in the connection's transaction, unless it is in flight or finished. */
+    boolean withdraw(Connection connection, UUID id) throws SQLException;
+
+    /** Returns the email, whether or not it is finished. */
+    Optional<TrackedMail> find(UUID id);
+
+    /** Returns all emails with this reference, oldest first. */
+    List<TrackedMail> findByReference(UUID reference);
+
+    /** Makes a dead email due again, unless it has expired, is suppressed or has a later email in its group. */
+    boolean requeue(UUID id);
+
+    /** Allows emails to a suppressed address again, and returns whether it was suppressed. */
+    boolean liftSuppression(EmailAddress address);
+
+    /** Deletes the queued emails to this address, and removes the address from everything else. */
+    void erase(EmailAddress address);
+}

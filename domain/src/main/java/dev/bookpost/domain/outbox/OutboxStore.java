@@ -1,0 +1,43 @@
+package dev.bookpost.domain.outbox;
+
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * All the storage that a running outbox needs. {@link #call} provides the transactions for claiming and settling, and
+ * every other method runs in a transaction of its own. Implementations must be thread-safe.
+ */
+@NullMarked
+public interface OutboxStore extends OutboxTransactions {
+
+    /** Returns the size of the queue and the worst state that any dispatcher reports. */
+    MailDesk.Stats stats();
+
+    /** Returns the figures for alerts. Emails count as sent from the given time on. */
+    OutboxActivity activitySince(Instant since);
+
+    /**
+     * Deletes history that is older than the retention period, and discards emails that have been dead for longer.
+     *
+     * @return about how many emails that concerned; if it is the limit, there may be more
+     */
+    int applyRetention(Duration retention, int limit);
+
+    /**
+     * Does whatever keeps claims fast, such as moving long groups out of their way. A process that claims calls it every
+     * few seconds, on a thread of its own.
+     *
+     * @return whether there may be more to do at once
+     */
+    boolean tidy();
+
+    /** Returns the storage for bounces and complaints. */
+    BounceRepository bounces();
+
+    /** Returns where a failing bounce mailbox is recorded. */
+    MailboxStatus mailboxStatus();
+
+    /** Returns the storage for the state of alerts. */
+    AlertRepository alerts();
+}

@@ -1,0 +1,84 @@
+package dev.bookpost.tests.library;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bookpost.bootstrap.Bookpost;
+import dev.bookpost.bootstrap.Settings;
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.LibraryStore;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.outbox.MailOutboxBuilder;
+import dev.bookpost.persistence.outbox.JooqOutboxStore;
+import dev.bookpost.testkit.FakeGateway;
+import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.delivery.MockProvider;
+import java.lang.reflect.Proxy;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Test;
+
+/** Both hosts run on a store that they are given. */
+class OtherStoreTest extends HostApplication {
+
+    private final Set<String> called = ConcurrentHashMap.newKeySet();
+    private final FakeGateway gateway = new FakeGateway();
+
+    private LibraryStore recordingCalls(LibraryStore store) {
+        called.clear();
+        return (LibraryStore) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {LibraryStore.class}, (proxy, method, arguments) -> {
+                    called.add(method.getName());
+                    return method.invoke(store, arguments);
+                });
+    }
+
+    @Test
+    void the_library_needs_nothing_but_the_store() {
+        outbox = MailOutbox.builderFor(recordingCalls(new JooqOutboxStore(pool, "bookpost")))
+                .gateway(gateway)
+                .from("hello@shop.example")
+                .start();
+
+        UUID id = commit(welcome(ANN));
+        outbox.wakeUp();
+
+        Eventually.until(() -> state(id) == MailState.SENT && called.contains("applyRetention"));
+        assertThat(called).contains("add", "call", "find");
+    }
+
+    @Test
+    void the_service_claims_from_the_store() {
+        Settings settings = new Settings();
+        settings.dbUrl = DATABASE_URL;
+        settings.outboxSchema = "unused";
+        settings.roles = Set.of(Settings.ProcessRole.DISPATCHER);
+        settings.mailFrom = new EmailAddress("hello@shop.example");
+        UUID id = commit(welcome(ANN));
+
+        Bookpost service = new Bookpost(settings, null, gateway, new JooqOutboxStore(pool, "bookpost"));
+        try (service) {
+            Eventually.until(() -> state(id) == MailState.SENT);
+        }
+    }
+
+    @Test
+    void changing_a_builder_does_not_change_an_outbox_that_it_built() {
+        MailOutboxBuilder builder = builder();
+        outbox = builder.build();
+        builder.from("other@shop.example")
+                .maxAttempts(1)
+                .gateway(gateway)
+                .build()
+                .close();
+        commit(welcome(ANN));
+        UUID refused = commit(welcome("later@mail.example"));
+        provider.script = (stage, argument) -> argument.startsWith("later@") ? "450 4.2.0 later" : null;
+
+        assertThat(outbox.sendDue()).isOne();
+
+        assertThat(provider.accepted).extracting(MockProvider.Accepted::sender).containsExactly("hello@shop.example");
+        assertThat(state(refused)).isEqualTo(MailState.PENDING);
+    }
+}
