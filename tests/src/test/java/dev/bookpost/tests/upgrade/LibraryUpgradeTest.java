@@ -17,6 +17,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,13 +41,9 @@ class LibraryUpgradeTest {
         try (MailOutbox outbox = MailOutbox.builder(pool)
                 .smtp(MailServer.unencrypted("127.0.0.1", provider.relay().port()))
                 .from("hello@shop.example")
+                .lease(Duration.ofSeconds(18)) // abandoned emails are taken over a sixth of this after the start
                 .start()) {
-            Eventually.until(() -> {
-                // Skips the pause that follows the takeover of an abandoned email.
-                database.execute("update bookpost.email_outbox set next_attempt_at = now()"
-                        + " where uncertain and lease is null and next_attempt_at > now()");
-                return database.count("bookpost.email_outbox where not dead") == 1;
-            });
+            Eventually.until(() -> database.count("bookpost.email_outbox where not dead") == 1);
 
             assertThat(database.column("""
                     select concat_ws(' ', split_part(recipient, '@', 1), state, reason, nullif(uncertain, false))
