@@ -48,12 +48,18 @@ class FormPictures {
             UUID room = studio.resource("'capacity': 2, 'hours': {'mon': '09-13'}");
             String desk = "/studio/day?start=2027-03-01T10:00";
             page.as(studio.operator.client()).open(studio.visitor, desk);
-            save("desk-inexact", language, page.type("who", "minji").enter());
+            save(
+                    "desk-inexact",
+                    language,
+                    page.type("who", "minji").expecting(400).enter());
             save("end-time", language, page.press("Lee Min-ji").press(texts.get("booking.end")));
             save(
                     "desk-overlap",
                     language,
-                    page.open(studio.visitor, desk).type("who", "Lee Min-ji").enter());
+                    page.open(studio.visitor, desk)
+                            .type("who", "Lee Min-ji")
+                            .expecting(409)
+                            .enter());
             String group =
                     "/studio/bookings?resource=%s&from=%s&to=%s".formatted(room, TestStudio.at(10), TestStudio.at(11));
             save("class", language, page.open(studio.visitor, group));

@@ -80,7 +80,7 @@ class StudioPagesTest {
         }
         page.press(texts.get("feeds.create"));
         save("calendars");
-        page.open(owner, "/studio/members/import");
+        page.open(owner, "/studio/members/import").expecting(400);
         upload("name,email\nAnn,ann\n", texts);
         save("import");
         upload("이름,이메일,메모\n김하나,hana@mail.example,\n이도윤,member1@hangang.example,\n", texts);
@@ -91,7 +91,7 @@ class StudioPagesTest {
         visit("attendance", owner, classList(database, "booking where attendance = 'NO_SHOW'"));
         visit("class", owner, classList(database, "waitlist_entry"));
         page.open(owner, "/studio/day").press(texts.get("schedule.new"));
-        page.type("who", "Visitor").enter();
+        page.type("who", "Visitor").expecting(400).enter();
         save("desk");
         visit(
                 "settings",
@@ -111,7 +111,7 @@ class StudioPagesTest {
         visit("full", owner, resource + "/book" + time);
         page.press(texts.get("waitlist.join"));
         save("waiting");
-        page.open(owner, resource + "/weekly" + time).press(texts.get("series.book"));
+        page.open(owner, resource + "/weekly" + time).expecting(409).press(texts.get("series.book"));
         save("series");
         database.execute("delete from waitlist_entry where seq < (select max(seq) from waitlist_entry)");
         owner.send("PATCH", "/api" + resource, "{'capacity': 13, 'freeCancelHours': 500}")

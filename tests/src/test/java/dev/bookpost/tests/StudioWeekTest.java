@@ -82,7 +82,7 @@ class StudioWeekTest {
         click("Add to class");
         finished("book a caller", 2, "Confirmed");
 
-        click(lesson(soon, 1)).type("who", "Visitor");
+        click(lesson(soon, 1)).type("who", "Visitor").expecting(400); // not a member yet
         click("Add to class", "new walk-in");
         finished("book a walk-in", 3, "Visitor\nToday");
 
