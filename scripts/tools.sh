@@ -81,6 +81,7 @@ packages_for() {
     brew:chromedriver) echo google-chrome chromedriver ;;
     *:chromedriver) echo chromium chromedriver ;;
     apt-get:curl) echo curl ca-certificates ;;
+    apt-get:dovecot) echo dovecot-imapd ;;
     apt-get:dkimverify) echo python3-dkim python3-nacl ;;
     dnf:dkimverify) echo python3-dkimpy python3-pynacl ;;
     *:ps) echo procps ;;

@@ -13,6 +13,7 @@ import dev.bookpost.application.desk.Mails;
 import dev.bookpost.application.member.Accounts;
 import dev.bookpost.application.member.Members;
 import dev.bookpost.application.member.Staff;
+import dev.bookpost.application.outbox.internal.Running;
 import dev.bookpost.application.studio.StudioLifecycle;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.member.Passwords;

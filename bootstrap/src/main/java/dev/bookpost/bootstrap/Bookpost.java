@@ -7,6 +7,7 @@ import com.github.benmanes.caffeine.cache.LoadingCache;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.application.outbox.internal.OutboxAdapters;
 import dev.bookpost.application.outbox.internal.OutboxRuntime;
+import dev.bookpost.application.outbox.internal.Running;
 import dev.bookpost.bootstrap.Settings.ProcessRole;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.outbox.MailGateway;
@@ -72,7 +73,7 @@ public final class Bookpost implements AutoCloseable {
         OutboxAdapters adapters = wiring.adapters(
                 gateway == null ? wiring.smtpGateway(composer) : gateway,
                 new MicrometerMetrics(registry, outbox, storage.bounces(), clock),
-                BounceCommands.useCase(database, clock), clock);
+                BounceCommands.useCase(database, storage.bounces(), clock), clock);
         running.add(outbox);
         Transactions transactions = new LimitedTransactions(
                 database.transactions(outbox::wakeUp, new AesPayloadCipher(settings.secretKey)), settings.dbPoolSize);

@@ -8,6 +8,7 @@ import dev.bookpost.application.booking.Reminders;
 import dev.bookpost.application.member.Accounts;
 import dev.bookpost.application.outbox.RecordBounceUseCase;
 import dev.bookpost.domain.outbox.BounceReport;
+import dev.bookpost.domain.outbox.BounceRepository;
 import dev.bookpost.persistence.Database;
 import dev.bookpost.smtp.outbox.BounceParser;
 import java.io.IOException;
@@ -49,12 +50,16 @@ final class BounceCommands {
 
     /** Wires the use case so that a complaint turns off the member's reminders. */
     static RecordBounceUseCase useCase(Database database, Clock clock) {
+        return useCase(database, database.bounces(), clock);
+    }
+
+    static RecordBounceUseCase useCase(Database database, BounceRepository bounces, Clock clock) {
         if (database.schema() != null) { // an embedded outbox has no members
-            return new RecordBounceUseCase(database.bounces(), address -> {});
+            return new RecordBounceUseCase(bounces, address -> {});
         }
         Accounts accounts =
                 new Accounts(database.transactions(() -> {}), new Reminders(clock), new Argon2Passwords(), clock);
-        return new RecordBounceUseCase(database.bounces(), accounts::stopReminders);
+        return new RecordBounceUseCase(bounces, accounts::stopReminders);
     }
 
     @Command(

@@ -3,6 +3,7 @@ package dev.bookpost.bootstrap;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.SQLExceptionOverride;
+import dev.bookpost.application.outbox.internal.Running;
 import dev.bookpost.bootstrap.settings.DatabaseUrl;
 import dev.bookpost.db.Migrations;
 import dev.bookpost.db.schema.Migrator;

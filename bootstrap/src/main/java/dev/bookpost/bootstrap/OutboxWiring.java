@@ -6,6 +6,7 @@ import dev.bookpost.application.outbox.RecordBounceUseCase;
 import dev.bookpost.application.outbox.internal.OutboxAdapters;
 import dev.bookpost.application.outbox.internal.OutboxAdapters.Role;
 import dev.bookpost.application.outbox.internal.OutboxOptions;
+import dev.bookpost.application.outbox.internal.Running;
 import dev.bookpost.bootstrap.Settings.ProcessRole;
 import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.outbox.MailGateway;

@@ -3,6 +3,7 @@ package dev.bookpost.bootstrap;
 import static java.util.Objects.requireNonNullElse;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.application.outbox.internal.Running;
 import dev.bookpost.bootstrap.settings.DatabaseUrl;
 import dev.bookpost.db.Migrations;
 import dev.bookpost.domain.outbox.EmailAddress;

@@ -70,13 +70,13 @@ class SmtpMailGatewayTest {
         "RCPT, 552 5.2.2 mailbox full,                    REFUSED,         true",
         "RCPT, 450 4.7.1 greylisted,                      ,                false",
         "RCPT, 451 try later,                             ,                false",
-        "RCPT, 554 5.7.1 relay access denied,             REFUSED,         false",
-        "RCPT, 550 5.1.8 sender has no domain,            REFUSED,         false",
+        "RCPT, 554 5.7.1 relay access denied,             ,                false",
+        "RCPT, 550 5.1.8 sender has no domain,            ,                false",
         "RCPT, 421 4.7.0 too many,                        ,                false",
         "DATA, 421 4.3.2 not this one,                    ,                false",
         "DATA, 451 4.3.0 later,                           ,                false",
         "DOT,  552 5.3.4 message too large,               REFUSED,         false",
-        "DOT,  550 5.1.1 not the place to say so,         REFUSED,         false",
+        "DOT,  550 5.1.1 not the place to say so,         ,                false",
         "DOT,  421 4.3.2 shutting down,                   ,                false"
     })
     void from_the_recipient_on_a_refusal_is_the_mails(

@@ -196,6 +196,8 @@ public final class MailOutboxBuilder {
         JooqLogger.globalThreshold(Log.Level.ERROR);
         if (migrate) {
             Migrator.migrateOutbox(database, schema);
+        } else {
+            Migrator.warnAboutOtherRoles(database, schema);
         }
         return new JooqOutboxStore(database, schema);
     }

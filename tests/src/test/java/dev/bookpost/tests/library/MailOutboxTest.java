@@ -15,11 +15,14 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.outbox.KafkaTransport;
 import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutboxMetrics;
+import dev.bookpost.testkit.FakeGateway;
 import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.Program;
+import dev.bookpost.tests.delivery.MockProvider;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -225,5 +228,38 @@ class MailOutboxTest extends HostApplication {
         }
         assertThat(db.fetch("select tablename from pg_tables where schemaname = 'public'"))
                 .hasSize(3);
+    }
+
+    @Test
+    void changing_a_builder_does_not_change_an_outbox_that_it_built() {
+        MailOutboxBuilder builder = builder();
+        outbox = builder.build();
+        builder.from("other@shop.example")
+                .maxAttempts(1)
+                .gateway(new FakeGateway())
+                .build()
+                .close();
+        commit(welcome(ANN));
+        UUID refused = commit(welcome("later@mail.example"));
+        provider.script = (stage, argument) -> argument.startsWith("later@") ? "450 4.2.0 later" : null;
+
+        assertThat(outbox.sendDue()).isOne();
+
+        assertThat(provider.accepted).extracting(MockProvider.Accepted::sender).containsExactly("hello@shop.example");
+        assertThat(state(refused)).isEqualTo(MailState.PENDING);
+    }
+
+    @Test
+    void erasing_an_address_removes_its_queued_emails_and_its_history() {
+        UUID sent = commit(welcome(ANN));
+        outbox.sendDue();
+        UUID queued = commit(welcome(ANN));
+        UUID other = commit(welcome("bo@mail.example"));
+
+        outbox.erase("Ann@Mail.example");
+
+        assertThat(outbox.status(sent).orElseThrow().recipient()).isEmpty();
+        assertThat(outbox.status(queued)).isEmpty();
+        assertThat(state(other)).isEqualTo(MailState.PENDING);
     }
 }

@@ -8,11 +8,9 @@ import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.outbox.MailOutbox;
-import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import dev.bookpost.testkit.FakeGateway;
 import dev.bookpost.tests.Eventually;
-import dev.bookpost.tests.delivery.MockProvider;
 import java.lang.reflect.Proxy;
 import java.util.Set;
 import java.util.UUID;
@@ -61,24 +59,5 @@ class OtherStoreTest extends HostApplication {
         try (service) {
             Eventually.until(() -> state(id) == MailState.SENT);
         }
-    }
-
-    @Test
-    void changing_a_builder_does_not_change_an_outbox_that_it_built() {
-        MailOutboxBuilder builder = builder();
-        outbox = builder.build();
-        builder.from("other@shop.example")
-                .maxAttempts(1)
-                .gateway(gateway)
-                .build()
-                .close();
-        commit(welcome(ANN));
-        UUID refused = commit(welcome("later@mail.example"));
-        provider.script = (stage, argument) -> argument.startsWith("later@") ? "450 4.2.0 later" : null;
-
-        assertThat(outbox.sendDue()).isOne();
-
-        assertThat(provider.accepted).extracting(MockProvider.Accepted::sender).containsExactly("hello@shop.example");
-        assertThat(state(refused)).isEqualTo(MailState.PENDING);
     }
 }

@@ -40,6 +40,31 @@ class SettingsTest {
     }
 
     @Test
+    void config_prints_the_wait_for_the_final_reply_that_is_in_effect() throws IOException {
+        String defaults = Cli.run("config", "--embedded").succeeded();
+        Cli again = Cli.run("config", "--config", file(defaults));
+        Cli deadlineOnly = Cli.run("config", "--embedded", "--outbox-send-deadline=20s");
+
+        assertThat(again.succeeded()).contains("BOOKPOST_OUTBOX_FINAL_REPLY_TIMEOUT=PT10M\n");
+        assertThat(again.err()).doesNotContain("final reply");
+        assertThat(deadlineOnly.succeeded()).contains("BOOKPOST_OUTBOX_FINAL_REPLY_TIMEOUT=PT0S\n");
+        assertThat(deadlineOnly.err()).contains("also limits the wait for the final reply");
+    }
+
+    @Test
+    void a_host_name_that_starts_with_127_gets_no_unencrypted_password() {
+        Cli config = Cli.run(
+                "config",
+                "--embedded",
+                "--smtp-host=127.example.com",
+                "--smtp-security=none",
+                "--smtp-user=a",
+                "--smtp-password=b");
+
+        assertThat(config.failed(2)).contains("clear text");
+    }
+
+    @Test
     void a_flag_does_not_invert_its_environment_variable() {
         Map<String, String> environment = Map.of(
                 "BOOKPOST_EMBEDDED", "true", "BOOKPOST_METRICS", "true", "BOOKPOST_OUTBOX_COUNT_ALL_FAILURES", "true");

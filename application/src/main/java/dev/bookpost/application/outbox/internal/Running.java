@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /** The parts of a running program and its periodic tasks. Closing it stops them in the reverse order of their start. */
 @NullMarked
-public class Running implements AutoCloseable {
+public final class Running implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(Running.class);
 
