@@ -48,7 +48,9 @@ public record Monitoring(BooleanSupplier database, PrometheusMeterRegistry metri
     }
 
     private void live(Context ctx) {
-        answer(ctx, dispatcher.getAsBoolean() ? Map.of() : Map.of("dispatcher", "stuck"), toleratesStall());
+        boolean mustStayUp = toleratesStall()
+                || dispatcher instanceof DispatcherHealth health && health.hasUnwrittenResults().getAsBoolean();
+        answer(ctx, dispatcher.getAsBoolean() ? Map.of() : Map.of("dispatcher", "stuck"), mustStayUp);
     }
 
     private void ready(Context ctx) {

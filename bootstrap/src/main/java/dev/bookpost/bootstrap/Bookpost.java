@@ -89,7 +89,8 @@ public final class Bookpost implements AutoCloseable {
                 Caffeine.newBuilder().expireAfterWrite(Duration.ofSeconds(2)).build(Database::isWritable);
         Monitoring monitoring = new Monitoring(
                 () -> outbox.stats().isPresent() && writable.get(database), registry,
-                new DispatcherHealth(outbox::isStuck, outbox::isStalled, settings.roles.contains(ProcessRole.HTTP)));
+                new DispatcherHealth(outbox::isStuck, outbox::isStalled, outbox::hasUnwrittenResults,
+                        settings.roles.contains(ProcessRole.HTTP)));
         answer(settings, bookings, monitoring, inbox);
         outbox.start(adapters);
     }

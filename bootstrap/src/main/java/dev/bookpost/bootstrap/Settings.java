@@ -145,11 +145,14 @@ public final class Settings extends DatabaseSettings {
 
     /** Each as a line of a properties file. */
     List<String> inForce() {
+        Duration configured = delivery.outboxFinalReplyTimeout;
         delivery.outboxFinalReplyTimeout = delivery.finalReplyTimeout(this); // its default depends on another setting
-        return command.options().stream()
+        List<String> lines = command.options().stream()
                 .filter(option -> option.getValue() != null && !option.inherited())
                 .map(option -> SettingsSource.nameOf(option) + "=" + display(option).replace("\\", "\\\\"))
                 .toList();
+        delivery.outboxFinalReplyTimeout = configured;
+        return lines;
     }
 
     /** Returns the current value of an option, masked if it is a secret. */

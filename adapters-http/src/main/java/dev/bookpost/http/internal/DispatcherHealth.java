@@ -8,10 +8,12 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param stuck whether a call to the database has been blocking one for too long
  * @param stalled whether one has made no progress for a minute although emails are waiting
+ * @param hasUnwrittenResults whether a restart would repeat emails, in which case a stall must not cause one
  * @param servesRequests whether this process also serves pages and the API, which a stall must not take offline
  */
 @NullMarked
-public record DispatcherHealth(BooleanSupplier stuck, BooleanSupplier stalled, boolean servesRequests)
+public record DispatcherHealth(
+        BooleanSupplier stuck, BooleanSupplier stalled, BooleanSupplier hasUnwrittenResults, boolean servesRequests)
         implements BooleanSupplier {
 
     @Override

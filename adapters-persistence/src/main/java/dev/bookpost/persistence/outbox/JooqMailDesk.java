@@ -1,15 +1,26 @@
 package dev.bookpost.persistence.outbox;
 
 import static dev.bookpost.persistence.generated.Tables.*;
+import static dev.bookpost.persistence.generated.tables.EmailOutbox.EMAIL_OUTBOX;
 import static dev.bookpost.persistence.outbox.JooqOutboxRepository.currentInstant;
 import static org.jooq.Records.mapping;
 import static org.jooq.impl.DSL.*;
 
 import dev.bookpost.domain.Page;
+import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.InvalidCursorException;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.MailDesk.Act;
+import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
+import dev.bookpost.domain.outbox.MailDesk.DeadGroup;
+import dev.bookpost.domain.outbox.MailDesk.DeadMail;
+import dev.bookpost.domain.outbox.MailDesk.Minute;
+import dev.bookpost.domain.outbox.MailDesk.Objection;
+import dev.bookpost.domain.outbox.MailDesk.Overview;
+import dev.bookpost.domain.outbox.MailDesk.Stats;
+import dev.bookpost.domain.outbox.MailDesk.Suppression;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.Reason;
@@ -243,7 +254,8 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
                 .asTable(EMAIL_OUTBOX);
         return row(
                         field(selectCount().from(waiting(EMAIL_OUTBOX.STATE.eq(nameOf(MailState.PENDING)), most))),
-                        field(selectCount().from(waiting(IS_DUE, most))),
+                        DSL.least(val(most), field(selectCount().from(waiting(IS_DUE, most)))
+                                .plus(countUpTo(EMAIL_OUTBOX, ParkedGroups.IS_PARKED.andNot(ClaimQueries.IS_DUE), most))),
                         countUpTo(EMAIL_OUTBOX, EMAIL_OUTBOX.LEASE.isNotNull(), most),
                         countUpTo(EMAIL_OUTBOX, EMAIL_OUTBOX.PUBLISHED_AT.isNotNull(), most),
                         countUpTo(EMAIL_OUTBOX, IS_DEAD, most),

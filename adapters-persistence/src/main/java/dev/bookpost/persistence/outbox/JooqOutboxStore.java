@@ -97,7 +97,7 @@ public final class JooqOutboxStore implements LibraryStore {
     }
 
     @Override
-    public boolean tidy() {
+    public boolean parkLongGroups() {
         return dispatcherTransactions.call(ParkedGroups::park) > 0;
     }
 

@@ -29,8 +29,8 @@ record LimitedClaims(JooqOutboxRepository repository, ClaimLimits limits) implem
         }
 
         @Override
-        public boolean acceptsLarge() {
-            return true;
+        public int maxBytes() {
+            return Integer.MAX_VALUE;
         }
 
         @Override
@@ -80,7 +80,7 @@ record LimitedClaims(JooqOutboxRepository repository, ClaimLimits limits) implem
         return query.on(repository.db())
                 .bind(ClaimQueries.LIMIT, limit)
                 .bind(ClaimQueries.SKIPPED_IDS, limits.skippedIds().toArray(UUID[]::new))
-                .bind(ClaimQueries.MAX_BYTES, limits.acceptsLarge() ? Integer.MAX_VALUE : ClaimLimits.SMALL_BYTES);
+                .bind(ClaimQueries.MAX_BYTES, limits.maxBytes());
     }
 
     private static ClaimCursor.Found read(ResultRow row) {

@@ -38,7 +38,7 @@ final class ParkedGroups {
     private static final int FEW_GROUPS = 50;
 
     /** This must stay identical to the condition of the index {@code email_outbox_parked}. */
-    private static final Condition IS_PARKED = EMAIL_OUTBOX.PARKED_UNTIL.eq(EMAIL_OUTBOX.NEXT_ATTEMPT_AT);
+    static final Condition IS_PARKED = EMAIL_OUTBOX.PARKED_UNTIL.eq(EMAIL_OUTBOX.NEXT_ATTEMPT_AT);
 
     private static final Field<String[]> GROUPS = DSL.param("groups", String[].class);
     private static final Field<String> GROUP = DSL.field(DSL.name("parked", "group_key"), String.class);

@@ -30,8 +30,10 @@ final class ClaimReservations implements ClaimLimits, AutoCloseable {
     }
 
     @Override
-    public boolean acceptsLarge() {
-        return !reserved.isEmpty() || budget.hasRoom(); // a repeated transaction must find its own emails again
+    public int maxBytes() {
+        return reserved.isEmpty()
+                ? budget.maxBytes()
+                : Integer.MAX_VALUE; // a repeated transaction must find its emails again
     }
 
     @Override

@@ -36,6 +36,7 @@ public final class Dispatcher implements AutoCloseable {
     private final BlockingQueue<SendResult> results = new LinkedBlockingQueue<>();
     private final Thread thread = Thread.ofPlatform().daemon().name("outbox").unstarted(this::run);
     private volatile List<ClaimedEmail> lastAbandoned = List.of();
+    private volatile boolean hasUnsettled;
     private volatile boolean closed;
 
     // Used only by the dispatcher thread:
@@ -87,6 +88,11 @@ public final class Dispatcher implements AutoCloseable {
      */
     public boolean isStalled() {
         return !closed && schedule.isStalled() && !isWaitingForMailServer();
+    }
+
+    /** Whether it holds results that it could not write. Ending the process now would send those emails again. */
+    public boolean hasUnwrittenResults() {
+        return !results.isEmpty() || hasUnsettled;
     }
 
     private boolean isWaitingForMailServer() {
@@ -168,6 +174,7 @@ public final class Dispatcher implements AutoCloseable {
         try {
             settleResults();
         } finally {
+            hasUnsettled = !settlements.isEmpty();
             renewal.run(this::renewLeases);
             reporting.run(() -> reports.exchange(send.report(queue.slowSends())));
         }
@@ -247,11 +254,12 @@ public final class Dispatcher implements AutoCloseable {
         if (!lastAbandoned.isEmpty() || !schedule.shouldLookForAbandoned()) {
             return;
         }
+        boolean seesAll = MemoryBudget.PROCESS.maxBytes() == Integer.MAX_VALUE;
         ClaimEmailsUseCase.Batch batch = claim.claimAbandoned();
         lastAbandoned = batch.leased();
         held.addAll(batch.leased());
         batch.leased().forEach(queue::addFirst);
-        if (batch.found() == 0) {
+        if (batch.found() == 0 && seesAll) {
             schedule.postponeAbandoned();
         }
     }

@@ -30,8 +30,8 @@ final class IsolatedWrites {
 
     private static final Logger log = LoggerFactory.getLogger(IsolatedWrites.class);
 
-    /** SQLSTATE classes: data, constraint, trigger, check option, size limit, PL/pgSQL and corruption errors. */
-    private static final Pattern ROW_ERROR = Pattern.compile("(22|23|27|44|54|P0|XX)...");
+    /** Data, constraint, trigger, check option, size limit, PL/pgSQL and corruption errors. Poolers use XX000 for outages. */
+    private static final Pattern ROW_ERROR = Pattern.compile("(22|23|27|44|54|P0)...|XX00[12]");
 
     /** The ways to write an email, from the most complete to the last resort. */
     enum Form {

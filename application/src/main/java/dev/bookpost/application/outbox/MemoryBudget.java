@@ -1,5 +1,6 @@
 package dev.bookpost.application.outbox;
 
+import dev.bookpost.domain.outbox.ClaimLimits;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -20,12 +21,16 @@ final class MemoryBudget {
 
     private static final long NEVER_LOADABLE = 256L * 1024 * 1024;
 
+    /** Emails up to this size have a budget of their own, so that one slow attachment does not hold up HTML emails. */
+    static final int MEDIUM_BYTES = 512 * 1024;
+
     /** Shared by all dispatchers, because they share the heap. */
     static final MemoryBudget PROCESS = new MemoryBudget(Runtime.getRuntime().maxMemory());
 
     private final long limit;
     private final long largestEmail;
-    private long used;
+    private long usedByMedium;
+    private long usedByLarge;
 
     MemoryBudget(long heapBytes) {
         limit = heapBytes / HEAP_DIVISOR;
@@ -36,19 +41,32 @@ final class MemoryBudget {
         return largestEmail;
     }
 
-    synchronized boolean hasRoom() {
-        return used < limit;
+    /** Returns the size up to which every email would be admitted now. */
+    synchronized int maxBytes() {
+        if (usedByMedium >= limit) {
+            return ClaimLimits.SMALL_BYTES;
+        }
+        return usedByLarge >= limit ? MEDIUM_BYTES : Integer.MAX_VALUE;
     }
 
     synchronized boolean tryReserve(long bytes) {
-        if (!hasRoom()) {
+        if ((bytes <= MEDIUM_BYTES ? usedByMedium : usedByLarge) >= limit) {
             return false;
         }
-        used += bytes;
+        add(bytes, bytes);
         return true;
     }
 
+    /** Releases what was reserved for one email. */
     synchronized void release(long bytes) {
-        used -= bytes;
+        add(bytes, -bytes);
+    }
+
+    private void add(long emailBytes, long change) {
+        if (emailBytes <= MEDIUM_BYTES) {
+            usedByMedium += change;
+        } else {
+            usedByLarge += change;
+        }
     }
 }

@@ -107,9 +107,8 @@ public final class SettleEmailsUseCase {
         }
         List<SendResult> pending = new ArrayList<>();
         for (SendResult result : rejected) {
-            if (historyWorks || stopping || hasWaitedInVain(result)) {
-                giveUp(result, unwritten);
-            } else {
+            boolean maySimplify = noteRejection(result) > IsolatedWrites.PATIENCE.toNanos() || historyWorks || stopping;
+            if (!maySimplify || !simplify(result, unwritten)) {
                 pending.add(result);
             }
         }
@@ -117,25 +116,34 @@ public final class SettleEmailsUseCase {
         return pending;
     }
 
-    private boolean hasWaitedInVain(SendResult result) {
+    /** Returns for how many nanoseconds the database has been rejecting the result. */
+    private long noteRejection(SendResult result) {
         UUID id = result.mail().id();
         long now = System.nanoTime();
         Long since = rejectedSince.putIfAbsent(id, now);
         if (since == null) {
-            log.atWarn().addKeyValue("mail", id).log("The database rejects the result of email {}. Retrying", id);
+            log.atWarn().addKeyValue("mail", id).log("The database rejects the result of email {}", id);
         }
-        return since != null && now - since > IsolatedWrites.PATIENCE.toNanos();
+        return since == null ? 0 : now - since;
     }
 
-    private void giveUp(SendResult result, List<SendResult> unwritten) {
+    /** Returns false if the result must be kept, because the database rejects even its simplest form. */
+    private boolean simplify(SendResult result, List<SendResult> unwritten) {
         IsolatedWrites.Outcome outcome = write(result, IsolatedWrites.ALL);
-        UUID id = result.mail().id();
-        rejectedSince.remove(id);
-        if (outcome.rejected()) {
-            log.atError().addKeyValue("mail", id).log("The database rejects every change to email {}", id);
-        } else if (outcome.written() == null) {
-            unwritten.add(result);
+        if (!outcome.rejected()) {
+            if (outcome.written() == null) {
+                unwritten.add(result);
+            }
+            return true;
         }
+        UUID id = result.mail().id();
+        if (stopping) {
+            rejectedSince.remove(id);
+            log.atError()
+                    .addKeyValue("mail", id)
+                    .log("Could not write the result of email {}. It may be sent again", id);
+        }
+        return stopping;
     }
 
     private IsolatedWrites.Outcome write(SendResult result, List<IsolatedWrites.Form> forms) {

@@ -48,6 +48,10 @@ final class Settlements implements AutoCloseable {
         return unwritten.stream().map(SendResult::claim).toList();
     }
 
+    boolean isEmpty() {
+        return unwritten.isEmpty();
+    }
+
     /** Whether a background write has not been waited for yet. */
     boolean hasBackgroundWrite() {
         return backgroundWrite != null;

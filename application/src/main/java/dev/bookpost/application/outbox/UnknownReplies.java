@@ -86,8 +86,9 @@ final class UnknownReplies {
         final Set<UUID> firstEmails = new HashSet<>();
         final Deque<Send> latestRefusals = new ArrayDeque<>();
         long seenAt;
-        OptionalLong passedAt = OptionalLong.empty();
+        OptionalLong acceptedOnRetryAt = OptionalLong.empty();
         boolean concernsEmails;
+        boolean failedTrial;
     }
 
     /** A period of slower sending, with the counters at its start. */
@@ -140,8 +141,8 @@ final class UnknownReplies {
     private Verdict onAccepted(Mail mail, Delivered delivered) {
         long now = clock.getAsLong();
         for (Attempt attempt : mail.log()) {
-            if (attempt.code() >= 400) {
-                evidence(signature(attempt.code(), attempt.text())).passedAt = OptionalLong.of(now);
+            if (attempt.code() >= 400 && isSinceRequeue(attempt, mail)) {
+                evidence(signature(attempt.code(), attempt.text())).acceptedOnRetryAt = OptionalLong.of(now);
             }
         }
         accepted++;
@@ -158,30 +159,37 @@ final class UnknownReplies {
         long emails =
                 evidence.latestRefusals.stream().map(Send::email).distinct().count();
         // Measured up to the last acceptance, so that it still holds when the same reply means that a quota is used up.
-        boolean passes = evidence.passedAt.isPresent() && acceptedAt - evidence.passedAt.getAsLong() < FORGET_AFTER;
+        boolean acceptedOnRetry = evidence.acceptedOnRetryAt.isPresent()
+                && acceptedAt - evidence.acceptedOnRetryAt.getAsLong() < FORGET_AFTER;
         if (!isSeveral(evidence)) {
             return NONE;
         }
         if (rejected.cause() == RejectionCause.SENDER) { // never counted, and any unknown 5xx at MAIL can look like it
-            return isAccepting() && (passes || emails >= MANY_EMAILS) ? rateLimit(emails, passes) : NONE;
+            return isAccepting() && (acceptedOnRetry || emails >= MANY_EMAILS)
+                    ? rateLimit(evidence, emails, acceptedOnRetry)
+                    : NONE;
         }
-        boolean mayBlame = emails < MANY_EMAILS
-                || (evidence.concernsEmails && mail.progress().attempts() > 0);
-        if (!passes && mayBlame) {
+        if (!acceptedOnRetry && mayBlame(mail, evidence, emails)) {
             List<Attempt> earlier = earlierRefusals(mail, rejected.reply());
             if (isEmailAtFault(mail, earlier, evidence)) {
                 evidence.concernsEmails = true;
                 return new Verdict.EmailFault(earlier.size());
             }
         }
-        return withoutBlame(emails, passes);
+        return withoutBlame(evidence, emails, acceptedOnRetry);
     }
 
-    private Verdict withoutBlame(long emails, boolean passes) {
+    private static boolean mayBlame(Mail mail, Evidence evidence, long emails) {
+        return emails < MANY_EMAILS
+                || evidence.failedTrial
+                || (evidence.concernsEmails && mail.progress().attempts() > 0);
+    }
+
+    private Verdict withoutBlame(Evidence evidence, long emails, boolean acceptedOnRetry) {
         if (isAccepting()) {
-            return rateLimit(emails, passes);
+            return rateLimit(evidence, emails, acceptedOnRetry);
         }
-        return passes ? new Verdict.ServerFault() : NONE;
+        return acceptedOnRetry ? new Verdict.ServerFault() : NONE;
     }
 
     /** Whether the server has accepted an email that was claimed after this one was first refused. */
@@ -196,21 +204,26 @@ final class UnknownReplies {
                         && !latestAcceptedClaim.isBefore(earlier.getFirst().at()));
     }
 
-    /** Leaves out attempts from before a requeue, which resets the due time. */
+    /** A requeue resets the due time. The operator may have changed something, so earlier attempts prove nothing. */
+    private static boolean isSinceRequeue(Attempt attempt, Mail mail) {
+        return attempt.at() != null && !attempt.at().isBefore(mail.dueAt());
+    }
+
     private static List<Attempt> earlierRefusals(Mail mail, Reply reply) {
         String signature = signature(reply.code(), reply.text());
         return mail.log().stream()
-                .filter(attempt -> attempt.at() != null && !attempt.at().isBefore(mail.dueAt()))
+                .filter(attempt -> isSinceRequeue(attempt, mail))
                 .filter(attempt -> signature(attempt.code(), attempt.text()).equals(signature))
                 .toList();
     }
 
-    private Verdict rateLimit(long emails, boolean passes) {
-        return new Verdict.RateLimit(passes ? emails >= MANY_EMAILS : isInTrial(emails >= MOST_EMAILS));
+    private Verdict rateLimit(Evidence evidence, long emails, boolean acceptedOnRetry) {
+        return new Verdict.RateLimit(
+                acceptedOnRetry ? emails >= MANY_EMAILS : advanceTrial(evidence, emails >= MOST_EMAILS));
     }
 
-    /** Starts and ends the trials of slower sending. One that does not make the refusals fall restores the rate. */
-    private boolean isInTrial(boolean shouldStart) {
+    /** Returns whether a trial of slower sending is running. One that does not reduce refusals restores the rate. */
+    private boolean advanceTrial(Evidence evidence, boolean shouldStart) {
         long now = clock.getAsLong();
         Trial current = trial;
         if (current != null && now - current.start() >= TRIAL) {
@@ -218,6 +231,7 @@ final class UnknownReplies {
             double acceptedShare = (double) (accepted - current.accepted()) / (sends - current.sends());
             if (acceptedShare < MIN_ACCEPTED_SHARE) {
                 nextTrial = now + NEXT_TRIAL_AFTER;
+                evidence.failedTrial = true;
                 pacer.restoreRate();
             }
         }

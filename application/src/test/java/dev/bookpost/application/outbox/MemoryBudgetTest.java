@@ -29,25 +29,26 @@ class MemoryBudgetTest {
             assertThat(first.admit(UUID.randomUUID(), MIB)).isEqualTo(ClaimLimits.Admission.LATER);
             reserved = first.handOver(id);
         }
-        assertThat(claim().acceptsLarge()).isFalse();
+        assertThat(claim().maxBytes()).isEqualTo(MemoryBudget.MEDIUM_BYTES);
+        assertThat(claim().admit(UUID.randomUUID(), 40_000)).as("an HTML email").isEqualTo(ClaimLimits.Admission.LOAD);
 
         budget.release(reserved);
 
-        assertThat(claim().acceptsLarge()).isTrue();
+        assertThat(claim().maxBytes()).isEqualTo(Integer.MAX_VALUE);
     }
 
     @Test
     void a_claim_that_leases_nothing_keeps_nothing() {
         try (ClaimReservations failed = claim()) {
             failed.admit(UUID.randomUUID(), 20 * MIB);
-            assertThat(budget.hasRoom()).isFalse();
+            assertThat(budget.maxBytes()).isEqualTo(MemoryBudget.MEDIUM_BYTES);
         }
-        assertThat(budget.hasRoom()).isTrue();
+        assertThat(budget.maxBytes()).isEqualTo(Integer.MAX_VALUE);
     }
 
     @Test
     void an_email_beyond_the_limit_is_never_loaded() {
         assertThat(claim().admit(UUID.randomUUID(), 25 * MIB)).isEqualTo(ClaimLimits.Admission.TOO_LARGE);
-        assertThat(budget.hasRoom()).isTrue();
+        assertThat(budget.maxBytes()).isEqualTo(Integer.MAX_VALUE);
     }
 }

@@ -107,6 +107,17 @@ class UnknownRepliesSimulationTest {
         assertThat(acceptedAt.getLast()).isLessThan(2 * 10_000 * SEND_TIME);
     }
 
+    @Test
+    void refusals_count_after_a_trial_in_which_they_did_not_fall() {
+        drain(RULES, 2_000, number -> number % 10 < 8);
+
+        assertThat(acceptedAt).hasSize(400);
+        assertThat(finished.values().stream()
+                        .filter(mail -> mail.progress().reason() == Reason.ATTEMPTS)
+                        .count())
+                .isEqualTo(1_600);
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {10, 110, 500})
     void an_outage_in_the_middle_of_a_backlog_kills_nothing(int emailsBefore) {

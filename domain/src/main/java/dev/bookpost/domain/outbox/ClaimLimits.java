@@ -27,8 +27,8 @@ public interface ClaimLimits {
     /** Returns the emails that the claim must leave out. */
     Set<UUID> skippedIds();
 
-    /** Whether large emails are wanted. If not, the claim should leave them out, so that small ones can overtake. */
-    boolean acceptsLarge();
+    /** Returns the size of the largest email that is wanted. Leaving out larger ones lets smaller ones overtake them. */
+    int maxBytes();
 
     /** Decides about a locked email whose contents have this many bytes, and reserves memory for it. */
     Admission admit(UUID id, long bytes);

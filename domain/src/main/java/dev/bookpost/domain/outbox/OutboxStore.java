@@ -25,12 +25,12 @@ public interface OutboxStore extends OutboxTransactions {
     int applyRetention(Duration retention, int limit);
 
     /**
-     * Does whatever keeps claims fast, such as moving long groups out of their way. A process that claims calls it every
+     * Moves emails that wait behind a long group out of the way of claims, if they slow claims down in this store. A process that claims calls it every
      * few seconds, on a thread of its own.
      *
      * @return whether there may be more to do at once
      */
-    boolean tidy();
+    boolean parkLongGroups();
 
     /** Returns the storage for bounces and complaints. */
     BounceRepository bounces();

@@ -41,14 +41,14 @@ class LargeEmailsTest extends OutboxFixture {
         enqueueWithText(3, "large.example", "repeat('x', 40000)");
         enqueue(1, "small.example");
 
-        assertThat(lock(20, true, LOAD, LATER, TOO_LARGE))
+        assertThat(lock(20, 40_012, LOAD, LATER, TOO_LARGE))
                 .extracting(Mail::recipient, mail -> mail.contents().length())
                 .containsExactly(
                         tuple("1@large.example", 40_012), tuple("3@large.example", 0), tuple("1@small.example", 2));
-        assertThat(lock(1, false)).extracting(Mail::recipient).containsExactly("1@small.example");
+        assertThat(lock(1, 40_011)).extracting(Mail::recipient).containsExactly("1@small.example");
     }
 
-    private List<Mail> lock(int limit, boolean acceptsLarge, ClaimLimits.Admission... answers) {
+    private List<Mail> lock(int limit, int maxBytes, ClaimLimits.Admission... answers) {
         Iterator<ClaimLimits.Admission> next = List.of(answers).iterator();
         ClaimLimits limits = new ClaimLimits() {
             @Override
@@ -57,8 +57,8 @@ class LargeEmailsTest extends OutboxFixture {
             }
 
             @Override
-            public boolean acceptsLarge() {
-                return acceptsLarge;
+            public int maxBytes() {
+                return maxBytes;
             }
 
             @Override

@@ -25,15 +25,15 @@ class LongGroupsTest extends OutboxFixture {
         db.execute("update email_outbox set group_key = 'long'");
     }
 
-    private void tidy() {
-        Eventually.until(() -> !store.tidy());
+    private void park() {
+        Eventually.until(() -> !store.parkLongGroups());
     }
 
     @Test
     void a_claim_does_not_read_the_emails_that_wait_behind_their_group() {
         enqueueGroup(6_000);
         enqueue(10, "other.example");
-        tidy();
+        park();
 
         long rowsRead = new JooqOutboxStore(pool, null).call(outbox -> {
             DSLContext transaction = ((JooqOutboxRepository) outbox).db();
@@ -55,8 +55,9 @@ class LongGroupsTest extends OutboxFixture {
     void a_parked_group_is_sent_in_order_without_waiting_for_a_poll() {
         settings = new DispatcherSettings(4, 20, Duration.ofDays(1), Duration.ofSeconds(20), Duration.ofSeconds(10));
         enqueueGroup(60);
-        tidy();
+        park();
         assertThat(count("next_attempt_at > now()")).isEqualTo(55);
+        assertThat(store.stats().due()).isEqualTo(60);
 
         start();
 
@@ -70,7 +71,7 @@ class LongGroupsTest extends OutboxFixture {
     @Test
     void a_group_goes_on_when_its_first_emails_die_or_are_removed_by_someone_else() {
         enqueueGroup(20);
-        tidy();
+        park();
         db.execute("update email_outbox set dead = true, reason = 'REFUSED' where next_attempt_at <= now()");
         db.execute("delete from email_outbox where recipient in ('6@group.example', '7@group.example')");
 
@@ -82,7 +83,7 @@ class LongGroupsTest extends OutboxFixture {
     @Test
     void a_retry_delay_that_was_written_after_parking_is_kept() {
         enqueueGroup(7);
-        tidy();
+        park();
         db.execute("update email_outbox set next_attempt_at = now() + '1 min' where recipient = '6@group.example'");
         db.execute("delete from email_outbox where next_attempt_at <= now()");
 

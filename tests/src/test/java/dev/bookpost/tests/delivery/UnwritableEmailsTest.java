@@ -87,6 +87,21 @@ class UnwritableEmailsTest extends OutboxFixture {
     }
 
     @Test
+    void a_result_that_cannot_be_written_in_any_form_is_kept_until_it_can() {
+        enqueue(40, "mail.example");
+        refuse(
+                "update or delete on email_outbox for each row when (old.lease is not null and old." + FIRST + ")",
+                "raise_exception");
+        start();
+        await(39, "state = 'SENT'");
+
+        db.execute("drop function refuse cascade");
+
+        Eventually.until(() -> count("state = 'SENDING'") == 0);
+        assertThat(provider.recipients()).hasSize(40).doesNotHaveDuplicates();
+    }
+
+    @Test
     void a_status_report_that_cannot_be_written_does_not_stop_claims() {
         refuse("insert on outbox_dispatcher", "insufficient_privilege");
         enqueue(30, "mail.example");
@@ -99,7 +114,7 @@ class UnwritableEmailsTest extends OutboxFixture {
     void while_the_history_is_unavailable_leases_are_renewed_and_the_dispatcher_still_reports() {
         rules = new MailRules(Duration.ofSeconds(2), 3, MOMENT);
         settings = new DispatcherSettings(4, 20, MOMENT, Duration.ofSeconds(1), Duration.ofMillis(200));
-        refuse("insert on email_history", "disk_full");
+        refuse("insert on email_history", "internal_error");
         enqueue(1, "mail.example");
         start();
 

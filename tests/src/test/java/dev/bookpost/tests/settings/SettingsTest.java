@@ -61,7 +61,7 @@ class SettingsTest {
                 "--smtp-user=a",
                 "--smtp-password=b");
 
-        assertThat(config.failed(2)).contains("clear text");
+        assertThat(config.failed(1)).contains("clear text");
     }
 
     @Test

@@ -33,7 +33,7 @@ public final class OutboxRuntime implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(OutboxRuntime.class);
     private static final int RETENTION_BATCH = 500;
     private static final Duration RETENTION_PERIOD = Duration.ofHours(1);
-    private static final Duration TIDY_PERIOD = Duration.ofSeconds(2);
+    private static final Duration PARKING_PERIOD = Duration.ofSeconds(2);
     private static final Duration CHECK_PERIOD = Duration.ofSeconds(5);
 
     /** No commit wakes a consumer. */
@@ -69,7 +69,7 @@ public final class OutboxRuntime implements AutoCloseable {
                 .toList();
         dispatchers.forEach(Dispatcher::start);
         if (!roles.isEmpty()) {
-            running.everyUntilShutdown(TIDY_PERIOD, () -> repeatWhile(store::tidy));
+            running.everyUntilShutdown(PARKING_PERIOD, () -> repeatWhile(store::parkLongGroups));
             running.everyUntilShutdown(CHECK_PERIOD, this::logStall);
         }
         if (adapters.appliesRetention()) {
@@ -141,6 +141,11 @@ public final class OutboxRuntime implements AutoCloseable {
         return dispatchers.stream().anyMatch(Dispatcher::isStalled)
                 && stats().filter(now -> !now.paused() && now.due() + now.published() + now.sending() > 0)
                         .isPresent();
+    }
+
+    /** Whether a restart would lose results that are kept in memory, and so repeat their emails. */
+    public boolean hasUnwrittenResults() {
+        return dispatchers.stream().anyMatch(Dispatcher::hasUnwrittenResults);
     }
 
     private void logStall() {
