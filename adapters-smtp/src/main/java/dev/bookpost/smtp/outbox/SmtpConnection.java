@@ -261,7 +261,7 @@ final class SmtpConnection extends SMTPTransport {
         inStep = answer >= 200 && answer / 100 != 3; // after a 3xx it is our turn again
         if (answersStage) {
             code = answer;
-            reply = getLastServerResponse().strip();
+            reply = SmtpReplies.decode(getLastServerResponse()).strip();
         }
         return answer;
     }

@@ -3,6 +3,7 @@ package dev.bookpost.smtp.outbox;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.RejectionCause;
 import dev.bookpost.domain.outbox.Reply;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -67,6 +68,12 @@ final class SmtpReplies {
             "(?i)(unknown|no such|invalid) (user|recipient|mailbox)|(user|recipient|mailbox) (unknown|unavailable|not found)");
 
     private SmtpReplies() {}
+
+    /** The mail client reads each byte as one character. Servers that reply in other scripts use UTF-8. */
+    static String decode(String bytes) {
+        String utf8 = new String(bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+        return utf8.indexOf(0xFFFD) < 0 ? utf8 : bytes;
+    }
 
     /** Whether a 5xx reply clearly concerns the message or its recipient, so that another attempt is pointless. */
     static boolean isFinal(Reply reply, boolean atRecipient) {

@@ -56,6 +56,7 @@ class Latin1DatabaseTest {
             connection.commit();
             outbox.wakeUp();
             Eventually.until(() -> outbox.stats().relay().state() == RelayState.QUOTA_EXCEEDED);
+            assertThat(outbox.stats().relay().lastError()).endsWith("> ?? ??");
 
             UUID later = outbox.enqueue(connection, HostApplication.welcome(HostApplication.ANN));
             connection.commit();
