@@ -8,7 +8,6 @@ import dev.bookpost.tests.database.SilentProxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
 import org.jooq.DSLContext;
@@ -18,13 +17,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Real processes that are killed and frozen, a database that crashes, a relay that refuses or is slow; then every
- * mail is accounted for. Longer than usual: {@code -Dchaos=PT10M}.
+ * Real processes that are killed and frozen, a database that crashes, a mail server that refuses or is slow, and
+ * difficult emails; then {@link ChaosAudit} accounts for every email. Longer than usual: {@code -Dchaos=PT10M}.
  */
 @Tag("slow")
 class ChaosTest {
 
     private static final Duration LENGTH = Duration.parse(System.getProperty("chaos", "PT20S"));
+    private static final Duration LONGEST_DRAIN = Duration.ofMinutes(3);
+    private static final int STEPS_PER_WAVE = 15;
 
     @ParameterizedTest
     @ValueSource(strings = {"http,dispatcher", "http,publisher,consumer"})
@@ -33,32 +34,38 @@ class ChaosTest {
         System.out.printf("chaos (%s): seed %d, service logs in tests/target%n", roles, seed);
         try (ChaosDatabase database = ChaosDatabase.start();
                 ChaosRelay relay = new ChaosRelay();
-                KafkaServer kafka = KafkaServer.start(folder);
-                SilentProxy network = new SilentProxy(database.url());
-                ChaosServices services =
-                        new ChaosServices(roles, network.url() + "&socketTimeout=5", relay.port(), kafka.address())) {
+                KafkaServer kafka = roles.contains("publisher") ? KafkaServer.start(folder) : null;
+                SilentProxy network = new SilentProxy(database.url())) {
             DSLContext db = database.db();
-            Visitors visitors = new Visitors(services, db);
-            Eventually.within(Duration.ofMinutes(1), () -> !visitors.booked().isEmpty());
-            disturb(new Random(seed), services, database, relay, network);
-            services.resume();
-            visitors.leave();
-            Eventually.within(Duration.ofMinutes(2), () -> {
-                services.retryFailedStarts();
-                // What was refused or lost too often is for an operator to decide.
-                db.execute("update email_outbox set dead = false, reason = null, attempt_count = 0 where dead");
-                return db.fetchValue("select count(*) from email_outbox where due_at < now()").equals(0L);
-            });
-            check(db, visitors, relay.delivered(), roles + ", seed " + seed);
+            ChaosAudit audit = new ChaosAudit(db, relay);
+            ChaosEmails emails = new ChaosEmails(db);
+            try (ChaosServices services = new ChaosServices(
+                    roles, network.url() + "&socketTimeout=5", relay.port(), kafka == null ? "" : kafka.address())) {
+                emails.enqueueWave();
+                Visitors visitors = new Visitors(services, db);
+                try {
+                    Eventually.within(Duration.ofMinutes(1), () -> !visitors.booked().isEmpty());
+                    disturb(new Random(seed), services, database, relay, network, emails);
+                    services.resume();
+                } finally {
+                    visitors.leave();
+                }
+                drain(services, emails);
+                audit.check(roles + ", seed " + seed);
+                checkBookings(db, visitors);
+            }
         }
     }
 
     private static void disturb(
-            Random random, ChaosServices services, ChaosDatabase database, ChaosRelay relay, SilentProxy network)
-            throws Exception {
+            Random random, ChaosServices services, ChaosDatabase database, ChaosRelay relay, SilentProxy network,
+            ChaosEmails emails) throws Exception {
         long end = System.nanoTime() + LENGTH.toNanos();
-        while (System.nanoTime() < end) {
-            switch (random.nextInt(8)) {
+        for (int step = 0; System.nanoTime() < end; step++) {
+            if (step % STEPS_PER_WAVE == 1) {
+                emails.enqueueWave();
+            }
+            switch (random.nextInt(9)) {
                 case 0 -> services.kill(random.nextInt(2));
                 case 1 -> services.freeze(random.nextInt(2));
                 case 2 -> database.crash();
@@ -66,6 +73,7 @@ class ChaosTest {
                 case 4 -> relay.behave(Mood.ANSWERS_TOO_LATE);
                 case 5 -> relay.behave(Mood.THROTTLES);
                 case 6 -> network.silence();
+                case 7 -> relay.behave(Mood.THROTTLES_IN_UNKNOWN_WORDS);
                 default -> relay.behave(Mood.IS_SLOW);
             }
             Thread.sleep(random.nextInt(1_000, 3_000));
@@ -73,17 +81,23 @@ class ChaosTest {
         }
     }
 
-    private static void check(DSLContext db, Visitors visitors, Map<UUID, Integer> delivered, String run) {
-        List<UUID> sent = ids(db, "select id from email_history where state = 'SENT'");
-        List<UUID> twice = delivered.keySet().stream().filter(mail -> delivered.get(mail) > 1).toList();
-        System.out.printf("chaos (%s): %d bookings, %d mails, %d of them more than once%n",
-                run, visitors.booked().size(), sent.size(), twice.size());
+    /** Keeps some ordinary traffic going until the other emails have ended. The audit reports any that never do. */
+    private static void drain(ChaosServices services, ChaosEmails emails) throws InterruptedException {
+        long end = System.nanoTime() + LONGEST_DRAIN.toNanos();
+        while (emails.unfinished(true) > 0 && System.nanoTime() < end) {
+            services.retryFailedStarts();
+            if (emails.unfinished(false) > 0) {
+                emails.enqueueOrdinary();
+            }
+            Thread.sleep(500);
+        }
+    }
+
+    private static void checkBookings(DSLContext db, Visitors visitors) {
         assertThat(ids(db, "select id from booking")).containsAll(visitors.booked());
         assertThat(ids(db, """
                 select id from booking where not exists
                 (select from email where reference = booking.id and kind = 'booking-confirmed')""")).isEmpty();
-        assertThat(delivered.keySet()).containsExactlyInAnyOrderElementsOf(sent);
-        assertThat(ids(db, "select id from email where uncertain")).containsAll(twice);
     }
 
     private static List<UUID> ids(DSLContext db, String query) {
