@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,18 @@ class TextsTest {
 
     @Test
     void both_languages_say_the_same_things_about_the_same_values() throws IOException {
-        assertThat(argumentsByKey("texts_ko.properties")).isEqualTo(argumentsByKey("texts.properties"));
+        for (String file : Catalogue.FILES) {
+            assertThat(argumentsByKey(file + "_ko.properties")).isEqualTo(argumentsByKey(file + ".properties"));
+        }
+    }
+
+    @Test
+    void no_key_is_in_two_files() throws IOException {
+        List<String> keys = new ArrayList<>();
+        for (String file : Catalogue.FILES) {
+            keys.addAll(argumentsByKey(file + ".properties").keySet());
+        }
+        assertThat(keys).doesNotHaveDuplicates();
     }
 
     @Test

@@ -1,0 +1,59 @@
+package dev.bookpost.domain.text;
+
+import java.util.Collections;
+import java.util.Enumeration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.ResourceBundle;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The texts of one language, which are kept in one file per subject. */
+@NullMarked
+final class Catalogue extends ResourceBundle {
+
+    /** Bookings, the console and common words; accounts and the member directory; the pages that staff use. */
+    static final List<String> FILES = List.of("texts", "members", "staff");
+
+    /** Without it, English readers get the language of the server. */
+    private static final Control NO_FALLBACK = Control.getNoFallbackControl(Control.FORMAT_PROPERTIES);
+
+    private static final Map<Locale, Catalogue> LOADED = new ConcurrentHashMap<>();
+
+    private final Locale language;
+    private final Map<String, String> texts = new HashMap<>();
+
+    private Catalogue(Locale language) {
+        this.language = language;
+        for (String file : FILES) {
+            ResourceBundle part = bundle(file, language);
+            part.keySet().forEach(key -> texts.put(key, part.getString(key)));
+        }
+    }
+
+    static Catalogue of(Locale locale) {
+        return LOADED.computeIfAbsent(bundle(FILES.getFirst(), locale).getLocale(), Catalogue::new);
+    }
+
+    private static ResourceBundle bundle(String file, Locale locale) {
+        return getBundle("dev.bookpost.domain.text." + file, locale, NO_FALLBACK);
+    }
+
+    @Override
+    public Locale getLocale() {
+        return language;
+    }
+
+    @Override
+    protected @Nullable Object handleGetObject(String key) {
+        return texts.get(key);
+    }
+
+    @Override
+    public Enumeration<String> getKeys() {
+        return Collections.enumeration(texts.keySet());
+    }
+}
