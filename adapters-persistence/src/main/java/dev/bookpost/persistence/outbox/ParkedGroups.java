@@ -31,6 +31,7 @@ final class ParkedGroups {
 
     private static final int UNPARKED_PER_GROUP = 5;
     private static final int EMAILS_PER_PASS = 5_000;
+    private static final int EMAILS_PER_SAMPLE = 100;
     private static final DayToSecond PARK_FOR = DayToSecond.valueOf(Duration.ofMinutes(10));
     private static final long SEARCH_EVERY = TimeUnit.SECONDS.toNanos(1);
 
@@ -42,8 +43,11 @@ final class ParkedGroups {
 
     private static final Field<String[]> GROUPS = DSL.param("groups", String[].class);
     private static final Field<String> GROUP = DSL.field(DSL.name("parked", "group_key"), String.class);
+    private static final Field<Long> BLOCKED = DSL.count().coerce(Long.class).as("blocked");
     private static final SqlTemplate FIND_GROUPS = findGroups();
     private static final SqlTemplate UNPARK = unpark();
+    private static final SqlTemplate COUNT_BLOCKED = countBlocked(ClaimQueries.IS_WAITING);
+    private static final SqlTemplate COUNT_BLOCKED_URGENT = countBlocked(ClaimQueries.IS_WAITING_AND_URGENT);
 
     private final LongSupplier clock;
     private volatile List<String> groups = List.of();
@@ -58,22 +62,38 @@ final class ParkedGroups {
     /** Parks emails among those that a claim would read first, and returns how many. */
     static int park(DSLContext db) {
         // Urgent emails are also read separately, because a backlog of bulk emails can hide them.
-        return park(db, ClaimQueries.IS_WAITING_AND_URGENT) + park(db, ClaimQueries.IS_WAITING);
+        return (isBlocked(db, COUNT_BLOCKED_URGENT) ? park(db, ClaimQueries.IS_WAITING_AND_URGENT) : 0)
+                + (isBlocked(db, COUNT_BLOCKED) ? park(db, ClaimQueries.IS_WAITING) : 0);
     }
 
-    private static int park(DSLContext db, Condition isWaiting) {
-        Table<?> front = DSL.select(EMAIL_OUTBOX.ID, EMAIL_OUTBOX.GROUP_KEY, EMAIL_OUTBOX.SEQ)
+    /** Blocked emails collect at the front of the queue, so a small sample shows whether a pass is worth its cost. */
+    private static boolean isBlocked(DSLContext db, SqlTemplate countBlocked) {
+        return countBlocked.on(db).fetch(row -> row.get(BLOCKED)).getFirst() >= UNPARKED_PER_GROUP;
+    }
+
+    private static SqlTemplate countBlocked(Condition isWaiting) {
+        return new SqlTemplate(SqlTemplate.SQL
+                .select(BLOCKED)
+                .from(front(isWaiting, EMAILS_PER_SAMPLE))
+                .where(DSL.not(JooqOutboxRepository.isFirstOfItsGroup())));
+    }
+
+    private static Table<?> front(Condition isWaiting, int emails) {
+        return DSL.select(EMAIL_OUTBOX.ID, EMAIL_OUTBOX.GROUP_KEY, EMAIL_OUTBOX.SEQ)
                 .from(EMAIL_OUTBOX)
                 .where(isWaiting, ClaimQueries.IS_DUE)
                 .orderBy(EMAIL_OUTBOX.NEXT_ATTEMPT_AT, EMAIL_OUTBOX.SEQ)
-                .limit(DSL.inline(EMAILS_PER_PASS))
+                .limit(DSL.inline(emails))
                 .asTable(EMAIL_OUTBOX);
+    }
+
+    private static int park(DSLContext db, Condition isWaiting) {
         Field<Integer> place = DSL.rowNumber()
                 .over(DSL.partitionBy(EMAIL_OUTBOX.GROUP_KEY.collate("C")).orderBy(EMAIL_OUTBOX.SEQ))
                 .as("place");
         UUID[] ids = db.select(EMAIL_OUTBOX.ID)
                 .from(DSL.select(EMAIL_OUTBOX.ID, place)
-                        .from(front)
+                        .from(front(isWaiting, EMAILS_PER_PASS))
                         .where(EMAIL_OUTBOX.GROUP_KEY.isNotNull())
                         .asTable(EMAIL_OUTBOX))
                 .where(place.gt(UNPARKED_PER_GROUP))

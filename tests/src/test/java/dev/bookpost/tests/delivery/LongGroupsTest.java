@@ -45,6 +45,18 @@ class LongGroupsTest extends OutboxFixture {
         assertThat(rowsRead).isBetween(11L, 100L);
     }
 
+    @Test
+    void many_interleaved_groups_are_parked_once_their_first_emails_have_gone() {
+        enqueue(2_000, "group.example");
+        db.execute("update email_outbox set group_key = seq % 200");
+        db.execute("update email_outbox set next_attempt_at = now() + '1 min'"
+                + " where seq in (select min(seq) from email_outbox group by group_key)");
+
+        park();
+
+        assertThat(count("next_attempt_at > now() + '5 min'")).isEqualTo(200 * 4);
+    }
+
     private static long rowsReadSoFar(DSLContext transaction) {
         return transaction
                 .fetchSingle("select sum(seq_tup_read + idx_tup_fetch) from pg_stat_xact_user_tables")
