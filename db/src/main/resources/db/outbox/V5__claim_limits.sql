@@ -4,7 +4,7 @@ drop index email_outbox_urgent;
 drop index email_outbox_kind;
 
 alter table email_outbox
-    add column payload_bytes int,          -- the size of the payload as JSON text; null if it is old and small
+    add column payload_bytes int,          -- the size of the payload as JSON text; null if it was already queued
     add column parked_until  timestamptz;  -- equals next_attempt_at while the email is parked behind its group
 
 create index email_outbox_parked on email_outbox (group_key) where parked_until = next_attempt_at;
@@ -19,6 +19,3 @@ end $$;
 revoke all on function outbox_measure_payload from public;
 
 create trigger measure_payload before insert on email_outbox for each row execute function outbox_measure_payload();
-
-update email_outbox set payload_bytes = octet_length(payload::text)
-where pg_column_compression(payload) is not null or pg_column_size(payload) > 4096;

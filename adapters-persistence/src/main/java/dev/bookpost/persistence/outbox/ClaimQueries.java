@@ -16,6 +16,7 @@ import org.jooq.Condition;
 import org.jooq.Field;
 import org.jooq.JSONB;
 import org.jooq.impl.DSL;
+import org.jooq.impl.SQLDataType;
 import org.jspecify.annotations.NullMarked;
 
 /** The queries that lock emails for a claim. They skip locked rows, and find nothing while the outbox is paused. */
@@ -31,7 +32,11 @@ final class ClaimQueries {
                     .isNotNull())
             .as("suppressed");
 
-    static final Field<Integer> BYTES = DSL.coalesce(EMAIL_OUTBOX.PAYLOAD_BYTES, 0);
+    /** Emails that were queued before sizes were recorded are measured now, unless they are obviously small. */
+    static final Field<Integer> BYTES = bytes(DSL.octetLength(EMAIL_OUTBOX.PAYLOAD.cast(SQLDataType.VARCHAR)));
+
+    /** For filtering, which would otherwise measure every email that it steps over. */
+    private static final Field<Integer> BYTES_AT_MOST = bytes(DSL.inline(Integer.MAX_VALUE));
 
     /** Null for a large email. */
     static final Field<JSONB> SMALL_PAYLOAD =
@@ -77,6 +82,13 @@ final class ClaimQueries {
         return DSL.condition(DSL.coalesce(DSL.field(condition), DSL.inline(false)));
     }
 
+    private static Field<Integer> bytes(Field<Integer> ifUnknown) {
+        Condition mayBeLarge = DSL.function("pg_column_compression", String.class, EMAIL_OUTBOX.PAYLOAD)
+                .isNotNull()
+                .or(DSL.function("pg_column_size", Integer.class, EMAIL_OUTBOX.PAYLOAD).gt(DSL.inline(4096)));
+        return DSL.coalesce(EMAIL_OUTBOX.PAYLOAD_BYTES, DSL.when(mayBeLarge, ifUnknown).else_(DSL.inline(0)));
+    }
+
     private static Condition isReady() {
         return IS_DUE.and(JooqOutboxRepository.isFirstOfItsGroup())
                 .and(DSL.splitPart(EMAIL_OUTBOX.RECIPIENT, "@", 2).ne(DSL.all(SKIPPED_DOMAINS)))
@@ -92,7 +104,7 @@ final class ClaimQueries {
         return new SqlTemplate(SQL.select(MailRows.COLUMNS)
                 .select(EMAIL_OUTBOX.NEXT_ATTEMPT_AT, EMAIL_OUTBOX.SEQ, READ_AT, SUPPRESSED, BYTES, SMALL_PAYLOAD)
                 .from(EMAIL_OUTBOX)
-                .where(condition, HAS_KNOWN_VERSION, BYTES.le(MAX_BYTES), EMAIL_OUTBOX.ID.ne(DSL.all(SKIPPED_IDS)))
+                .where(condition, HAS_KNOWN_VERSION, BYTES_AT_MOST.le(MAX_BYTES), EMAIL_OUTBOX.ID.ne(DSL.all(SKIPPED_IDS)))
                 .andNotExists(DSL.selectOne().from(OUTBOX_CONTROL).where(OUTBOX_CONTROL.PAUSED_SINCE.isNotNull()))
                 .orderBy(orderBy, thenBy)
                 .limit(LIMIT)

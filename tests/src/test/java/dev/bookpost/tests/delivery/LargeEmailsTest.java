@@ -48,6 +48,18 @@ class LargeEmailsTest extends OutboxFixture {
         assertThat(lock(1, 40_011)).extracting(Mail::recipient).containsExactly("1@small.example");
     }
 
+    @Test
+    void a_large_email_from_before_sizes_were_recorded_is_measured_before_it_is_loaded() {
+        enqueueWithText(1, "large.example", "repeat('x', 40000)");
+        enqueue(1, "small.example");
+        db.execute("update email_outbox set payload_bytes = null");
+
+        assertThat(lock(1, 40_011)).extracting(Mail::recipient).containsExactly("1@small.example");
+        assertThat(lock(1, Integer.MAX_VALUE, LOAD))
+                .extracting(mail -> mail.contents().length())
+                .containsExactly(40_012);
+    }
+
     private List<Mail> lock(int limit, int maxBytes, ClaimLimits.Admission... answers) {
         Iterator<ClaimLimits.Admission> next = List.of(answers).iterator();
         ClaimLimits limits = new ClaimLimits() {
