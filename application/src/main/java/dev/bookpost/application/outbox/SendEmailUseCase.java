@@ -71,7 +71,7 @@ public final class SendEmailUseCase {
         pacer.onStart();
         SendOutcome outcome = attempt(email);
         observer.attempted(outcome);
-        Mail decided = mail.with(decide(mail, outcome), outcome.reply());
+        Mail decided = mail.with(unknownReplies.spread(mail, outcome, decide(mail, outcome)), outcome.reply());
         if (outcome instanceof Published published) {
             decided = decided.publishedAt(published.position());
         }

@@ -2,6 +2,8 @@ package dev.bookpost.application.outbox;
 
 import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MailProgress;
+import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.RejectionCause;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -53,6 +56,9 @@ final class UnknownReplies {
     /** When this many did, a trial of slower sending begins. */
     private static final int MOST_EMAILS = 40;
 
+    /** An acceptance on retry is forgotten once this many retries were refused right after another email was accepted. */
+    private static final int CONTRADICTIONS = 20;
+
     private static final Pattern WORD = Pattern.compile("(?<!\\S)\\p{L}+(?=[:;,.!]?(\\s|$))");
     private static final int LATEST_SENDS = 60;
     private static final double MIN_ACCEPTED_SHARE = 0.6;
@@ -87,6 +93,7 @@ final class UnknownReplies {
         final Deque<Send> latestRefusals = new ArrayDeque<>();
         long seenAt;
         OptionalLong acceptedOnRetryAt = OptionalLong.empty();
+        int contradictions;
         boolean concernsEmails;
         boolean failedTrial;
     }
@@ -100,6 +107,7 @@ final class UnknownReplies {
     private long sends;
     private long accepted;
     private long acceptedAt;
+    private long latestAcceptedSend;
     private Instant latestAcceptedClaim = Instant.MIN;
     private @Nullable Trial trial;
     private long nextTrial;
@@ -124,6 +132,23 @@ final class UnknownReplies {
         };
     }
 
+    /**
+     * Lengthens the delay by up to as much again, once several emails have drawn the reply. Limits apply per second or per
+     * minute, so retries after exactly that long would all fall in the part of the period in which the limit is used up.
+     */
+    synchronized MailProgress spread(Mail mail, SendOutcome outcome, MailProgress next) {
+        if (!(outcome instanceof Rejected rejected) || !isOpenToDoubt(rejected) || next.state() != MailState.PENDING) {
+            return next;
+        }
+        Evidence evidence =
+                replies.get(signature(rejected.reply().code(), rejected.reply().text()));
+        if (evidence == null || !isSeveral(evidence)) {
+            return next;
+        }
+        double extra = new SplittableRandom(mail.id().getLeastSignificantBits() + sends).nextDouble();
+        return next.waitingFor(next.delay().plusMillis((long) (extra * next.delay().toMillis())));
+    }
+
     private static boolean isOpenToDoubt(Rejected rejected) {
         return (rejected.cause() == RejectionCause.OTHER || rejected.cause() == RejectionCause.SENDER)
                 && rejected.reply().code() >= 400
@@ -142,11 +167,14 @@ final class UnknownReplies {
         long now = clock.getAsLong();
         for (Attempt attempt : mail.log()) {
             if (attempt.code() >= 400 && isSinceRequeue(attempt, mail)) {
-                evidence(signature(attempt.code(), attempt.text())).acceptedOnRetryAt = OptionalLong.of(now);
+                Evidence evidence = evidence(signature(attempt.code(), attempt.text()));
+                evidence.acceptedOnRetryAt = OptionalLong.of(now);
+                evidence.contradictions = 0;
             }
         }
         accepted++;
         acceptedAt = now;
+        latestAcceptedSend = sends;
         // A server that denies relaying still accepts emails to its own domain, so those blame no other email.
         if (!delivered.local() && mail.readAt().isAfter(latestAcceptedClaim)) {
             latestAcceptedClaim = mail.readAt();
@@ -156,6 +184,11 @@ final class UnknownReplies {
 
     private Verdict onRefused(Mail mail, Rejected rejected) {
         Evidence evidence = note(mail, rejected.reply());
+        if (latestAcceptedSend == sends - 1
+                && !earlierRefusals(mail, rejected.reply()).isEmpty()
+                && ++evidence.contradictions >= CONTRADICTIONS) {
+            evidence.acceptedOnRetryAt = OptionalLong.empty();
+        }
         long emails =
                 evidence.latestRefusals.stream().map(Send::email).distinct().count();
         // Measured up to the last acceptance, so that it still holds when the same reply means that a quota is used up.

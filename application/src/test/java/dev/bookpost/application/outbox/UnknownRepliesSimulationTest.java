@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
+import java.util.function.IntToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -57,6 +58,7 @@ class UnknownRepliesSimulationTest {
     private final Map<Integer, Integer> transmissions = new HashMap<>();
     private final Deque<Long> acceptedAt = new ArrayDeque<>();
     private int stopAfterAccepting = Integer.MAX_VALUE;
+    private IntToLongFunction arrival = number -> 0;
     private long now;
 
     @ParameterizedTest
@@ -108,6 +110,41 @@ class UnknownRepliesSimulationTest {
     }
 
     @Test
+    void one_acceptance_on_retry_does_not_excuse_emails_that_are_always_refused() {
+        arrival = number -> number * SECOND / 10;
+        IntPredicate isAlwaysRefused = number -> number >= 200 && number < 230;
+
+        drain(RULES, 4_000, number -> isAlwaysRefused.test(number) || (number == 10 && transmissions.get(10) == 1)
+                || (number == 190 && transmissions.get(190) == 1));
+
+        assertThat(IntStream.range(0, 4_000).filter(isAlwaysRefused)).allSatisfy(number -> {
+            assertThat(finished.get(number).progress().reason()).isEqualTo(Reason.ATTEMPTS);
+            assertThat(finished.get(number).readAt()).isBefore(START.plusSeconds(300));
+        });
+        assertThat(acceptedAt).hasSize(3_970);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "10, 1, 12, 20",
+        "10, 1, 30, 20",
+        "1, 1, 2, 20",
+        "30, 60, 1, 0",
+        "10, 60, 1, 20",
+        "60, 60, 2, 200",
+        "100, 600, 1, 20",
+        "100, 10, 11, 5"
+    })
+    void a_rate_limit_kills_nothing_in_steady_traffic(
+            int emailsPerWindow, int windowSeconds, int emailsPerSecond, int irregularMillis) {
+        arrival = number -> number * SECOND / emailsPerSecond + new Random(number).nextInt(irregularMillis + 1) * 1_000_000L;
+
+        drain(RULES, 1_000, number -> isOverLimit(emailsPerWindow, windowSeconds));
+
+        assertThat(acceptedAt.size()).isEqualTo(1_000);
+    }
+
+    @Test
     void refusals_count_after_a_trial_in_which_they_did_not_fall() {
         drain(RULES, 2_000, number -> number % 10 < 8);
 
@@ -152,7 +189,7 @@ class UnknownRepliesSimulationTest {
     private void drain(MailRules rules, int emails, IntPredicate refuses) {
         MailProgress fresh = new MailProgress(MailState.PENDING, null, null, Duration.ZERO, 0, null, false);
         IntStream.range(0, emails)
-                .forEach(number -> outbox.add(new Waiting(0, number, read(number, fresh, List.of()))));
+                .forEach(number -> outbox.add(new Waiting(arrival.applyAsLong(number), number, read(number, fresh, List.of()))));
         MailGateway server = mail -> reply(Integer.parseInt(mail.contents()), refuses);
         SendEmailUseCase send =
                 new SendEmailUseCase(server, rules, DispatcherSettings.DEFAULT, new DispatchObserver() {}, () -> now);
