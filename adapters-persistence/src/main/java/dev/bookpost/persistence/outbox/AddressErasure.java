@@ -9,6 +9,7 @@ import static dev.bookpost.persistence.generated.tables.EmailSuppression.EMAIL_S
 import static dev.bookpost.persistence.generated.tables.OutboxAct.OUTBOX_ACT;
 import static dev.bookpost.persistence.generated.tables.OutboxDispatcher.OUTBOX_DISPATCHER;
 import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.joining;
 import static org.jooq.impl.DSL.any;
 import static org.jooq.impl.DSL.coalesce;
 import static org.jooq.impl.DSL.field;
@@ -21,6 +22,7 @@ import static org.jooq.impl.DSL.val;
 import static org.jooq.impl.DSL.when;
 
 import dev.bookpost.domain.outbox.EmailAddress;
+import java.util.List;
 import java.util.UUID;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
@@ -36,11 +38,12 @@ import org.jspecify.annotations.NullMarked;
 final class AddressErasure {
 
     private static final String ERASED = "erased";
+    private static final int MAX_LONGER_RECIPIENTS = 100;
 
     private final DSLContext db;
     private final String address;
 
-    /** Matches the address, but not joann@x.org or ann@x.org.uk when it is ann@x.org. */
+    /** For ann@x.org, this does not match joann@x.org, ann@x.org.uk, or mary.ann@x.org if that is a recipient too. */
     private final String wholeAddress;
 
     /** Makes the hash that replaces a group key useless for guessing the address. */
@@ -49,7 +52,25 @@ final class AddressErasure {
     AddressErasure(DSLContext db, EmailAddress address) {
         this.db = db;
         this.address = address.value();
-        wholeAddress = "(?i)(?<![a-z0-9])" + this.address.replaceAll("[^a-z0-9]", "\\\\$0") + "(?![a-z0-9]|\\.[a-z])";
+        String notInOtherAddress = longerRecipients().stream()
+                .map(other -> "(?<!" + quote(other.substring(0, other.length() - this.address.length())) + ")")
+                .collect(joining());
+        wholeAddress = "(?i)(?<![a-z0-9])" + notInOtherAddress + quote(this.address) + "(?![a-z0-9]|\\.[a-z])";
+    }
+
+    /** Only the outbox's own data can tell the address mary-ann@x.org from a reference such as signup-ann@x.org. */
+    private List<String> longerRecipients() {
+        return db.selectDistinct(EMAIL.RECIPIENT)
+                .from(EMAIL)
+                .where(DSL.right(EMAIL.RECIPIENT, address.length()).eq(address))
+                .and(EMAIL.RECIPIENT.ne(address))
+                .and(DSL.left(EMAIL.RECIPIENT, -address.length()).notLikeRegex("[a-z0-9]$"))
+                .limit(MAX_LONGER_RECIPIENTS)
+                .fetch(EMAIL.RECIPIENT);
+    }
+
+    private static String quote(String text) {
+        return text.replaceAll("[^a-zA-Z0-9]", "\\\\$0");
     }
 
     /**

@@ -146,6 +146,7 @@ class ErasureTest {
             finish(enqueue(similar, "welcome:" + similar), "450 <" + similar + ">");
         }
         enqueue(newEmail(), "signup:jo" + address);
+        enqueue(newEmail(), "signup:mary-" + address);
         enqueue(newEmail(), "signup:" + address + ".org");
         String before = dump();
         erase(address);
