@@ -1,10 +1,15 @@
 package dev.bookpost.persistence.outbox;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.sql.Statement;
+import java.util.HexFormat;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class DatabaseEncoding {
 
     private static final String UNTRANSLATABLE_CHARACTER = "22P05";
+    private static final Pattern REPORTED_BYTES = Pattern.compile("0x[0-9a-f]{2}( 0x[0-9a-f]{2}){1,3}");
 
     /** A write on the application's connection. */
     interface Write<T> {
@@ -38,10 +44,18 @@ final class DatabaseEncoding {
             }
             connection.rollback(savepoint);
             throw new IllegalArgumentException(
-                    "The email has characters that the database's encoding, " + encoding
-                            + ", cannot hold. Remove them, or use a UTF8 database",
+                    "The email has characters that the database's encoding, " + encoding + ", cannot hold"
+                            + example(e) + ". Remove them, or use a UTF8 database",
                     e);
         }
+    }
+
+    /** PostgreSQL reports the first such character as bytes of UTF-8. */
+    private static String example(SQLException error) {
+        Matcher bytes = REPORTED_BYTES.matcher(String.valueOf(error.getMessage()));
+        return bytes.find()
+                ? ", such as " + new String(HexFormat.ofDelimiter(" ").withPrefix("0x").parseHex(bytes.group()), UTF_8)
+                : "";
     }
 
     private String name(Connection connection) throws SQLException {

@@ -43,7 +43,7 @@ final class EmailLimits {
         return Optional.ofNullable(text)
                 .flatMap(EmailAddress::parse)
                 .orElseThrow(() ->
-                        new IllegalArgumentException(field + " must be one email address, without a display name"));
+                        new IllegalArgumentException(field + " must be one email address, with only ASCII before the @ and no display name"));
     }
 
     static String line(String field, @Nullable String text, int maxLength) {

@@ -95,7 +95,7 @@ class Latin1DatabaseTest {
 
             assertThatThrownBy(() -> outbox.enqueue(connection, email.text("안녕하세요")))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining("LATIN1");
+                    .hasMessageContainingAll("LATIN1", "such as 안");
             outbox.enqueue(connection, email.text("Grüße"));
             connection.commit();
             assertThat(outbox.sendDue()).isOne();
