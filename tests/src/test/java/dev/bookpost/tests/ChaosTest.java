@@ -89,7 +89,7 @@ class ChaosTest {
             if (emails.unfinished(false) > 0) {
                 emails.enqueueOrdinary();
             }
-            Thread.sleep(500);
+            Thread.sleep(500); // paces the ordinary emails, which show that a refused one is at fault
         }
     }
 

@@ -12,11 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
@@ -38,8 +36,7 @@ public final class ClaimEmailsUseCase {
     private final DispatchObserver observer;
     private final Supplier<MemoryBudget> budget;
 
-    /** When the database last rejected the lease of each email. */
-    private final Map<UUID, Long> rejectedAt = new ConcurrentHashMap<>();
+    private final RejectedRows rejectedClaims = new RejectedRows(System::nanoTime);
 
     /** Limits the memory of each claim separately. A {@link Dispatcher} limits it for the whole process. */
     public ClaimEmailsUseCase(
@@ -128,13 +125,8 @@ public final class ClaimEmailsUseCase {
     }
 
     private Set<UUID> skippedIds() {
-        long now = System.nanoTime();
-        long patience = IsolatedWrites.PATIENCE.toNanos();
-        rejectedAt.values().removeIf(time -> now - time > 20 * patience);
-        return rejectedAt.entrySet().stream()
-                .filter(rejection -> now - rejection.getValue() < patience)
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toSet());
+        rejectedClaims.forgetOlderThan(RejectedRows.PATIENCE.multipliedBy(20));
+        return rejectedClaims.waiting();
     }
 
     /**
@@ -146,13 +138,13 @@ public final class ClaimEmailsUseCase {
             throw error;
         }
         Mail first = transactions.call(lockFirst).orElseThrow(() -> error);
-        boolean mayGiveUp = !first.isLeased() || rejectedAt.containsKey(first.id());
+        boolean mayGiveUp = !first.isLeased() || rejectedClaims.contains(first.id());
         IsolatedWrites.Outcome outcome = new IsolatedWrites(transactions)
                 .write(
                         mayGiveUp ? IsolatedWrites.ALL : IsolatedWrites.LOSSLESS,
                         outbox ->
                                 lockFirst.apply(outbox).filter(mail -> mail.id().equals(first.id())));
-        if (outcome.rejected() && rejectedAt.put(first.id(), System.nanoTime()) == null) {
+        if (outcome.rejected() && rejectedClaims.restart(first.id())) {
             log.atError()
                     .addKeyValue("mail", first.id())
                     .log("The database rejects the claim of email {}. Other emails are sent meanwhile", first.id());

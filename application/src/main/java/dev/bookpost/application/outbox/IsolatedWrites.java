@@ -8,7 +8,6 @@ import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.Reply;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -24,9 +23,6 @@ import org.slf4j.LoggerFactory;
  */
 @NullMarked
 final class IsolatedWrites {
-
-    /** How long an email is retried as it is. An error that affects every row may be fixed within this time. */
-    static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private static final Logger log = LoggerFactory.getLogger(IsolatedWrites.class);
 

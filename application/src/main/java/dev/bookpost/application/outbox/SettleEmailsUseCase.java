@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,8 +26,7 @@ public final class SettleEmailsUseCase {
     private final OutboxTransactions transactions;
     private final DispatchObserver observer;
 
-    /** Since when the database has been rejecting each result. */
-    private final Map<UUID, Long> rejectedSince = new ConcurrentHashMap<>();
+    private final RejectedRows rejectedRows = new RejectedRows(System::nanoTime);
 
     private volatile boolean stopping;
 
@@ -60,7 +58,7 @@ public final class SettleEmailsUseCase {
 
     /** Returns how many results are being kept because the database rejects them. */
     int rejectedResults() {
-        return rejectedSince.size();
+        return rejectedRows.size();
     }
 
     /** From now on, a rejected result is not kept for another try, because the email would be sent again. */
@@ -69,10 +67,7 @@ public final class SettleEmailsUseCase {
     }
 
     private boolean hasRejected(List<SendResult> results) {
-        return !rejectedSince.isEmpty()
-                && results.stream()
-                        .anyMatch(result ->
-                                rejectedSince.containsKey(result.mail().id()));
+        return results.stream().anyMatch(result -> rejectedRows.contains(result.mail().id()));
     }
 
     private List<SendResult> settleTogether(List<SendResult> results) {
@@ -107,24 +102,17 @@ public final class SettleEmailsUseCase {
         }
         List<SendResult> pending = new ArrayList<>();
         for (SendResult result : rejected) {
-            boolean maySimplify = noteRejection(result) > IsolatedWrites.PATIENCE.toNanos() || historyWorks || stopping;
+            UUID id = result.mail().id();
+            if (rejectedRows.add(id)) {
+                log.atWarn().addKeyValue("mail", id).log("The database rejects the result of email {}", id);
+            }
+            boolean maySimplify = rejectedRows.isOverdue(id) || historyWorks || stopping;
             if (!maySimplify || !simplify(result, unwritten)) {
                 pending.add(result);
             }
         }
         pending.addAll(stillPending(unwritten));
         return pending;
-    }
-
-    /** Returns for how many nanoseconds the database has been rejecting the result. */
-    private long noteRejection(SendResult result) {
-        UUID id = result.mail().id();
-        long now = System.nanoTime();
-        Long since = rejectedSince.putIfAbsent(id, now);
-        if (since == null) {
-            log.atWarn().addKeyValue("mail", id).log("The database rejects the result of email {}", id);
-        }
-        return since == null ? 0 : now - since;
     }
 
     /** Returns false if the result must be kept, because the database rejects even its simplest form. */
@@ -138,7 +126,7 @@ public final class SettleEmailsUseCase {
         }
         UUID id = result.mail().id();
         if (stopping) {
-            rejectedSince.remove(id);
+            rejectedRows.remove(id);
             log.atError()
                     .addKeyValue("mail", id)
                     .log("Could not write the result of email {}. It may be sent again", id);
@@ -155,7 +143,7 @@ public final class SettleEmailsUseCase {
                         outbox -> held(List.of(result), outbox.lockLeased(List.of(id))).stream()
                                 .findFirst());
         if (!outcome.rejected()) {
-            rejectedSince.remove(id);
+            rejectedRows.remove(id);
         }
         Mail written = outcome.written();
         if (written != null) {

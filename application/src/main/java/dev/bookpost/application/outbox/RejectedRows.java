@@ -1,0 +1,64 @@
+package dev.bookpost.application.outbox;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/** Remembers the emails whose rows the database rejects, and since when. */
+@NullMarked
+final class RejectedRows {
+
+    /** How long an email is retried as it is. An error that affects every row may be fixed within this time. */
+    static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private final Map<UUID, Long> since = new ConcurrentHashMap<>();
+    private final LongSupplier clock;
+
+    /** Takes a monotonic clock in nanoseconds. */
+    RejectedRows(LongSupplier clock) {
+        this.clock = clock;
+    }
+
+    /** Returns whether this is the email's first rejection. */
+    boolean add(UUID id) {
+        return since.putIfAbsent(id, clock.getAsLong()) == null;
+    }
+
+    /** Like {@link #add}, but also restarts the wait of a known email. */
+    boolean restart(UUID id) {
+        return since.put(id, clock.getAsLong()) == null;
+    }
+
+    void remove(UUID id) {
+        since.remove(id);
+    }
+
+    void forgetOlderThan(Duration age) {
+        long now = clock.getAsLong();
+        since.values().removeIf(time -> now - time > age.toNanos());
+    }
+
+    boolean contains(UUID id) {
+        return since.containsKey(id);
+    }
+
+    int size() {
+        return since.size();
+    }
+
+    /** Whether the email was rejected, and its wait is over. */
+    boolean isOverdue(UUID id) {
+        Long time = since.get(id);
+        return time != null && clock.getAsLong() - time >= PATIENCE.toNanos();
+    }
+
+    /** Returns the emails whose wait is not over. */
+    Set<UUID> waiting() {
+        return since.keySet().stream().filter(id -> !isOverdue(id)).collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,35 @@
+package dev.bookpost.tests.http;
+
+import dev.bookpost.http.Monitoring;
+import dev.bookpost.http.internal.DispatcherHealth;
+import dev.bookpost.tests.Client;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.net.ServerSocket;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+
+class LivenessTest {
+
+    @Test
+    void a_stalled_process_is_not_restarted_while_that_would_repeat_emails() throws Exception {
+        AtomicBoolean hasUnwrittenResults = new AtomicBoolean(true);
+        int port;
+        try (ServerSocket free = new ServerSocket(0)) {
+            port = free.getLocalPort();
+        }
+        AutoCloseable server = new Monitoring(
+                        () -> true,
+                        new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
+                        new DispatcherHealth(() -> false, () -> true, hasUnwrittenResults::get, false))
+                .serve("127.0.0.1", port);
+        try (server) {
+            Client probe = new Client("http://127.0.0.1:" + port, null);
+            probe.get("/health/live").expect(200);
+            probe.get("/health/sending").expect(503);
+
+            hasUnwrittenResults.set(false);
+            probe.get("/health/live").expect(503);
+        }
+    }
+}
