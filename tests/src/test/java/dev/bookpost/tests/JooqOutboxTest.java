@@ -137,7 +137,7 @@ class JooqOutboxTest extends OutboxContract {
     @Test
     void a_mail_of_a_newer_program_is_left_to_it() {
         add(greeting("greeting", null));
-        TestDatabase.run("update email_outbox set version = version + 1");
+        TestDatabase.run("update email_outbox set version = " + (NewMail.VERSION + 1));
         assertThat(lockDue(10)).isEmpty();
     }
 

@@ -1,10 +1,7 @@
 package dev.bookpost.persistence.outbox;
 
 import static dev.bookpost.persistence.generated.Tables.*;
-import static dev.bookpost.persistence.jdbc.SqlTemplate.SQL;
-import static dev.bookpost.persistence.jdbc.SqlTemplate.parameter;
-import static dev.bookpost.persistence.jdbc.SqlTemplate.parameters;
-import static dev.bookpost.persistence.outbox.JooqOutboxRepository.currentInstant;
+import static dev.bookpost.persistence.generated.tables.EmailOutbox.EMAIL_OUTBOX;
 import static org.jooq.impl.DSL.*;
 
 import dev.bookpost.domain.outbox.EmailAddress;
@@ -17,7 +14,6 @@ import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.persistence.Json;
 import dev.bookpost.persistence.generated.tables.records.EmailRecord;
-import dev.bookpost.persistence.jdbc.SqlTemplate;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -26,7 +22,6 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
-import org.jooq.Field;
 import org.jooq.JSONB;
 import org.jooq.Record;
 import org.jooq.SelectJoinStep;
@@ -35,33 +30,19 @@ import org.jooq.SelectJoinStep;
 public record JooqOutbox(DSLContext db, AtomicBoolean newMail, PayloadCipher cipher) implements Outbox {
 
     private static final PayloadCipher NO_KEY = new AesPayloadCipher(null);
-    private static final Field<Instant> DUE_AT = greatest(parameter(EMAIL_OUTBOX.DUE_AT), currentInstant());
-    private static final SqlTemplate INSERT = new SqlTemplate(SQL.insertInto(EMAIL_OUTBOX)
-            .set(parameters(
-                    EMAIL_OUTBOX.KIND, EMAIL_OUTBOX.VERSION, EMAIL_OUTBOX.REFERENCE, EMAIL_OUTBOX.GROUP_KEY,
-                    EMAIL_OUTBOX.RECIPIENT, EMAIL_OUTBOX.LOCALE, EMAIL_OUTBOX.PAYLOAD, EMAIL_OUTBOX.BULK,
-                    EMAIL_OUTBOX.EXPIRES_AT))
-            .set(EMAIL_OUTBOX.DUE_AT, DUE_AT)
-            .set(EMAIL_OUTBOX.NEXT_ATTEMPT_AT, DUE_AT));
-
     public JooqOutbox(DSLContext db, AtomicBoolean newMail) {
         this(db, newMail, NO_KEY);
     }
 
     @Override
     public void add(NewMail mail) {
-        INSERT.on(db)
-                .bind(EMAIL_OUTBOX.KIND, mail.kind())
-                .bind(EMAIL_OUTBOX.VERSION, NewMail.VERSION)
-                .bind(EMAIL_OUTBOX.REFERENCE, mail.reference())
-                .bind(EMAIL_OUTBOX.GROUP_KEY, mail.group())
-                .bind(EMAIL_OUTBOX.RECIPIENT, mail.recipient().value())
-                .bind(EMAIL_OUTBOX.LOCALE, mail.locale().toLanguageTag())
-                .bind(EMAIL_OUTBOX.PAYLOAD, JSONB.valueOf(cipher.encrypt(Json.write(mail.contents()).data())))
-                .bind(EMAIL_OUTBOX.BULK, mail.bulk())
-                .bind(EMAIL_OUTBOX.DUE_AT, mail.dueAt())
-                .bind(EMAIL_OUTBOX.EXPIRES_AT, mail.expiresAt())
-                .execute();
+        new EmailInserts(db, cipher).insert(mail);
+        newMail.set(true);
+    }
+
+    @Override
+    public void addAll(List<NewMail> mails) {
+        new EmailInserts(db, cipher).insertAll(mails);
         newMail.set(true);
     }
 

@@ -20,10 +20,10 @@ public record NewMail(
         Record contents, Instant dueAt, Instant expiresAt, boolean bulk) {
 
     /**
-     * Of all kinds and their contents. Raise it with a new kind, or with contents that an older program would misread:
-     * older processes then leave these mails to newer ones.
+     * The highest version of an email that this release can send. Raise it with a new kind, or with contents that an
+     * older release would misread, and give it to those emails. Older processes then leave them to newer ones.
      */
-    public static final int VERSION = 2;
+    public static final int VERSION = 3;
 
     public NewMail(
             String kind, UUID reference, String group, EmailAddress recipient, Locale locale, Record contents,

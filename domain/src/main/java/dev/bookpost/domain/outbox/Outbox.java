@@ -9,6 +9,11 @@ public interface Outbox {
 
     void add(NewMail mail);
 
+    /** Enqueues the emails in this order. */
+    default void addAll(List<NewMail> mails) {
+        mails.forEach(this::add);
+    }
+
     /** As it would be claimed, but nobody gets it. */
     Mail draft(NewMail mail);
 
