@@ -6,20 +6,34 @@
 !{var resource = choice.resource();}
 !{var times = page.times(resource.rules().zone());}
 !{var slot = choice.wish().slot();}
-!{var cancelUntil = resource.freeCancelUntil(slot);}
+!{var cancelUntil = choice.freeUntil();}
+!{var pass = choice.pass();}
+!{var lacksPass = choice.needsPass() && pass.isEmpty();}
+!{var teacher = choice.teacher();}
+!{var lateMove = choice.isLateMove();}
 !{var moving = choice.moving();}
 !{var gone = resource.archived() || slot.start().isBefore(page.now());}
 !{var held = choice.held();}
-!{var title = page.text(choice.offersWaitlist() ? "waitlist.full" : moving == null ? "book.title" : "move.title");}
+!{var title = page.text(lacksPass && page.member().isPresent() ? "book.pass.title" : choice.offersWaitlist() ? "waitlist.full" : moving == null ? "book.title" : "move.title");}
 @template.layout(page = page, title = title, content = @`
   <div class="stack loose">
     <h1>${title}</h1>
-    @template.problem(form = form)
+    @if(lacksPass && !gone)
+      <div class="panel wait stack tight">
+        <p>${page.text(page.member().isEmpty() ? "book.pass.visitor" : "book.pass.none")}</p>
+        !{var contact = page.join(page.letterhead().phone(), page.letterhead().address());}
+        @if(!contact.isEmpty())<p><strong>${contact}</strong></p>@endif
+      </div>
+    @endif
+    @if(!lacksPass || page.member().isEmpty())
+      @template.problem(form = form)
+    @endif
     @if(held.isPresent())
       <p class="panel wait">${page.text(moving == null || moving.isOwn() ? "book.held" : "book.held.member")} <a href="${page.base()}/bookings/${held.get().id().toString()}">${page.text("booking-changed.button")}</a></p>
     @endif
     <div class="pair">
       @template.chosen(page = page, resource = resource, slot = slot, content = @`
+        @if(!teacher.isEmpty())<p>${page.text("booking.teacher")}: ${teacher}</p>@endif
         @if(moving != null)
           <p>${page.text("move.before", times.dayAndSpan(moving.booking().slot()))}</p>
         @endif
@@ -27,14 +41,14 @@
       `)
       @if(gone)
         <p class="panel wait">${page.text("resource.gone")}</p>
-      @else
+      @elseif(!lacksPass || page.member().isEmpty())
         <form class="stack loose who" method="post">
           <input type="hidden" name="start" value="${slot.start().toString()}">
           <input type="hidden" name="minutes" value="${slot.length().toMinutes()}">
           @if(moving == null)
             <input type="hidden" name="key" value="${choice.wish().requestKey()}">
             @if(page.member().isEmpty())
-              @template.who(form = form, expectsMember = false)
+              @template.who(form = form, expectsMember = lacksPass)
               <p class="small known"><a href="${page.base()}/sign-in" target="_blank">${page.text("book.forgot")}</a></p>
             @else
               @template.member(page = page)
@@ -45,8 +59,8 @@
           @elseif(resource.approval() == Approval.MANUAL && !page.runsDesk())
             <p class="panel wait">${page.text("move.approval")}</p>
           @endif
-          @if(choice.isLateMove())<p class="panel wait">${page.text("move.late")}</p>@endif
-          @if(moving == null && resource.requirements().pass())<p>${page.text("pass.needed")}</p>@endif
+          @if(lateMove)<p class="panel wait">${page.text("move.late")}</p>@endif
+          @if(pass.isPresent())<p>${page.text("remark.used", 1)} ${page.text("book.pass.balance", pass.get().remaining(), pass.get().visits())}</p>@endif
           @if(choice.offersWaitlist())
             <div class="stack">
               <button class="go full" name="waitlist" value="1">${page.text("waitlist.join")}</button>
@@ -54,7 +68,7 @@
             </div>
           @else
           <div class="stack"><button class="go full" name="again" value="${held.isPresent() ? "1" : ""}">${moving != null ? page.text("move.button") : held.isPresent() ? page.text("book.again") : page.text("book." + resource.approval(), times.moment(slot.start(), page.now()))}</button>
-          @if(moving == null || moving.isOwn() && !choice.isLateMove())
+          @if(moving == null || moving.isOwn() && !lateMove)
             <p class="soft small">${cancelUntil.isAfter(page.now()) ? page.text("book.free", times.moment(cancelUntil, page.now())) : page.text("cancel.late")} ${page.text("book.mail")}</p>
           @endif
           </div>

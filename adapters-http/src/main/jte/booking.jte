@@ -11,9 +11,11 @@
 !{var state = booking.state();}
 !{var times = booked.times();}
 !{var start = booking.slot().start();}
-!{var cancelUntil = resource.freeCancelUntil(booking);}
+!{var summary = booked.summary();}
+!{var cancelUntil = summary.policy().freeUntil();}
+!{var status = booked.statusText(summary.policy().terms());}
+!{var request = booked.canBeApproved() ? booked.seriesText() : "";}
 !{var home = page.atHome(times, start);}
-!{var cause = state.failure() != null ? "." + state.failure() : state.cancelledBy() != null ? "." + state.cancelledBy() : "";}
 !{var live = booked.mails().stream().anyMatch(mail -> Look.of(mail, page.now()) == Look.ON_ITS_WAY);}
 !{var own = booked.isOwn();}
 !{var member = booked.member();}
@@ -40,6 +42,9 @@
             @if(!(place + address).isEmpty())
               <div><dt>${page.text("mail.where")}</dt><dd>${place}@if(!place.isEmpty())<br>@endif${address}@if(!address.isEmpty())<br><a href="https://www.google.com/maps/search/?api=1&amp;query=${URLEncoder.encode(address, StandardCharsets.UTF_8)}">${page.text("booking.map")}</a>@endif</dd></div>
             @endif
+            @if(!summary.teacher().isEmpty())
+              <div><dt>${page.text("booking.teacher")}</dt><dd>${summary.teacher()}</dd></div>
+            @endif
             @if(home.isPresent())
               <div><dt>${page.text("elsewhere", home.get().place())}</dt><dd>${home.get().dayAndSpan(booking.slot())}</dd></div>
             @endif
@@ -51,10 +56,8 @@
           @endif
         </dl>
       </div>
-      @if(own)
-        <p>${page.text("booking." + booked.look() + cause, state.holdUntil() == null ? "" : times.moment(state.holdUntil(), page.now()))}</p>
-      @elseif(booked.look() == Look.WAITING || booked.look() == Look.OFFERED)
-        <p>${booked.deadlineText()}</p>
+      @if(!status.isEmpty())
+        <p>${status} ${own ? summary.cost() : request}</p>
       @endif
       @template.attendance(booked = booked, target = base + "/bookings/" + id)
       @if(booked.canBeApproved())
@@ -65,7 +68,7 @@
           @if(own && booked.look() == Look.OFFERED)
             <form method="post" action="${base}/bookings/${id}"><button class="go" name="accept" value="1">${page.text("waitlist.accept")}</button></form>
           @endif
-          @if(own && state.holdUntil() == null)
+          @if(own && booked.look() == Look.CONFIRMED)
             <a class="btn go" href="${base}/bookings/${id}/calendar.ics">@template.icon(name = "cal")${page.text("booking.calendar")}</a>
           @endif
           @if(booked.canBeMoved())
@@ -74,8 +77,8 @@
           @if(booked.canChangeEnd())
           <a class="btn" href="${base}/bookings/${id}/end">${page.text("booking.end")}</a>
         @endif
-        @if(!booked.canBeApproved())
-            <a class="btn danger" href="${base}/bookings/${id}/cancel">${page.text(booked.look() == Look.OFFERED ? "waitlist.decline" : "booking.cancel." + (own ? state.status() : "CONFIRMED"))}</a>
+        @if(!booked.canBeApproved() || !request.isEmpty())
+            <a class="btn danger" href="${base}/bookings/${id}/cancel">${page.text(booked.look() == Look.OFFERED ? "waitlist.decline" : !request.isEmpty() ? "series.cancel.one" : "booking.cancel." + (own ? state.status() : "CONFIRMED"))}</a>
           @endif
         @elseif(own)
           <a class="btn go" href="${base}/resources/${resource.id().toString()}">${page.text("booking-cancelled.button")}</a>
@@ -97,6 +100,9 @@
         <dl class="facts">
           @if(!booked.attendanceText().isEmpty())
             <div><dt>${page.text("attendance")}</dt><dd>${booked.attendanceText()}</dd></div>
+          @endif
+          @if(!own && summary.pass().isPresent())
+            <div><dt>${page.text("booking.pass")}</dt><dd>${page.text("booking.pass.left", summary.pass().get().remaining(), summary.pass().get().visits())}</dd></div>
           @endif
           @if(!own && (resource.isClass() || resource.requirements().isShared()))
             <div><dt>${page.text("schedule")}</dt><dd><a href="${booked.classLink()}">${page.text("group.open")}</a></dd></div>

@@ -6,6 +6,7 @@
 @template.layout(page = page, title = page.text("nav.bookings"), content = @`
   <div class="stack airy">
     <div class="line"><h1>${page.text("nav.bookings")}</h1>@if(!none)<a class="btn go end" href="${base}/">${page.text("home.title")}</a>@endif</div>
+    @template.done(form = my.query())
     @if(!my.passes().isEmpty())
       <section class="stack"><h2>${page.text("passes")}</h2>@template.passes(page = page, passes = my.passes())</section>
     @endif
@@ -19,7 +20,7 @@
           @endfor
         </ul>
         @if(my.past().size() < my.pastInAll())
-          <p><a href="?past=all">${page.text("bookings.all", my.pastInAll())}</a></p>
+          <p>@if(my.showsMost())${my.moreText()}@else<a href="?past=all">${my.moreText()}</a>@endif</p>
         @endif
       </section>
     @endif

@@ -12,7 +12,7 @@
       <div class="stack">
         @if(!others.isEmpty())
           <h2>${page.text("taken.instead")}</h2>
-          <input type="hidden" name="minutes" value="${others.getFirst().length().toMinutes()}">
+          <input type="hidden" name="minutes" value="${resource.rules().minutesOf(others.getFirst())}">
           <div class="stack picks">
             @for(var slot : others)
               !{var home = page.atHome(times, slot.start());}

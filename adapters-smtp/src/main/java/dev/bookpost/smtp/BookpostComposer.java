@@ -9,6 +9,7 @@ import dev.bookpost.domain.booking.BookingMails;
 import dev.bookpost.domain.booking.CalendarEntry;
 import dev.bookpost.domain.member.MemberMails;
 import dev.bookpost.domain.notice.Notice;
+import dev.bookpost.domain.notice.internal.SummaryNotice;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MessageContent;
@@ -22,6 +23,7 @@ import gg.jte.output.StringOutput;
 import jakarta.mail.Message.RecipientType;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
+import jakarta.mail.util.ByteArrayDataSource;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -81,9 +83,27 @@ public record BookpostComposer(
                     Notice.SERIES_CANCELLED, Notice.TEACHER_CHANGED, Notice.STAFF_BOOKING,
                     Notice.STAFF_LATE_CANCELLATION, Notice.STAFF_LATE_MOVE -> message(
                     mail, texts.notice(mail.kind(), JSON.readValue(mail.contents(), Notice.class), mail.locale()));
+            case SummaryNotice.SERIES_FAILED, SummaryNotice.CLASS_MOVED ->
+                summary(mail, texts, JSON.readValue(mail.contents(), SummaryNotice.class));
             default -> throw new IOException("There is no text for mails of kind " + mail.kind());
         };
         return message;
+    }
+
+    private EmailPopulatingBuilder summary(Mail mail, MailTexts texts, SummaryNotice summary) {
+        MailText text = texts.notice(mail.kind(), summary.notice(), mail.locale());
+        if (summary.calendar().isEmpty()) {
+            return message(mail, text);
+        }
+        text.facts().put(text.texts().get("mail.calendar"), text.texts().get("class-moved.attached"));
+        String file = CalendarEntry.file(summary.calendar().stream()
+                .map(entry -> new CalendarEntry(
+                        entry.bookingId(), entry.revision(), entry.state(), entry.slot(), entry.title(),
+                        entry.location(), publicUrl + entry.link()))
+                .toList());
+        return message(mail, text).withAttachment(
+                "bookings.ics", file.getBytes(StandardCharsets.UTF_8), "application/ics", null,
+                ContentTransferEncoding.BASE_64);
     }
 
     private EmailPopulatingBuilder aboutBooking(Mail mail, MailTexts texts, BookingMails.Contents booking) {
@@ -92,7 +112,8 @@ public record BookpostComposer(
         CalendarMethod method = MailTexts.calendarMethod(mail.kind(), booking);
         if (method != null) {
             CalendarEntry entry = new CalendarEntry(
-                    booking.bookingId(), booking.revision(), booking.state(), booking.slot(), booking.resource(),
+                    booking.bookingId(), booking.revision(), booking.state(), booking.slot(),
+                    CalendarEntry.title(booking.resource(), booking.studio().name()),
                     CalendarEntry.place(booking.location(), booking.studio().address()), text.link());
             String invitation = entry.invitation(method.name(), sender, mail.recipient());
             // Some clients read the inline part, and others only offer attachments.
@@ -119,13 +140,19 @@ public record BookpostComposer(
                 .withSubject(HeaderText.literal(text.words().subject()))
                 .withHTMLText(withCrLf(html.toString()))
                 .withPlainText(withCrLf(text.plain()))
-                .withEmbeddedImage("logo", requireNonNullElse(logo.get(), LOGO), "image/png")
+                .withEmbeddedImage("logo", logoFile())
                 .withContentTransferEncoding(ContentTransferEncoding.BASE_64)
                 .withHeader("Auto-Submitted", "auto-generated")
                 .withHeader("X-Auto-Response-Suppress", "All")
                 .withHeader("References", "<" + mail.reference() + "@" + idDomain + ">")
                 .fixingMessageId(MessageHeaders.messageId(mail, idDomain))
                 .fixingSentDate(Date.from(mail.dueAt()));
+    }
+
+    private ByteArrayDataSource logoFile() {
+        ByteArrayDataSource file = new ByteArrayDataSource(requireNonNullElse(logo.get(), LOGO), "image/png");
+        file.setName("logo.png");
+        return file;
     }
 
     private static byte[] usualLogo() {

@@ -9,6 +9,7 @@ import dev.bookpost.domain.booking.MailWords;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.MemberMails;
 import dev.bookpost.domain.notice.Notice;
+import dev.bookpost.domain.notice.internal.SummaryNotice;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.domain.text.Times;
 import dev.bookpost.smtp.MailText.Look;
@@ -127,13 +128,14 @@ record MailTexts(String publicUrl) {
         Slot first = notice.slots().getFirst();
         Look look = switch (kind) {
             case Notice.WAITLIST_OFFER, Notice.SERIES_REQUESTED -> Look.WAIT;
-            case Notice.TEACHER_CHANGED, Notice.STAFF_LATE_MOVE -> Look.NEW;
-            case Notice.WAITLIST_ENDED, Notice.SERIES_CANCELLED, Notice.STAFF_LATE_CANCELLATION -> Look.GONE;
+            case Notice.TEACHER_CHANGED, Notice.STAFF_LATE_MOVE, SummaryNotice.CLASS_MOVED -> Look.NEW;
+            case Notice.WAITLIST_ENDED, Notice.SERIES_CANCELLED, Notice.STAFF_LATE_CANCELLATION,
+                    SummaryNotice.SERIES_FAILED -> Look.GONE;
             default -> Look.DONE;
         };
         String title = texts.get(kind + ".title");
         MailWords words = new MailWords(
-                title + ": " + times.dayAndClock(first.start()), texts.get(kind + ".text", notice.detail()),
+                title + ": " + times.dayAndClock(first.start()), texts.get(kind + ".text", notice.detail()).strip(),
                 texts.has(kind + ".more") ? texts.get(kind + ".more") : "");
         return new MailText(
                 texts, notice.studio(), look, words, notice.resource(), title,
@@ -151,6 +153,8 @@ record MailTexts(String publicUrl) {
             String label = switch (kind) {
                 case Notice.SERIES_REQUESTED -> "mail.status.PENDING";
                 case Notice.SERIES_CANCELLED -> "mail.cancelled";
+                case SummaryNotice.SERIES_FAILED -> "mail.status.FAILED";
+                case SummaryNotice.CLASS_MOVED -> "mail.status.moved";
                 default -> "mail.status.CONFIRMED";
             };
             facts.put(texts.get(label), exactTime(notice.statusFixedAt(), texts, times));
@@ -161,6 +165,10 @@ record MailTexts(String publicUrl) {
     /** Includes the seconds, so that the reader can tell which of two emails is the later one. */
     private static String exactTime(Instant moment, Texts texts, Times times) {
         ZonedDateTime local = moment.atZone(times.zone());
-        return texts.get("day.time", times.format("day.year", local), times.format("clock.exact", local));
+        boolean twice = times.zone().getRules().getValidOffsets(local.toLocalDateTime()).size() > 1;
+        String clock = times.format(twice ? "clock.exact.twice" : "clock.exact", local);
+        return texts.get(
+                "mail.zoned", texts.get("day.time", times.format("day.year", local), clock),
+                texts.get("zone", times.place()));
     }
 }

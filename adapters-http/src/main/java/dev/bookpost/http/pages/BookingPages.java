@@ -3,15 +3,19 @@ package dev.bookpost.http.pages;
 import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.booking.Bookings.Visit;
 import dev.bookpost.application.booking.Resources.Offer;
+import dev.bookpost.application.studio.internal.BookingSummaries;
 import dev.bookpost.application.waitlist.Waitlists;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingRepository;
+import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.booking.CalendarEntry;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.studio.internal.BookingTerms;
+import dev.bookpost.domain.studio.internal.ChangePolicy;
 import dev.bookpost.domain.text.Times;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
@@ -27,6 +31,7 @@ import java.util.function.Function;
 public record BookingPages(Pages pages) {
 
     private static final int PAST_SHOWN = 10;
+    private static final int MAX_PAST_SHOWN = 1_000;
 
     public void addTo(RoutesConfig routes) {
         routes.get("/bookings", this::list);
@@ -51,12 +56,15 @@ public record BookingPages(Pages pages) {
      */
     record Booked(
             Form form, Booking booking, Resource resource, Member member, boolean unproved, Look look,
-            List<TrackedMail> mails) {
+            List<TrackedMail> mails, BookingSummaries summaries) {
 
         static Booked of(Pages pages, Form form, Visit visit, List<TrackedMail> mails) {
             boolean unproved = pages.useCases().approvals().waitsForAddress(visit.member());
-            Look look = Look.of(visit.booking(), form.page().now(), unproved);
-            return new Booked(form, visit.booking(), visit.resource(), visit.member(), unproved, look, mails);
+            Booking booking = visit.booking();
+            boolean closed = booking.isAhead(form.page().now()) && visit.resource().rules().isClosed(booking.slot());
+            Look look = closed ? Look.CLOSED : Look.of(booking, form.page().now(), unproved);
+            return new Booked(
+                    form, booking, visit.resource(), visit.member(), unproved, look, mails, summariesOf(pages));
         }
 
         /** @return null: this request moves no booking */
@@ -94,11 +102,12 @@ public record BookingPages(Pages pages) {
 
         boolean canBeChanged() {
             return isAhead()
-                    && (page().runsDesk() || isOwn() && booking.slot().start().isAfter(form.page().now()));
+                    && (page().runsDesk() || isOwn() && booking.slot().start().isAfter(form.page().now())
+                            && !ChangePolicy.isAttended(booking));
         }
 
         boolean canBeMoved() {
-            return look != Look.OFFERED && (page().runsDesk() || !unproved);
+            return !booking.details().offered() && (page().runsDesk() || !unproved);
         }
 
         /** Tells staff who has to answer a pending booking, and by when. */
@@ -108,7 +117,44 @@ public record BookingPages(Pages pages) {
         }
 
         boolean isLate() {
-            return resource.isLateToChange(booking, page().now());
+            return policy().isLate(page().now());
+        }
+
+        /** Reads the database, as do {@link #summary} and {@link #seriesText}. */
+        ChangePolicy policy() {
+            return summaries.policy(booking, resource);
+        }
+
+        BookingSummaries.Summary summary() {
+            return summaries.of(booking, resource, page().texts());
+        }
+
+        /** Says which dates of a series are decided together with this one, or nothing. */
+        String seriesText() {
+            return summaries.request(booking, resource, page().texts());
+        }
+
+        /** Says what has happened and who did it, to the member or to staff. */
+        String statusText(BookingTerms terms) {
+            BookingState state = booking.state();
+            Object cause = terms.has(BookingTerms.Mark.CANCELLED_BY_DESK) ? "DESK"
+                    : terms.has(BookingTerms.Mark.OFFER_EXPIRED) ? "OFFER"
+                    : state.failure() != null ? state.failure() : state.cancelledBy();
+            String key = look + (cause == null ? "" : "." + cause);
+            if (isOwn()) {
+                return page().text(
+                        "booking." + key,
+                        state.holdUntil() == null ? "" : times().moment(state.holdUntil(), page().now()));
+            }
+            if (look == Look.WAITING || look == Look.OFFERED) {
+                return deadlineText();
+            }
+            return page().texts().has("booking.staff." + key) ? page().text("booking.staff." + key) : "";
+        }
+
+        /** Whether staff can cancel at the member's request. */
+        boolean canBeCancelledForMember() {
+            return !isOwn() && !ChangePolicy.isAttended(booking);
         }
 
         /** Returns the attendance and late changes in words, or an empty string. */
@@ -139,6 +185,10 @@ public record BookingPages(Pages pages) {
         }
     }
 
+    static BookingSummaries summariesOf(Pages pages) {
+        return new BookingSummaries(pages.useCases().bookings().transactions(), pages.useCases().clock());
+    }
+
     private Booked booked(Context ctx) {
         return booked(ctx, Form.of(pages.page(ctx), ctx));
     }
@@ -155,7 +205,18 @@ public record BookingPages(Pages pages) {
     /** @param next what can be had first, for those who have nothing yet */
     record MyBookings(
             Page page, List<Booked> ahead, List<Booked> past, int pastInAll, Optional<Offer> next,
-            List<Waitlists.WaitingMember> waiting, List<PassRow> passes) {}
+            List<Waitlists.WaitingMember> waiting, List<PassRow> passes, Form query) {
+
+        /** The link to the longer list, or the reason why that list is incomplete. */
+        String moreText() {
+            return pastInAll <= MAX_PAST_SHOWN ? page.text("bookings.all", pastInAll)
+                    : page.text(showsMost() ? "bookings.latest" : "bookings.more", MAX_PAST_SHOWN, pastInAll);
+        }
+
+        boolean showsMost() {
+            return past.size() == MAX_PAST_SHOWN;
+        }
+    }
 
     private void list(Context ctx) {
         Page page = pages.page(ctx);
@@ -164,7 +225,7 @@ public record BookingPages(Pages pages) {
                 .toList();
         List<Visit> ahead = pages.useCases().bookings().upcoming(pages.member(page));
         Bookings.PastVisits past = pages.useCases().bookings()
-                .past(pages.member(page), ctx.queryParam("past") == null ? PAST_SHOWN : Integer.MAX_VALUE);
+                .past(pages.member(page), ctx.queryParam("past") == null ? PAST_SHOWN : MAX_PAST_SHOWN);
         boolean hasAny = !ahead.isEmpty() || past.total() > 0;
         Optional<Offer> next = hasAny ? Optional.empty() : pages.useCases().resources().offers().stream()
                 .filter(offer -> offer.next().isPresent())
@@ -173,7 +234,8 @@ public record BookingPages(Pages pages) {
         BookingRepository.Filter own = new BookingRepository.Filter(null, null, member.id(), null, null);
         pages.render(ctx, "bookings.jte", new MyBookings(
                 page, toRows.apply(ahead), toRows.apply(past.latest()), past.total(), next,
-                pages.useCases().waitlists().list(member, own), PassRow.of(pages, page, member)));
+                pages.useCases().waitlists().list(member, own), PassRow.of(pages, page, member),
+                new Form(page, ctx.queryParamMap(), null)));
     }
 
     private void calendar(Context ctx) {
@@ -183,7 +245,7 @@ public record BookingPages(Pages pages) {
         ctx.header("Content-Disposition", "attachment; filename=\"booking.ics\"");
         ctx.result(new CalendarEntry(
                 booking.id(), booking.revision(), booking.state(), booking.slot(),
-                booked.page().text(booked.resource().name()),
+                CalendarEntry.title(booked.page().text(booked.resource().name()), booked.page().letterhead().name()),
                 CalendarEntry.place(
                         booked.page().text(booked.resource().location()), booked.page().letterhead().address()),
                 pages.settings().publicUrl() + "/bookings/" + booking.id()).text());
@@ -192,7 +254,14 @@ public record BookingPages(Pages pages) {
     private void cancel(Context ctx, Member actor, UUID id) {
         String reason = ctx.formParam("reason");
         boolean memberAsked = ctx.formParam("memberAsked") != null;
-        if (ctx.formParam("following") != null) {
+        boolean following = ctx.formParam("following") != null;
+        if ("free".equals(ctx.formParam("memberAsked"))) {
+            if (following) {
+                pages.useCases().series().cancelFromExcused(actor, id, reason);
+            } else {
+                pages.useCases().bookings().cancelForMemberExcused(actor, id, reason);
+            }
+        } else if (following) {
             pages.useCases().series().cancelFrom(actor, id, reason, memberAsked);
         } else if (memberAsked) {
             pages.useCases().bookings().cancelForMember(actor, id, reason, null);

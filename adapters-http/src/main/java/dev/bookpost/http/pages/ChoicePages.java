@@ -1,18 +1,19 @@
 package dev.bookpost.http.pages;
 
 import dev.bookpost.application.booking.Bookings.Wish;
+import dev.bookpost.application.studio.internal.BookingSummaries;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.pass.Pass;
 import dev.bookpost.http.Limits;
 import dev.bookpost.http.pages.BookingPages.Booked;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.validation.Validator;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -28,7 +29,29 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
      * @param moving the booking that gets this time; null: a new one is made
      * @param held what the member has at this time already
      */
-    record Choice(Form form, Resource resource, Wish wish, Booked moving, Optional<Booking> held, boolean full) {
+    record Choice(
+            Form form, Resource resource, Wish wish, Booked moving, Optional<Booking> held, boolean full,
+            BookingSummaries summaries) {
+
+        boolean needsPass() {
+            return moving == null && resource.requirements().pass();
+        }
+
+        /** The pass that this booking would use. Empty for a visitor who is not signed in. */
+        Optional<Pass> pass() {
+            return form.page().member()
+                    .filter(member -> needsPass())
+                    .flatMap(member -> summaries.usablePass(member, resource, wish.slot()));
+        }
+
+        String teacher() {
+            return summaries.teacher(resource, wish.slot());
+        }
+
+        /** A booking that its member moves keeps the deadline that it was made with. */
+        Instant freeUntil() {
+            return moving == null ? resource.freeCancelUntil(wish.slot()) : moving.policy().freeUntilAt(wish.slot());
+        }
 
         boolean offersWaitlist() {
             boolean wasTaken = form.refusal() != null && form.refusal().code() == Code.SLOT_TAKEN;
@@ -55,7 +78,7 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
         Resource resource = pages.useCases().resources().get(ResourcePages.id(ctx));
         Wish wish = new Wish(
                 resource.id(), form.page().member().map(Member::id).orElse(null),
-                Slot.of(start, Duration.ofMinutes(minutes)), form.typed("note"), form.key(), true);
+                resource.rules().slotAt(start, minutes), form.typed("note"), form.key(), true);
         Booked moving = Booked.moving(pages, form, ctx);
         Optional<Booking> held = form.page().member()
                 .flatMap(member -> moving == null
@@ -64,7 +87,7 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
         boolean willBeShown = form.fields().isEmpty() || form.refusal() != null;
         Slot needed = resource.rules().withBreak(wish.slot());
         boolean full = willBeShown && !pages.useCases().resources().occupancy(resource.id(), needed).fits(wish.slot());
-        return new Choice(form, resource, wish, moving, held, full);
+        return new Choice(form, resource, wish, moving, held, full, BookingPages.summariesOf(pages));
     }
 
     /** The buttons for other times are part of a form. */

@@ -10,7 +10,7 @@ import java.util.Set;
 /** How people see the state of a booking or mail: a colour and an icon, and words that the catalogue has. */
 enum Look {
     CONFIRMED("ok", "ok"), PAST("off", "clock"), WAITING("wait", "clock"), UNPROVED("wait", "mail"),
-    OFFERED("wait", "clock"),
+    OFFERED("wait", "clock"), CLOSED("bad", "alert"),
     FAILED("bad", "x"), CANCELLED("off", "x"),
 
     SENT("ok", "ok"), ON_ITS_WAY("off", "mail"), LATER("off", "clock"), REFUSED("bad", "alert"), NOT_SENT("off", "x");

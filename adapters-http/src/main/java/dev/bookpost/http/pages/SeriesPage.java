@@ -3,6 +3,7 @@ package dev.bookpost.http.pages;
 import dev.bookpost.application.booking.Seats;
 import dev.bookpost.application.series.SeriesConflicts;
 import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingWindow;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
@@ -43,9 +44,9 @@ record SeriesPage(Pages pages, Limits limits) {
         Member actor = pages.member(page);
         Form query = new Form(page, ctx.queryParamMap(), null);
         Resource resource = pages.useCases().resources().get(ResourcePages.id(ctx));
-        Slot slot = Slot.of(
+        Slot slot = resource.rules().slotAt(
                 ctx.queryParamAsClass("start", Instant.class).get(),
-                query.minutes(resource.rules().shortestLength()));
+                (int) query.minutes(resource.rules().shortestLength()).toMinutes());
         Member member = query.has("member") ? pages.useCases().accounts().get(actor, query.id("member")) : actor;
         return new View(Form.of(query.has("member") ? page.ofStudio() : page, ctx), resource, slot, member, List.of());
     }
@@ -59,8 +60,9 @@ record SeriesPage(Pages pages, Limits limits) {
         var first = new Seats.SeatRequest(actor, memberId, view.resource().id(), view.slot(), window);
         try {
             limits.countBooking(ctx, actor, pages.useCases().approvals().waitsForAddress(actor));
-            pages.useCases().series().book(first, form.count("weeks"), form.has("skip"));
-            pages.go(ctx, memberId.equals(actor.id()) ? "/bookings" : "/studio/members/" + memberId + "?done=saved");
+            Booking date = pages.useCases().series().book(first, form.count("weeks"), form.has("skip")).bookings().getFirst();
+            String done = date.state().holdUntil() == null ? "?done=series" : "?done=seriesRequested";
+            pages.go(ctx, (memberId.equals(actor.id()) ? "/bookings" : "/studio/members/" + memberId) + done);
         } catch (SeriesConflicts refused) {
             pages.render(ctx.status(409), "series.jte", view.refused(form, refused.conflicts()));
         } catch (Refusal refusal) {

@@ -10,6 +10,7 @@ import dev.bookpost.domain.booking.Attendance;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingDetails;
 import dev.bookpost.domain.booking.BookingRepository;
+import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.booking.BookingState.Actor;
 import dev.bookpost.domain.booking.BookingState.Failure;
@@ -167,6 +168,15 @@ public record JooqBookingRepository(DSLContext db) implements BookingRepository 
     @Override
     public int countLive(Filter filter) {
         return db.fetchCount(BOOKING, IS_LIVE.and(matches(filter)));
+    }
+
+    @Override
+    public Map<Slot, Integer> countLiveByTime(Filter filter) {
+        return db.select(BOOKING.STARTS_AT, BOOKING.ENDS_AT, DSL.count())
+                .from(BOOKING)
+                .where(IS_LIVE, matches(filter))
+                .groupBy(BOOKING.STARTS_AT, BOOKING.ENDS_AT)
+                .fetchMap(row -> new Slot(row.value1(), row.value2()), row -> row.value3());
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.bookpost.domain.notice.SubscriptionRepository;
 import dev.bookpost.domain.pass.PassRepository;
 import dev.bookpost.domain.report.ReportRepository;
 import dev.bookpost.domain.studio.StudioRepositories;
+import dev.bookpost.domain.studio.internal.TermsRepository;
 import dev.bookpost.domain.timetable.SubstitutionRepository;
 import dev.bookpost.domain.waitlist.WaitlistRepository;
 import dev.bookpost.persistence.member.JooqDirectoryRepository;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** The studio repositories in PostgreSQL. */
 @NullMarked
-record JooqStudioRepositories(DSLContext db) implements StudioRepositories {
+record JooqStudioRepositories(DSLContext db) implements StudioRepositories, TermsRepository.Provider {
 
     @Override
     public DirectoryRepository directory() {
@@ -49,5 +50,10 @@ record JooqStudioRepositories(DSLContext db) implements StudioRepositories {
     @Override
     public WaitlistRepository waitlists() {
         return new JooqWaitlistRepository(db);
+    }
+
+    @Override
+    public TermsRepository terms() {
+        return new JooqTermsRepository(db);
     }
 }

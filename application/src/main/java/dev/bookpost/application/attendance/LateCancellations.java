@@ -3,6 +3,7 @@ package dev.bookpost.application.attendance;
 import dev.bookpost.application.booking.BookingEvent;
 import dev.bookpost.application.booking.BookingListener;
 import dev.bookpost.application.booking.BookingLocks;
+import dev.bookpost.application.booking.internal.BookingFacts;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingDetails;
 import dev.bookpost.domain.booking.BookingState;
@@ -16,8 +17,9 @@ public record LateCancellations() implements BookingListener {
         Booking booking = event.booking();
         boolean late = event instanceof BookingEvent.StatusChanged changed
                 && booking.state().cancelledBy() == BookingState.Actor.MEMBER
-                && locks.resource(booking.resourceId())
-                        .isLateToChange(changed.before(), booking.state().fixedAt());
+                && new BookingFacts(locks.tx())
+                        .policy(changed.before(), locks.resource(booking.resourceId()))
+                        .isLate(booking.state().fixedAt());
         return late ? booking.details().asCancelledLate() : booking.details();
     }
 }

@@ -1,5 +1,7 @@
 package dev.bookpost.application.booking;
 
+import dev.bookpost.application.booking.internal.BookingEmails;
+import dev.bookpost.application.booking.internal.BookingFacts;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
@@ -108,8 +110,12 @@ public record Approvals(
                         .filter(last -> last.state() == MailState.DEAD || last.reason() == Reason.SUPPRESSED
                                 || last.bounced())
                         .isPresent())
-                .forEach(booking -> tx.outbox().add(
-                        BookingMails.about(booking, null, tx.resources().get(booking.resourceId()), member, null)));
+                .forEach(booking -> {
+                    Resource resource = tx.resources().get(booking.resourceId());
+                    new BookingEmails(tx).sendUpdate(
+                            BookingMails.about(booking, null, resource, member, null),
+                            new BookingFacts(tx).policy(booking, resource), false);
+                });
     }
 
     /** To be called when a member's address is confirmed: the time that was held waits for it no longer. */
@@ -119,6 +125,7 @@ public record Approvals(
             Instant now = clock.instant();
             tx.bookings().lockAhead(member, now).stream()
                     .filter(booking -> booking.state().status() == Status.PENDING && !booking.details().offered())
+                    .filter(booking -> booking.details().seriesId() == null) // a series never waits for an address
                     .forEach(booking -> {
                         Resource resource = locks.resource(booking.resourceId());
                         lifecycle.changeStatus(locks, booking, stateFor(resource, booking.slot(), now));
@@ -154,7 +161,10 @@ public record Approvals(
                     || !booking.state().holdUntil().isAfter(clock.instant())) {
                 throw new Refusal(Code.WRONG_STATE);
             }
-            return lifecycle.changeStatus(locks, booking, wanted);
+            if (wanted.isLive() && locks.resource(booking.resourceId()).rules().isClosed(booking.slot())) {
+                throw new Refusal(Code.OUTSIDE_HOURS);
+            }
+            return lifecycle.decide(locks, booking, wanted);
         });
     }
 

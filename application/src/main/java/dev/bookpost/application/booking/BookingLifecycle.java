@@ -1,5 +1,7 @@
 package dev.bookpost.application.booking;
 
+import dev.bookpost.application.booking.internal.BookingFacts;
+import dev.bookpost.application.booking.internal.SeriesEmails;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
@@ -12,6 +14,8 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.UnitAssignment;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.studio.internal.BookingTerms;
+import dev.bookpost.domain.studio.internal.TermsRepository;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -204,6 +208,28 @@ public final class BookingLifecycle {
                         : new BookingEvent.StatusChanged(booking, changed, true));
     }
 
+    /** Ends a request, and with it the other dates of its series. Overdue dates only go with one that is overdue. */
+    Booking decide(BookingLocks locks, Booking booking, BookingState outcome) {
+        Instant now = outcome.fixedAt();
+        Resource resource = locks.resource(booking.resourceId());
+        List<Booking> dates = new BookingFacts(locks.tx()).requestOf(booking, resource, now).stream()
+                .filter(date -> date.isOverdue(now) == booking.isOverdue(now))
+                .toList();
+        if (dates.size() == 1 || locks.isErased(booking.memberId())) {
+            return changeStatus(locks, booking, outcome);
+        }
+        List<Booking> decided = dates.stream()
+                .map(date -> locks.seats().changeStatusQuietly(locks.lock(date), outcome))
+                .toList();
+        new SeriesEmails(locks.tx()).send(decided, resource, locks.member(booking.memberId()), false);
+        return locks.lock(booking);
+    }
+
+    /** Tells the listeners that all dates of a series that needs approval have been written. */
+    void seriesRequested(BookingLocks locks, List<Booking> dates) {
+        listeners.forEach(listener -> listener.onSeriesRequested(dates, locks));
+    }
+
     /** Closes the resources for a period and cancels their bookings in it. Returns how many were cancelled. */
     int cancelAndClose(
             Transaction tx, Set<UUID> resourceIds, Slot period, Function<Booking, BookingState> cancellation) {
@@ -220,10 +246,9 @@ public final class BookingLifecycle {
         for (UUID id : resourceIds) {
             listeners.forEach(listener -> listener.beforeClosing(id, period, locks));
         }
-        List<Booking> live = affected.stream()
-                .map(locks::lock)
-                .filter(booking -> booking.isAhead(clock.instant()))
-                .toList();
+        List<Booking> locked = affected.stream().map(locks::lock).toList();
+        List<Booking> live = locked.stream().filter(booking -> booking.isAhead(clock.instant())).toList();
+        new ClosureRefunds(this).excuse(locks, locked.stream().filter(booking -> !booking.state().isLive()).toList());
         live.forEach(booking -> changeStatus(locks, booking, cancellation.apply(booking)));
         return live.size();
     }
@@ -235,9 +260,13 @@ public final class BookingLifecycle {
 
     private void expire(BookingLocks locks, List<Booking> candidates) {
         Instant now = clock.instant();
-        for (Booking booking : candidates.stream().map(locks::lock).toList()) {
+        for (Booking candidate : candidates) {
+            Booking booking = locks.lock(candidate);
             if (booking.isOverdue(now)) {
-                changeStatus(locks, booking, BookingState.failed(BookingState.Failure.HOLD_EXPIRED, null, now));
+                if (booking.details().offered()) {
+                    TermsRepository.of(locks.tx()).mark(booking.id(), BookingTerms.Mark.OFFER_EXPIRED);
+                }
+                decide(locks, booking, BookingState.failed(BookingState.Failure.HOLD_EXPIRED, null, now));
             }
         }
     }

@@ -2,6 +2,7 @@ package dev.bookpost.application.booking;
 
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingDetails;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
@@ -35,4 +36,7 @@ public interface BookingListener {
     default void beforeErasing(UUID memberId, BookingLocks locks) {}
     /** Is called when something other than a booking may have freed seats, such as a higher capacity. */
     default void onAvailabilityChanged(BookingLocks locks) {}
+
+    /** Is called once for a series that needs approval, after each of its dates has had its own event. */
+    default void onSeriesRequested(List<Booking> dates, BookingLocks locks) {}
 }

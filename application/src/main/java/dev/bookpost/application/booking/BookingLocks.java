@@ -2,12 +2,16 @@ package dev.bookpost.application.booking;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.bookpost.application.booking.internal.BookingFacts;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.studio.internal.BookingTerms;
+import dev.bookpost.domain.studio.internal.ChangePolicy;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -26,6 +30,7 @@ public final class BookingLocks {
     private final BookingLifecycle lifecycle;
     private final Map<UUID, Resource> resources = new HashMap<>();
     private final Map<UUID, Optional<Member>> members = new HashMap<>();
+    private final Set<UUID> summarized = new HashSet<>();
 
     BookingLocks(Transaction tx, BookingLifecycle lifecycle) {
         this.lifecycle = lifecycle;
@@ -94,5 +99,22 @@ public final class BookingLocks {
     void save(Resource resource) {
         tx.resources().save(resource);
         resources.put(resource.id(), resource);
+    }
+
+    void summarizeMove(UUID bookingId) {
+        summarized.add(bookingId);
+    }
+
+    /** Whether the caller reports this booking's move in a summary, so that listeners must send no email about it. */
+    public boolean isMoveSummarized(UUID bookingId) {
+        return summarized.contains(bookingId);
+    }
+
+    /** A new booking has its resource's terms, which saves it a query. */
+    ChangePolicy policyAfter(BookingEvent event) {
+        Booking booking = event.booking();
+        return event instanceof BookingEvent.Created
+                ? new ChangePolicy(booking, resource(booking.resourceId()), BookingTerms.NONE)
+                : new BookingFacts(tx).policy(booking, resource(booking.resourceId()));
     }
 }

@@ -1,5 +1,6 @@
 package dev.bookpost.application.booking;
 
+import dev.bookpost.application.booking.internal.BookingEmails;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingMails;
@@ -10,7 +11,9 @@ import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.NewMail;
 import java.time.Clock;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
@@ -31,40 +34,54 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
             case BookingEvent.Created created -> {
                 if (created.notifyMember()) {
                     announce(locks, created, null);
-                } else if (isPending(created.booking())
-                        && !created.booking().details().offered()) {
-                    requestApproval(locks, created.booking());
+                } else if (needsOwnDecision(created.booking())) {
+                    requestApproval(locks, List.of(created.booking()));
                 }
             }
-            case BookingEvent.Moved moved -> {
-                withdrawApprovalRequest(locks.tx(), moved.before());
-                // A pending request was never added to a calendar, so there is no old time to replace.
-                announce(
-                        locks,
-                        moved,
-                        isPending(moved.before()) ? null : moved.before().slot());
-            }
-            case BookingEvent.StatusChanged changed -> {
-                withdrawApprovalRequest(locks.tx(), changed.before());
-                Booking booking = changed.booking();
-                if (!changed.notifyMember()) {
-                    return;
-                }
-                if (isPending(changed.before()) && booking.state().status() == BookingState.Status.CANCELLED) {
-                    Resource resource = locks.resource(booking.resourceId());
-                    Member member = locks.member(booking.memberId());
-                    if (member.hasEmail()) {
-                        locks.tx().outbox().add(BookingMails.requestCancelled(booking, resource, member));
-                    }
-                } else {
-                    announce(locks, changed, null);
-                }
-            }
+            case BookingEvent.Moved moved -> moved(moved, locks);
+            case BookingEvent.StatusChanged changed -> statusChanged(changed, locks);
             case BookingEvent.Erased erased ->
                 locks.tx()
                         .outbox()
                         .withdraw(BookingMails.TO_APPROVE, erased.booking().id());
         }
+    }
+
+    private static boolean needsOwnDecision(Booking booking) {
+        return isPending(booking) && !booking.details().offered() && booking.details().seriesId() == null;
+    }
+
+    @Override
+    public void onSeriesRequested(List<Booking> dates, BookingLocks locks) {
+        requestApproval(locks, dates);
+    }
+
+    private void moved(BookingEvent.Moved moved, BookingLocks locks) {
+        if (!locks.isMoveSummarized(moved.booking().id())) {
+            withdrawApprovalRequest(locks.tx(), moved.before());
+            // A pending request was never added to a calendar, so there is no old time to replace.
+            announce(locks, moved, isPending(moved.before()) ? null : moved.before().slot());
+        }
+    }
+
+    private void statusChanged(BookingEvent.StatusChanged changed, BookingLocks locks) {
+        withdrawApprovalRequest(locks.tx(), changed.before());
+        Booking booking = changed.booking();
+        if (!changed.notifyMember()) {
+            return;
+        }
+        if (isPending(changed.before()) && booking.state().status() == BookingState.Status.CANCELLED) {
+            Member member = locks.member(booking.memberId());
+            if (member.hasEmail()) {
+                send(BookingMails.requestCancelled(booking, locks.resource(booking.resourceId()), member), changed, locks);
+            }
+        } else {
+            announce(locks, changed, null);
+        }
+    }
+
+    private static void send(NewMail email, BookingEvent event, BookingLocks locks) {
+        new BookingEmails(locks.tx()).sendUpdate(email, locks.policyAfter(event), event instanceof BookingEvent.Moved);
     }
 
     private void announce(BookingLocks locks, BookingEvent event, @Nullable Slot movedFrom) {
@@ -79,15 +96,16 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
                 : null;
         if (member.hasEmail()) {
             boolean fromWaitlist = event instanceof BookingEvent.Created created && created.fromWaitlist();
-            tx.outbox().add(BookingMails.about(booking, movedFrom, resource, member, confirmation, fromWaitlist));
+            send(BookingMails.about(booking, movedFrom, resource, member, confirmation, fromWaitlist), event, locks);
         }
         if (isPending(booking) && !needsAddress) {
-            requestApproval(locks, booking);
+            requestApproval(locks, List.of(booking));
         }
     }
 
-    private void requestApproval(BookingLocks locks, Booking booking) {
+    private void requestApproval(BookingLocks locks, List<Booking> dates) {
         if (operators != null) {
+            Booking booking = dates.getFirst();
             Transaction tx = locks.tx();
             Resource resource = locks.resource(booking.resourceId());
             Member member = locks.member(booking.memberId());
@@ -95,7 +113,7 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
                     .find(operators)
                     .map(account -> account.member().locale())
                     .orElseGet(() -> studioLanguage(tx, resource.studio()));
-            tx.outbox().add(BookingMails.toApprove(booking, resource, member, operators, locale));
+            new BookingEmails(tx).requestApproval(dates, resource, member, operators, locale);
         }
     }
 

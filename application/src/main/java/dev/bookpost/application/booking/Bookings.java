@@ -2,6 +2,8 @@ package dev.bookpost.application.booking;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.bookpost.application.booking.internal.BookingFacts;
+import dev.bookpost.application.booking.internal.Cancellation;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.Refusal;
@@ -20,6 +22,11 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.pass.Pass;
+import dev.bookpost.domain.studio.StudioRepositories;
+import dev.bookpost.domain.studio.internal.BookingTerms;
+import dev.bookpost.domain.studio.internal.ChangePolicy;
+import dev.bookpost.domain.studio.internal.TermsRepository;
 import dev.bookpost.domain.text.Typed;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -53,17 +60,26 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
 
     /** Books a time. Operators can override the notice period and horizon. */
     public Booking book(Member actor, Wish wish, BookingWindow window) {
+        return book(actor, wish, window, false);
+    }
+
+    /** Books at the front desk. If the member lacks a pass for it, a single visit is issued with the booking. */
+    public Booking bookWithSingleVisit(Member actor, Wish wish) {
+        return book(actor, wish, BookingWindow.OVERRIDDEN, true);
+    }
+
+    private Booking book(Member actor, Wish wish, BookingWindow window, boolean singleVisit) {
         checkOverride(actor, window);
         Access.toBook(actor, wish.memberId());
         String note = clean(wish.note(), LONGEST_NOTE, "note");
         UUID id = idOf(actor, wish);
         return lifecycle().queue().book(
                 new BookingQueue.Request(wish.resourceId(), wish.slot(), actor.role(), window),
-                () -> book(actor, wish, window, id, note),
+                () -> book(actor, wish, window, id, note, singleVisit),
                 () -> wish.requestKey() != null && transactions.call(tx -> tx.bookings().find(id)).isPresent());
     }
 
-    private Booking book(Member actor, Wish wish, BookingWindow window, UUID id, String note) {
+    private Booking book(Member actor, Wish wish, BookingWindow window, UUID id, String note, boolean singleVisit) {
         return takeTime(wish.slot(), tx -> {
             // Request keys belong to the actor, whose lock makes requests with the same key take turns.
             UUID keyOwner = wish.requestKey() == null ? wish.memberId() : actor.id();
@@ -83,6 +99,12 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
             BookingState state = approvals.stateOfNew(tx, resource, wish.slot(), member, actor);
             Booking booking =
                     new Booking(id, resource.id(), unit, member.id(), note, wish.slot(), state, request, 0, now);
+            if (singleVisit && lifecycle().objectionTo(tx, member.id(), resource, wish.slot())
+                    .equals(Optional.of(Code.PASS_REQUIRED))) {
+                // Unrestricted, so that it is still usable if the booking is moved or the studio cancels it.
+                StudioRepositories.of(tx).passes()
+                        .add(new Pass(UUID.randomUUID(), member.id(), 1, 1, null, null, List.of(), false));
+            }
             return lifecycle().apply(locks, new BookingEvent.Created(booking, wish.confirm()));
         });
     }
@@ -157,15 +179,21 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
 
     /** @param seen the revision that the booking must still have, or null for any */
     public Booking cancel(Member actor, UUID id, String reason, Integer seen) {
-        return cancel(actor, id, reason, seen, false);
+        return cancel(actor, id, reason, seen, false, false);
     }
 
     /** Cancels because the member asked for it, for example by phone, so the cancellation deadline applies. */
     public Booking cancelForMember(Member actor, UUID id, String reason, Integer seen) {
-        return cancel(actor, id, reason, seen, true);
+        return cancel(actor, id, reason, seen, true, false);
     }
 
-    private Booking cancel(Member actor, UUID id, String reason, Integer seen, boolean memberAsked) {
+    /** Cancels because the member asked for it, and excuses the cancellation if it is late. */
+    public Booking cancelForMemberExcused(Member actor, UUID id, String reason) {
+        Access.toRunDesk(actor);
+        return cancel(actor, id, reason, null, true, true);
+    }
+
+    private Booking cancel(Member actor, UUID id, String reason, Integer seen, boolean memberAsked, boolean excuse) {
         Access.toBook(actor, actor.id());
         String cleanReason = cleanReason(reason);
         return transactions.call(tx -> {
@@ -176,15 +204,11 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
                 return booking;
             }
             refuseUnlessAhead(actor, booking);
-            return lifecycle().changeStatus(locks, booking, memberAsked
-                    ? BookingState.cancelled(Actor.MEMBER, cleanReason, clock.instant())
-                    : cancellation(actor, booking, cleanReason));
+            Cancellation cancellation =
+                    Cancellation.by(tx, actor, booking, memberAsked, excuse, cleanReason, clock.instant());
+            return lifecycle().changeStatus(
+                    locks, cancellation.prepare(booking, locks.resource(booking.resourceId())), cancellation.state());
         });
-    }
-
-    private BookingState cancellation(Member actor, Booking booking, String reason) {
-        Actor by = booking.memberId().equals(actor.id()) ? Actor.MEMBER : Actor.OPERATOR;
-        return BookingState.cancelled(by, reason, clock.instant());
     }
 
     /**
@@ -234,6 +258,9 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
             if (booking.details().offered()) {
                 throw Refusal.because(Code.WRONG_STATE, "fault.offer.move");
             }
+            if (!actor.role().runsDesk()) {
+                ChangePolicy.refuseIfAttended(booking);
+            }
             if (booking.isRunning(clock.instant()) && slot.start().equals(booking.slot().start())) {
                 resource.rules().objectionToNewEnd(booking.slot(), slot.end(), clock.instant()).ifPresent(code -> {
                     throw new Refusal(code);
@@ -244,11 +271,20 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
             Member member = locks.member(booking.memberId());
             int unit = unitFor(locks, resource, slot, id);
             Booking moved = booking.movedTo(unit, slot, approvals.stateOfMoved(booking, resource, slot, member, actor));
-            if (!actor.role().runsDesk() && resource.isLateToChange(booking, clock.instant())) {
-                moved = moved.withDetails(moved.details().asMovedLate());
-            }
-            return lifecycle().apply(locks, new BookingEvent.Moved(booking, moved));
+            return lifecycle().apply(locks, new BookingEvent.Moved(booking, recordMover(locks, actor, booking, moved)));
         });
+    }
+
+    private Booking recordMover(BookingLocks locks, Member actor, Booking before, Booking moved) {
+        TermsRepository terms = TermsRepository.of(locks.tx());
+        if (!actor.id().equals(before.memberId())) {
+            terms.mark(before.id(), BookingTerms.Mark.MOVED_BY_STUDIO);
+            return moved;
+        }
+        ChangePolicy policy = new BookingFacts(locks.tx()).policy(before, locks.resource(before.resourceId()));
+        boolean late = !actor.role().runsDesk() && policy.isLate(clock.instant());
+        terms.unmark(before.id(), BookingTerms.Mark.MOVED_BY_STUDIO);
+        return moved.withDetails(late ? moved.details().asMovedLate() : moved.details().withoutLateMove());
     }
 
     /** Members see their own bookings only. */

@@ -1,5 +1,7 @@
 package dev.bookpost.application.booking;
 
+import dev.bookpost.application.booking.internal.BookingEmails;
+import dev.bookpost.application.booking.internal.BookingFacts;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Booking;
@@ -11,6 +13,8 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.member.Token.Purpose;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.NewMail;
+import dev.bookpost.domain.studio.internal.ChangePolicy;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +34,8 @@ public record Reminders(Clock clock) implements BookingListener {
         if (booking.state().status() == Status.CONFIRMED) {
             Resource resource = locks.resource(booking.resourceId());
             Member member = locks.member(booking.memberId());
-            if (isWanted(resource, member) && isDueLater(booking, resource)) {
-                enqueue(locks.tx(), booking, resource, member);
+            if (isWanted(booking, resource, member) && isDueLater(booking, resource)) {
+                enqueue(locks.tx(), locks.policyAfter(event), member);
             }
         }
     }
@@ -43,7 +47,12 @@ public record Reminders(Clock clock) implements BookingListener {
      * @param memberId null: of all members
      */
     public void remindAgain(Transaction tx, UUID resourceId, UUID memberId) {
-        Set<Booking> bookings = tx.bookings().withMembers(upcoming(resourceId, memberId)).keySet();
+        remindAgain(tx, upcoming(resourceId, memberId));
+    }
+
+    /** Rewrites the reminders of the matching bookings in this transaction. */
+    public void remindAgain(Transaction tx, Filter filter) {
+        Set<Booking> bookings = tx.bookings().withMembers(filter).keySet();
         Map<UUID, Member> members = bookings.stream()
                 .map(Booking::memberId)
                 .distinct()
@@ -55,14 +64,9 @@ public record Reminders(Clock clock) implements BookingListener {
                 .forEach(booking -> refresh(tx, booking.id(), members.get(booking.memberId())));
     }
 
-    /**
-     * Leaves the rewriting to {@link #refreshQueued}, because an edit can affect thousands of reminders.
-     *
-     * @param resourceId null for all resources
-     */
-    void refreshLater(Transaction tx, UUID resourceId) {
-        tx.bookings().reminderRefreshQueue().ifPresentOrElse(
-                queue -> queue.add(upcoming(resourceId, null)), () -> remindAgain(tx, resourceId, null));
+    /** Leaves the rewriting to {@link #refreshQueued}, because an edit can affect thousands of reminders. */
+    void refreshLater(Transaction tx, Filter filter) {
+        tx.bookings().reminderRefreshQueue().ifPresentOrElse(queue -> queue.add(filter), () -> remindAgain(tx, filter));
     }
 
     /** Rewrites out-of-date reminders, each in its own transaction. Call it regularly, from any number of processes. */
@@ -83,13 +87,13 @@ public record Reminders(Clock clock) implements BookingListener {
     private void refresh(Transaction tx, UUID bookingId, Member lockedMember) {
         Booking booking = tx.bookings().lock(bookingId).orElseThrow();
         Resource resource = tx.resources().get(booking.resourceId());
-        if (booking.state().status() != Status.CONFIRMED || !isWanted(resource, lockedMember)) {
+        if (booking.state().status() != Status.CONFIRMED || !isWanted(booking, resource, lockedMember)) {
             tx.outbox().withdraw(BookingMails.REMINDER, bookingId);
             return;
         }
         boolean wasWaiting = tx.outbox().withdrawWaiting(BookingMails.REMINDER, bookingId) > 0;
         if (wasWaiting || isDueLater(booking, resource) && !wasReminded(tx, bookingId)) {
-            enqueue(tx, booking, resource, lockedMember);
+            enqueue(tx, new BookingFacts(tx).policy(booking, resource), lockedMember);
         }
     }
 
@@ -100,20 +104,22 @@ public record Reminders(Clock clock) implements BookingListener {
                 .anyMatch(mail -> mail.state() == MailState.SENT || mail.finishedAt() == null);
     }
 
-    private static boolean isWanted(Resource resource, Member member) {
-        return member.hasEmail() && member.reminders() && !resource.reminderLead().isZero();
+    private static boolean isWanted(Booking booking, Resource resource, Member member) {
+        return member.hasEmail() && member.reminders() && !resource.reminderLead().isZero()
+                && !resource.rules().isClosed(booking.slot());
     }
 
     private boolean isDueLater(Booking booking, Resource resource) {
         return booking.slot().start().minus(resource.reminderLead()).isAfter(clock.instant());
     }
 
-    private void enqueue(Transaction tx, Booking booking, Resource resource, Member member) {
+    private void enqueue(Transaction tx, ChangePolicy policy, Member member) {
         Token unsubscribe = tx.members().issue(member, Purpose.UNSUBSCRIBE, null, clock.instant());
-        tx.outbox().add(BookingMails.reminder(booking, resource, member, unsubscribe));
+        NewMail reminder = BookingMails.reminder(policy.booking(), policy.resource(), member, unsubscribe);
+        new BookingEmails(tx).sendReminder(reminder, policy);
     }
 
-    private Filter upcoming(UUID resourceId, UUID memberId) {
+    Filter upcoming(UUID resourceId, UUID memberId) {
         return new Filter(Status.CONFIRMED, resourceId, memberId, clock.instant(), null);
     }
 }

@@ -3,6 +3,7 @@ package dev.bookpost.application.booking;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.booking.StudioForm.ClosureForm;
+import dev.bookpost.application.booking.internal.ClosedTimes;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.member.Profile;
 import dev.bookpost.domain.Faults;
@@ -11,6 +12,7 @@ import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
+import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.booking.Closure;
 import dev.bookpost.domain.booking.Occupancy;
 import dev.bookpost.domain.booking.Occupancy.FreeSlot;
@@ -19,6 +21,7 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.studio.internal.TermsRepository;
 import dev.bookpost.domain.text.Typed;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -69,7 +72,11 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
                 adoptFirstZone(tx, present.zone(), studio.zone());
             }
             if (!told(studio).equals(told(present))) {
-                refreshReminders(tx, null);
+                refreshReminders(tx, reminders.upcoming(null, null));
+            }
+            if (!studio.closures().equals(present.closures())) {
+                tx.resources().all()
+                        .forEach(resource -> closuresChanged(tx, resource, present.closures(), studio.closures()));
             }
             return studio;
         });
@@ -84,12 +91,35 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
                 .forEach(operator -> tx.members().save(inChosenZone.applyTo(operator)));
     }
 
-    /** @param resourceId null for all resources */
-    private void refreshReminders(Transaction tx, UUID resourceId) {
+    private void refreshReminders(Transaction tx, Filter filter) {
         if (lifecycle.hasScheduledJobs()) {
-            reminders.refreshLater(tx, resourceId);
+            reminders.refreshLater(tx, filter);
         } else {
-            reminders.remindAgain(tx, resourceId, null);
+            reminders.remindAgain(tx, filter);
+        }
+    }
+
+    /** Withdraws or restores the reminders of the times that were closed or reopened, and returns lost visits. */
+    private void closuresChanged(Transaction tx, Resource resource, List<Closure> before, List<Closure> after) {
+        List<Closure> changed = Stream.concat(before.stream(), after.stream())
+                .filter(closure -> before.contains(closure) != after.contains(closure))
+                .toList();
+        ClosedTimes.spanning(changed, resource.rules().zone(), clock.instant()).ifPresent(period -> {
+            new ClosureRefunds(lifecycle).during(tx, resource, period);
+            refreshReminders(
+                    tx, new Filter(BookingState.Status.CONFIRMED, resource.id(), null, period.start(), period.end()));
+        });
+    }
+
+    /** Returns the visits of closed bookings that have started without being cancelled. Call it every minute. */
+    public void returnClosedVisits() {
+        Instant now = clock.instant();
+        Slot reach = new Slot(now.minus(TimeRules.LONGEST), now.plus(TimeRules.LONGEST));
+        for (Resource resource : transactions.call(tx -> tx.resources().all())) {
+            if (resource.rules().isClosed(reach)) {
+                transactions.run(tx ->
+                        new ClosureRefunds(lifecycle).during(tx, resource, Slot.of(now, Duration.ofSeconds(1))));
+            }
         }
     }
 
@@ -155,7 +185,7 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
     /** What reminders say about a resource, and when. */
     private static List<Object> told(Resource resource) {
         return List.of(resource.name(), resource.location(), resource.rules().zone(), resource.freeCancelHours(),
-                resource.reminderLead());
+                resource.reminderLead(), resource.requirements().teacher());
     }
 
     /** @param requestKey the same key and names give the same resource again */
@@ -194,9 +224,16 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
             Resource changed = change.apply(ResourceForm.of(present))
                     .toResource(id, present.studio(), clock.instant());
             locks.save(changed);
+            if (changed.freeCancelHours() > present.freeCancelHours()) {
+                TermsRepository.of(tx).keepDeadline(id, present.freeCancelHours(), clock.instant());
+            }
+            if (changed.archived() && !present.archived()) {
+                TermsRepository.of(tx).recordArchived(id, clock.instant());
+            }
+            closuresChanged(tx, changed, present.ownRules().closures(), changed.ownRules().closures());
             lifecycle.availabilityChanged(locks);
             if (!told(changed).equals(told(present))) {
-                refreshReminders(tx, id);
+                refreshReminders(tx, reminders.upcoming(id, null));
             }
             return changed;
         });

@@ -9,8 +9,13 @@ import dev.bookpost.domain.booking.Occupancy;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.studio.internal.BookingTerms;
+import dev.bookpost.domain.studio.internal.TermsRepository;
+import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 
@@ -101,5 +106,32 @@ public final class Seats {
     /** Changes the status of a locked booking when the caller sends a summary instead. */
     public Booking changeStatusQuietly(Booking booking, BookingState next) {
         return lifecycle.apply(locks, new BookingEvent.StatusChanged(booking, booking.with(next), false));
+    }
+
+    /** Asks staff to decide on the pending dates of a series, after they have all been taken. */
+    public void requestApproval(List<Booking> dates) {
+        lifecycle.seriesRequested(locks, dates);
+    }
+
+    /**
+     * Moves a locked booking as the studio, unless the new time is full or the member has another booking then. The
+     * caller checks the schedule and emails the member.
+     */
+    public Optional<Booking> moveQuietly(Booking booking, Slot slot) {
+        Instant now = lifecycle.now();
+        boolean busy = locks.tx().bookings().findAhead(booking.memberId(), now).stream()
+                .anyMatch(other -> !other.id().equals(booking.id()) && other.slot().overlaps(slot));
+        OptionalInt unit = busy ? OptionalInt.empty() : lifecycle.findUnit(locks, booking.resourceId(), slot, booking.id());
+        if (unit.isEmpty()) {
+            return Optional.empty();
+        }
+        Instant holdUntil = booking.state().holdUntil();
+        BookingState state = holdUntil == null
+                ? BookingState.confirmed(now)
+                : BookingState.pending(Collections.min(List.of(holdUntil, slot.start())), now);
+        TermsRepository.of(locks.tx()).mark(booking.id(), BookingTerms.Mark.MOVED_BY_STUDIO);
+        locks.summarizeMove(booking.id());
+        return Optional.of(
+                lifecycle.apply(locks, new BookingEvent.Moved(booking, booking.movedTo(unit.getAsInt(), slot, state))));
     }
 }

@@ -4,8 +4,8 @@ import dev.bookpost.application.booking.BookingEvent;
 import dev.bookpost.application.booking.BookingListener;
 import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.BookingNotifications;
+import dev.bookpost.application.booking.internal.BookingEmails;
 import dev.bookpost.domain.booking.Booking;
-import dev.bookpost.domain.booking.BookingMails;
 import dev.bookpost.domain.booking.BookingState.Status;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.member.Member;
@@ -28,12 +28,20 @@ public record StaffNotifications(BookingNotifications standard) implements Booki
             }
         } else if (booking.state().status() == Status.CONFIRMED && !continuesSeries(booking, locks)) {
             send(NotificationTopic.BOOKINGS, Notice.STAFF_BOOKING, booking, locks);
-        } else if (booking.details().cancelledLate()) {
+        } else if (booking.details().cancelledLate() && !booking.details().waived()) {
             send(NotificationTopic.LATE_CANCELLATIONS, Notice.STAFF_LATE_CANCELLATION, booking, locks);
         }
-        if (booking.state().status() == Status.PENDING && !booking.details().offered()) {
-            requestApproval(booking, locks);
+        boolean coveredElsewhere = event instanceof BookingEvent.Created
+                ? booking.details().seriesId() != null
+                : locks.isMoveSummarized(booking.id());
+        if (booking.state().status() == Status.PENDING && !booking.details().offered() && !coveredElsewhere) {
+            requestApproval(List.of(booking), locks);
         }
+    }
+
+    @Override
+    public void onSeriesRequested(List<Booking> dates, BookingLocks locks) {
+        requestApproval(dates, locks);
     }
     /** Staff hear about a series once, with its first date. */
     private static boolean continuesSeries(Booking booking, BookingLocks locks) {
@@ -54,7 +62,8 @@ public record StaffNotifications(BookingNotifications standard) implements Booki
         }
     }
 
-    private void requestApproval(Booking booking, BookingLocks locks) {
+    private void requestApproval(List<Booking> dates, BookingLocks locks) {
+        Booking booking = dates.getFirst();
         Member member = locks.member(booking.memberId());
         if (standard.waitsForAddress(member)) {
             return;
@@ -62,9 +71,7 @@ public record StaffNotifications(BookingNotifications standard) implements Booki
         Resource resource = locks.resource(booking.resourceId());
         for (Member staff : subscribers(NotificationTopic.APPROVAL_REQUESTS, locks)) {
             if (!staff.email().equals(standard.operators())) {
-                locks.tx()
-                        .outbox()
-                        .add(BookingMails.toApprove(booking, resource, member, staff.email(), staff.locale()));
+                new BookingEmails(locks.tx()).requestApproval(dates, resource, member, staff.email(), staff.locale());
             }
         }
     }

@@ -3,6 +3,7 @@ package dev.bookpost.application.pass;
 import dev.bookpost.application.booking.BookingEvent;
 import dev.bookpost.application.booking.BookingListener;
 import dev.bookpost.application.booking.BookingLocks;
+import dev.bookpost.application.booking.internal.BookingFacts;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.Transaction;
@@ -12,6 +13,8 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.pass.Pass;
 import dev.bookpost.domain.studio.StudioRepositories;
+import dev.bookpost.domain.studio.internal.BookingTerms;
+import dev.bookpost.domain.studio.internal.TermsRepository;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -27,7 +30,7 @@ public record PassCharges() implements BookingListener {
         boolean newTime = event instanceof BookingEvent.Created
                 || (event instanceof BookingEvent.Moved moved
                         && !moved.before().slot().start().equals(booking.slot().start()));
-        if (!newTime) {
+        if (!newTime || (event instanceof BookingEvent.Moved moved && keepsCharge(moved, locks))) {
             return details;
         }
         Resource resource = locks.resource(booking.resourceId());
@@ -41,10 +44,19 @@ public record PassCharges() implements BookingListener {
                 .orElseThrow(() -> new Refusal(Code.PASS_REQUIRED));
     }
 
+    /** A booking that needed no pass never needs one, and one that the studio moves stays on its pass. */
+    private static boolean keepsCharge(BookingEvent.Moved moved, BookingLocks locks) {
+        Booking booking = moved.booking();
+        return moved.before().details().passId() == null
+                || (booking.details().passId() != null
+                        && locks.resource(booking.resourceId()).requirements().pass()
+                        && TermsRepository.of(locks.tx()).find(booking.id()).has(BookingTerms.Mark.MOVED_BY_STUDIO));
+    }
+
     @Override
     public Optional<Code> objectionTo(Transaction tx, UUID memberId, Resource resource, Slot slot) {
         boolean missing = resource.requirements().pass()
-                && covering(tx, memberId, resource, slot).noneMatch(pass -> pass.remaining() > 0);
+                && new BookingFacts(tx).usablePass(memberId, resource, slot).isEmpty();
         return missing ? Optional.of(Code.PASS_REQUIRED) : Optional.empty();
     }
 

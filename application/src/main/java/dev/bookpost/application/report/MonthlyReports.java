@@ -7,6 +7,7 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.report.ReportRepository.Totals;
 import dev.bookpost.domain.studio.StudioRepositories;
+import dev.bookpost.domain.studio.internal.TermsRepository;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.NullMarked;
@@ -37,14 +39,19 @@ public record MonthlyReports(Transactions transactions) {
         List<LocalDate> days = month.atDay(1).datesUntil(next).toList();
         return transactions.call(tx -> {
             ZoneId zone = tx.resources().studio().zone();
-            List<Totals> all = StudioRepositories.of(tx).reports().startingIn(Slot.ofDays(month.atDay(1), next, zone));
+            Slot period = Slot.ofDays(month.atDay(1), next, zone);
+            List<Totals> all = StudioRepositories.of(tx).reports().startingIn(period);
+            Map<UUID, Instant> archiveDates = TermsRepository.of(tx).archiveDates();
             List<ResourceFigures> resources = new ArrayList<>();
             long offeredInAll = 0;
             for (Resource resource : tx.resources().all()) {
                 List<Totals> own = all.stream()
                         .filter(row -> row.resourceId().equals(resource.id()))
                         .toList();
-                long offered = Math.max(offeredMinutes(resource, days), sum(own, Totals::minutes));
+                boolean wasOffered = !resource.archived()
+                        || !own.isEmpty()
+                        || archiveDates.getOrDefault(resource.id(), Instant.MIN).isAfter(period.start());
+                long offered = wasOffered ? Math.max(offeredMinutes(resource, days), sum(own, Totals::minutes)) : 0;
                 offeredInAll += offered;
                 if (offered > 0 || !own.isEmpty()) {
                     resources.add(
@@ -67,7 +74,7 @@ public record MonthlyReports(Transactions transactions) {
     /** Start times can overlap, so this counts only those that can be booked one after another. */
     private static long offeredMinutes(Resource resource, List<LocalDate> days) {
         List<Slot> slots = days.stream()
-                .flatMap(day -> resource.scheduledOn(day).stream())
+                .flatMap(day -> resource.rules().scheduledOn(day).stream())
                 .sorted(Comparator.comparing(Slot::start))
                 .toList();
         long minutes = 0;

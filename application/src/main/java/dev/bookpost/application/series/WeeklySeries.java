@@ -1,12 +1,13 @@
 package dev.bookpost.application.series;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.bookpost.application.booking.Approvals;
 import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.booking.Seats;
 import dev.bookpost.application.booking.Seats.SeatRequest;
+import dev.bookpost.application.booking.internal.BookingFacts;
+import dev.bookpost.application.booking.internal.Cancellation;
+import dev.bookpost.application.booking.internal.SeriesEmails;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.series.SeriesConflicts.Conflict;
 import dev.bookpost.application.waitlist.WaitlistPriority;
@@ -19,14 +20,19 @@ import dev.bookpost.domain.booking.BookingDetails;
 import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.booking.BookingState.Status;
 import dev.bookpost.domain.booking.BookingWindow;
+import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.notice.Notice;
+import dev.bookpost.domain.studio.internal.BookingTerms;
+import dev.bookpost.domain.studio.internal.TermsRepository;
 import java.time.Clock;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -53,8 +59,11 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
                     || (!skipConflicts && !series.skipped().isEmpty())) {
                 throw new SeriesConflicts(series.skipped());
             }
-            boolean confirmed = series.bookings().getFirst().state().status() == Status.CONFIRMED;
-            summarize(confirmed ? Notice.SERIES_BOOKED : Notice.SERIES_REQUESTED, series.bookings(), "", locks);
+            new SeriesEmails(tx)
+                    .send(series.bookings(), locks.resource(first.resourceId()), locks.member(first.memberId()), false);
+            if (series.bookings().getFirst().state().status() == Status.PENDING) {
+                locks.seats().requestApproval(series.bookings());
+            }
             return series;
         });
     }
@@ -74,14 +83,13 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
         UUID id = UUID.randomUUID();
         Member member = locks.member(first.memberId());
         Seats seats = locks.seats();
-        ZonedDateTime firstStart = first.slot()
-                .start()
-                .atZone(locks.resource(first.resourceId()).rules().zone());
+        TimeRules rules = locks.resource(first.resourceId()).rules();
+        ZonedDateTime firstStart = first.slot().start().atZone(rules.zone());
         List<Booking> booked = new ArrayList<>();
         List<Conflict> conflicts = new ArrayList<>();
         for (int week = 0; week < weeks; week++) {
             ZonedDateTime start = firstStart.plusWeeks(week);
-            Slot slot = Slot.of(start.toInstant(), first.slot().length());
+            Slot slot = rules.repeatAt(start.toInstant(), first.slot());
             SeatRequest request = new SeatRequest(first.actor(), member.id(), first.resourceId(), slot, first.window());
             boolean skippedByClockChange = !start.toLocalTime().equals(firstStart.toLocalTime());
             Optional<Code> objection =
@@ -100,29 +108,38 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
      * cancels, or asked staff to.
      */
     public List<Booking> cancelFrom(Member actor, UUID bookingId, @Nullable String typedReason, boolean memberAsked) {
+        return cancelFrom(actor, bookingId, typedReason, memberAsked, false);
+    }
+
+    /** Like {@link #cancelFrom} at the member's request, but excuses the dates that are late. */
+    public List<Booking> cancelFromExcused(Member actor, UUID bookingId, @Nullable String typedReason) {
+        Access.toRunDesk(actor);
+        return cancelFrom(actor, bookingId, typedReason, true, true);
+    }
+
+    private List<Booking> cancelFrom(
+            Member actor, UUID bookingId, @Nullable String typedReason, boolean memberAsked, boolean excused) {
         Access.toBook(actor, actor.id());
         String reason = Bookings.cleanReason(typedReason);
         return transactions.call(tx -> {
             Booking found = Bookings.visible(tx, actor, bookingId);
             BookingLocks locks = approvals.lifecycle().lockFor(tx, List.of(found));
-            var by = memberAsked || actor.id().equals(found.memberId())
-                    ? BookingState.Actor.MEMBER
-                    : BookingState.Actor.OPERATOR;
-            BookingState state = BookingState.cancelled(by, reason, clock.instant());
+            Resource resource = locks.resource(found.resourceId());
+            Cancellation cancellation = Cancellation.by(tx, actor, found, memberAsked, excused, reason, clock.instant());
+            List<Booking> dates = datesFrom(locks, locks.lock(found));
+            // Only a date's own email removes its own calendar invitation.
+            Set<UUID> separate = TermsRepository.of(tx)
+                    .marked(dates.stream().map(Booking::id).toList(), BookingTerms.Mark.EMAILED_SEPARATELY);
             List<Booking> cancelled = new ArrayList<>();
-            for (Booking date : datesFrom(locks, locks.lock(found))) {
-                // A date that was moved or approved had its own calendar invitation, which only its own email removes.
+            for (Booking date : dates) {
+                Booking prepared = cancellation.prepare(date, resource);
                 cancelled.add(
-                        date.revision() > 0
-                                ? locks.seats().changeStatus(date, state)
-                                : locks.seats().changeStatusQuietly(date, state));
+                        separate.contains(date.id())
+                                ? locks.seats().changeStatus(prepared, cancellation.state())
+                                : locks.seats().changeStatusQuietly(prepared, cancellation.state()));
             }
             if (!cancelled.isEmpty()) {
-                summarize(
-                        Notice.SERIES_CANCELLED,
-                        cancelled,
-                        by == BookingState.Actor.OPERATOR && reason != null ? reason : "",
-                        locks);
+                new SeriesEmails(tx).send(cancelled, resource, locks.member(found.memberId()), cancellation.byDesk());
             }
             return cancelled;
         });
@@ -140,18 +157,20 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
                 .toList();
     }
 
-    private static void summarize(String kind, List<Booking> dates, String reason, BookingLocks locks) {
-        Booking first = dates.getFirst();
-        List<Slot> slots = dates.stream().map(Booking::slot).toList();
-        // Sharing a group keeps a cancellation from overtaking the confirmation.
-        String group = requireNonNull(first.details().seriesId()).toString();
-        new Notice.Draft(
-                        kind,
-                        first.id(),
-                        locks.resource(first.resourceId()),
-                        slots,
-                        "/bookings",
-                        first.state().fixedAt())
-                .send(locks.tx().outbox(), locks.member(first.memberId()), reason, group);
+    /** Keeps one date for each decision that staff have to make: the first in the list. */
+    public List<Bookings.Visit> onePerRequest(List<Bookings.Visit> pending) {
+        return transactions.call(tx -> {
+            Set<UUID> covered = new HashSet<>();
+            List<Bookings.Visit> requests = new ArrayList<>();
+            for (Bookings.Visit visit : pending) {
+                if (!covered.contains(visit.booking().id())) {
+                    requests.add(visit);
+                    new BookingFacts(tx)
+                            .requestOf(visit.booking(), visit.resource(), clock.instant())
+                            .forEach(date -> covered.add(date.id()));
+                }
+            }
+            return requests;
+        });
     }
 }

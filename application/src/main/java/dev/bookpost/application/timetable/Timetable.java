@@ -3,7 +3,9 @@ package dev.bookpost.application.timetable;
 import dev.bookpost.application.booking.BookingLifecycle;
 import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.Bookings.Visit;
+import dev.bookpost.application.booking.Reminders;
 import dev.bookpost.application.member.Access;
+import dev.bookpost.application.timetable.internal.OffSchedule;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
@@ -11,6 +13,7 @@ import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
+import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.booking.BookingWindow;
 import dev.bookpost.domain.booking.Occupancy;
 import dev.bookpost.domain.booking.Overlaps;
@@ -31,17 +34,16 @@ import java.time.LocalDate;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** The week across all classes, and who teaches each one. */
 @NullMarked
 public record Timetable(Transactions transactions, BookingLifecycle lifecycle, Clock clock) {
+    private static final int MAX_OFF_SCHEDULE = 500;
     /** One date of a class. It clashes if its teacher or room is also needed elsewhere. */
     public record Lesson(
             Resource resource, Slot slot, String teacher, int booked, int waiting, boolean bookable, boolean clashes) {
@@ -117,20 +119,10 @@ public record Timetable(Transactions transactions, BookingLifecycle lifecycle, C
             return List.copyOf(names);
         });
     }
-    /** Returns the upcoming bookings that no longer fit a resource's opening hours, start times or lengths. */
+    /** Returns the first 500 upcoming bookings that no longer fit a resource's opening hours, start times or lengths. */
     public List<Visit> offSchedule(Member reader, Resource resource) {
         Access.toRead(reader);
-        Instant now = clock.instant();
-        TimeRules rules = resource.ownRules().withOnlyClosures(List.of()); // closures list their own bookings
-        Map<Booking, Member> upcoming =
-                transactions.call(tx -> tx.bookings().withMembers(new Filter(null, resource.id(), null, now, null)));
-        return upcoming.entrySet().stream()
-                .map(entry -> new Visit(entry.getKey(), resource, entry.getValue()))
-                .filter(visit ->
-                        visit.booking().isAhead(now) && !visit.booking().isRunning(now))
-                .filter(visit -> rules.objectionTo(visit.booking().slot(), now, BookingWindow.OVERRIDDEN)
-                        .isPresent())
-                .toList();
+        return transactions.call(tx -> OffSchedule.visits(tx, resource, clock.instant()).limit(MAX_OFF_SCHEDULE).toList());
     }
     /** A time that still has bookings although it is closed or no longer in the opening hours. */
     public record OffScheduleTime(Resource resource, Slot slot, int bookings) {}
@@ -139,25 +131,15 @@ public record Timetable(Transactions transactions, BookingLifecycle lifecycle, C
     public List<OffScheduleTime> offScheduleTimes(Member reader, Slot period) {
         Access.toRead(reader);
         Instant now = clock.instant();
-        return transactions.call(tx -> {
-            Map<UUID, Map<Slot, List<Booking>>> upcoming = tx
-                    .bookings()
-                    .withMembers(new Filter(null, null, null, period.start(), period.end()))
-                    .keySet()
-                    .stream()
-                    .filter(booking -> booking.isAhead(now) && !booking.isRunning(now))
-                    .collect(Collectors.groupingBy(Booking::resourceId, Collectors.groupingBy(Booking::slot)));
-            return tx.resources().all().stream()
-                    .flatMap(resource -> upcoming.getOrDefault(resource.id(), Map.of()).entrySet().stream()
-                            .map(time -> new OffScheduleTime(
-                                    resource, time.getKey(), time.getValue().size())))
-                    .filter(time -> time.resource()
-                            .rules()
-                            .objectionTo(time.slot(), now, BookingWindow.OVERRIDDEN)
-                            .isPresent())
-                    .sorted(Comparator.comparing(time -> time.slot().start()))
-                    .toList();
-        });
+        return transactions.call(tx -> tx.resources().all().stream()
+                .flatMap(resource -> tx.bookings()
+                        .countLiveByTime(new Filter(null, resource.id(), null, period.start(), period.end()))
+                        .entrySet().stream()
+                        .map(time -> new OffScheduleTime(resource, time.getKey(), time.getValue())))
+                .filter(time -> time.slot().start().isAfter(now))
+                .filter(time -> time.resource().rules().objectionTo(time.slot(), now, BookingWindow.OVERRIDDEN).isPresent())
+                .sorted(Comparator.comparing(time -> time.slot().start()))
+                .toList());
     }
 
     /** Sets the teacher of one date and emails the booked members. A blank name restores the regular teacher. */
@@ -190,6 +172,8 @@ public record Timetable(Transactions transactions, BookingLifecycle lifecycle, C
             for (Booking booking : lockResourceAndList(tx, resourceId, slot)) {
                 TeacherChangeEmails.send(locks, booking, teacher);
             }
+            new Reminders(clock).remindAgain(
+                    tx, new Filter(BookingState.Status.CONFIRMED, resourceId, null, slot.start(), slot.end()));
             lifecycle.availabilityChanged(locks);
         });
     }

@@ -88,7 +88,7 @@ public record WaitlistPromotion(Clock clock) implements BookingListener {
             Seat seat = new Seat(entry.resourceId(), entry.slot());
             if (!entry.slot().start().isAfter(clock.instant()) || locks.isErased(entry.memberId())) {
                 waitlist(locks).remove(entry.id());
-            } else if (isCalledOff(locks.resource(entry.resourceId()), entry.slot(), clock.instant())) {
+            } else if (isCalledOff(locks.tx(), locks.resource(entry.resourceId()), entry.slot(), clock.instant())) {
                 end(entry, locks);
             } else if (!full.contains(seat) && locks.seats().isFree(entry.resourceId(), entry.slot())) {
                 promoteIfEligible(entry, locks);
@@ -98,11 +98,19 @@ public record WaitlistPromotion(Clock clock) implements BookingListener {
         }
     }
 
-    static boolean isCalledOff(Resource resource, Slot slot, Instant now) {
+    static boolean isCalledOff(Transaction tx, Resource resource, Slot slot, Instant now) {
         return resource.archived()
-                || resource.rules()
-                        .objectionTo(slot, now, BookingWindow.OVERRIDDEN)
-                        .isPresent();
+                || (resource.rules().objectionTo(slot, now, BookingWindow.OVERRIDDEN).isPresent()
+                        && !awaitsMove(tx, resource, slot));
+    }
+
+    /** After a class's time has changed, its waitlist stays as long as there are bookings that it could move with. */
+    private static boolean awaitsMove(Transaction tx, Resource resource, Slot slot) {
+        Filter overlapping = new Filter(null, resource.id(), null, slot.start(), slot.end());
+        return resource.isClass()
+                && !resource.rules().isClosed(slot)
+                && tx.bookings().withMembers(overlapping).keySet().stream()
+                        .anyMatch(booking -> booking.state().isLive() && booking.slot().equals(slot));
     }
 
     /** Staff who are waiting follow the same rules as members. */

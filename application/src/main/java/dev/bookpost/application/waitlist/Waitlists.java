@@ -100,6 +100,9 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
             if (!booking.state().isLive() || booking.isOverdue(clock.instant())) {
                 throw new Refusal(Code.WRONG_STATE);
             }
+            if (locks.resource(booking.resourceId()).rules().isClosed(booking.slot())) {
+                throw new Refusal(Code.OUTSIDE_HOURS);
+            }
             return locks.seats()
                     .changeStatus(booking, locks.seats().initialState(actor, booking.resourceId(), booking.slot()));
         });
@@ -146,7 +149,7 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
         Instant now = clock.instant();
         return slots.stream()
                 .anyMatch(slot -> !slot.start().isAfter(now)
-                        || WaitlistPromotion.isCalledOff(resource, slot, now)
+                        || WaitlistPromotion.isCalledOff(tx, resource, slot, now)
                         || hasSeats(tx, resource, slot));
     }
 

@@ -50,6 +50,10 @@ public record BookingDetails(
         return new BookingDetails(seriesId, passId, offered, attendance, true, cancelledLate, waived);
     }
 
+    public BookingDetails withoutLateMove() {
+        return new BookingDetails(seriesId, passId, offered, attendance, false, cancelledLate, waived);
+    }
+
     public BookingDetails asCancelledLate() {
         return new BookingDetails(seriesId, passId, offered, attendance, movedLate, true, waived);
     }

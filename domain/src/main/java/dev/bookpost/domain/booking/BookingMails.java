@@ -149,12 +149,6 @@ public final class BookingMails {
         if (fromWaitlist) {
             words = words.withRemark(texts.get("waitlist.promoted"));
         }
-        if (booking.details().cancelledLate()) {
-            words = words.withRemark(texts.get("mail.cancelled.late"));
-            if (booking.details().passId() != null) {
-                words = words.withRemark(texts.get("cancel.charged"));
-            }
-        }
         if (state.cancelledBy() == Actor.MEMBER) {
             state = BookingState.cancelled(Actor.MEMBER, null, state.fixedAt()); // a stranger may have typed the reason
         }

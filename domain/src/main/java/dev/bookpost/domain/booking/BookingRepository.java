@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 public interface BookingRepository {
 
@@ -96,5 +97,12 @@ public interface BookingRepository {
     /** Returns when teachers and rooms are in use during a period. */
     default SharedSchedule sharedSchedule(Slot period) {
         return SharedSchedule.EMPTY;
+    }
+
+    /** Counts the live bookings that match, for each time that has any. */
+    default Map<Slot, Integer> countLiveByTime(Filter filter) {
+        return withMembers(filter).keySet().stream()
+                .filter(booking -> booking.state().isLive())
+                .collect(Collectors.toMap(Booking::slot, booking -> 1, Integer::sum));
     }
 }

@@ -31,6 +31,16 @@ public record CalendarEntry(
                 .collect(Collectors.joining(", "));
     }
 
+    /** Names the studio, because a member's calendar has entries from many places. */
+    public static String title(String resource, String studio) {
+        return resource + " · " + studio;
+    }
+
+    /** Writes several entries to one file that the member opens. */
+    public static String file(List<CalendarEntry> entries) {
+        return calendar(List.of(), entries.stream().flatMap(entry -> entry.event(entry.status(), List.of())));
+    }
+
     /** For a file that the member opens. */
     public String text() {
         return write(status(), List.of(), List.of());
@@ -49,9 +59,14 @@ public record CalendarEntry(
 
     /** Writes a calendar to subscribe to. Its events have the same UIDs as those in emails. */
     public static String feed(String name, List<CalendarEntry> entries) {
-        return calendar(
+        return feedLines(name, entries.stream()).collect(Collectors.joining());
+    }
+
+    /** Like {@link #feed}, but produces one line at a time, with its line break, for a calendar of any size. */
+    public static Stream<String> feedLines(String name, Stream<CalendarEntry> entries) {
+        return lines(
                 List.of("X-WR-CALNAME:" + escape(name), "REFRESH-INTERVAL;VALUE=DURATION:PT1H"),
-                entries.stream().flatMap(entry -> entry.event(entry.status(), List.of())));
+                entries.flatMap(entry -> entry.event(entry.status(), List.of())));
     }
 
     private String status() {
@@ -78,12 +93,15 @@ public record CalendarEntry(
     }
 
     private static String calendar(List<String> properties, Stream<String> events) {
+        return lines(properties, events).collect(Collectors.joining());
+    }
+
+    private static Stream<String> lines(List<String> properties, Stream<String> events) {
         Stream<String> start = Stream.of("BEGIN:VCALENDAR", "VERSION:2.0", "PRODID:-//Bookpost//EN");
         return Stream.of(start, properties.stream(), events, Stream.of("END:VCALENDAR"))
                 .flatMap(lines -> lines)
                 .filter(line -> !line.isEmpty())
-                .map(line -> fold(line) + "\r\n")
-                .collect(Collectors.joining());
+                .map(line -> fold(line) + "\r\n");
     }
 
     private static String escape(String text) {

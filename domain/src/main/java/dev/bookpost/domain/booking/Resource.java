@@ -68,6 +68,13 @@ public record Resource(
                 reminderLead, archived, maxPerMember, rules, requirements);
     }
 
+    /** The same resource with the cancellation deadline of an earlier booking. */
+    public Resource withFreeCancelHours(int hours) {
+        return new Resource(
+                id, studio, name, section, description, location, capacity, hours, approval, holdTime,
+                reminderLead, archived, maxPerMember, ownRules, requirements);
+    }
+
     public Instant freeCancelUntil(Slot slot) {
         return slot.start().minus(Duration.ofHours(freeCancelHours));
     }
@@ -77,7 +84,7 @@ public record Resource(
         return booking.details().movedLate() ? booking.createdAt() : freeCancelUntil(booking.slot());
     }
 
-    /** Whether it counts as late if the member cancels or moves this booking now. */
+    /** Whether cancelling or moving this booking now is late by this deadline, regardless of the booking's terms. */
     public boolean isLateToChange(Booking booking, Instant now) {
         boolean confirmed = booking.state().status() == BookingState.Status.CONFIRMED;
         return booking.details().movedLate() || confirmed && now.isAfter(freeCancelUntil(booking.slot()));
@@ -90,8 +97,6 @@ public record Resource(
 
     /** Returns the times of the shortest length on a day, whether or not they can still be booked. */
     public List<Slot> scheduledOn(LocalDate day) {
-        TimeRules rules = rules().withoutWindow();
-        Instant midnight = day.atStartOfDay(rules.zone()).toInstant();
-        return archived ? List.of() : rules.slotsOn(day, rules.shortestLength(), midnight);
+        return archived ? List.of() : rules().scheduledOn(day);
     }
 }

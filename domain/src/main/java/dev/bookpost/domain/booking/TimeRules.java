@@ -24,6 +24,7 @@ public record TimeRules(
 
     public static final Duration LONGEST = Duration.ofDays(31);
     private static final int OFFERED_EVERY_MINUTES = 30;
+    private static final int MINUTES_PER_DAY = 24 * 60;
     private static final int USUAL_LENGTH = 60;
     private static final int MAX_HORIZON_DAYS = 10_000;
 
@@ -35,8 +36,8 @@ public record TimeRules(
         if (slot.start().isAfter(latest(now))) {
             return Optional.of(Code.TOO_FAR_AHEAD);
         }
-        if (slot.length().compareTo(LONGEST) > 0) { // before the hours are walked through
-            return Optional.of(Code.OFF_GRID);
+        if (slot.length().compareTo(LONGEST) > 0 && !slot.equals(slotAt(slot.start(), (int) LONGEST.toMinutes()))) {
+            return Optional.of(Code.OFF_GRID); // before the hours are walked through
         }
         if (!isOpen(slot)) {
             return Optional.of(Code.OUTSIDE_HOURS);
@@ -68,7 +69,44 @@ public record TimeRules(
     }
 
     private boolean isOpen(Slot slot) {
-        return hours.cover(slot, zone) && closures.stream().noneMatch(closure -> closure.concerns(slot, zone));
+        return hours.cover(slot, zone) && !isClosed(slot);
+    }
+
+    /** Whether a closure overlaps the slot. */
+    public boolean isClosed(Slot slot) {
+        return closures.stream().anyMatch(closure -> closure.concerns(slot, zone));
+    }
+
+    /** Whether the slot fits the hours, start times and lengths, regardless of closures and the booking window. */
+    public boolean isScheduled(Slot slot) {
+        return withOnlyClosures(List.of()).withoutWindow().objectionTo(slot, slot.start()).isEmpty();
+    }
+
+    /** Returns the times of the shortest length on a day, whether or not they can still be booked. */
+    public List<Slot> scheduledOn(LocalDate day) {
+        return withoutWindow().slotsOn(day, shortestLength(), day.atStartOfDay(zone).toInstant());
+    }
+
+    /** A length of whole days ends at the local time at which it starts, also when the clocks change. */
+    public Slot slotAt(Instant start, int minutes) {
+        return minutes % MINUTES_PER_DAY == 0
+                ? new Slot(start, start.atZone(zone).plusDays(minutes / MINUTES_PER_DAY).toInstant())
+                : Slot.of(start, Duration.ofMinutes(minutes));
+    }
+
+    /** Returns a slot as long as another one, in whole local days if the other is. */
+    public Slot repeatAt(Instant start, Slot other) {
+        int minutes = minutesOf(other);
+        return minutes > 0 && slotAt(other.start(), minutes).equals(other)
+                ? slotAt(start, minutes)
+                : Slot.of(start, other.length());
+    }
+
+    /** Returns the length that {@link #slotAt} takes to produce this slot. */
+    public int minutesOf(Slot slot) {
+        int minutes = (int) Math.min(slot.length().toMinutes(), 2 * LONGEST.toMinutes());
+        int wholeDays = (minutes + MINUTES_PER_DAY / 2) / MINUTES_PER_DAY * MINUTES_PER_DAY;
+        return wholeDays > 0 && slotAt(slot.start(), wholeDays).equals(slot) ? wholeDays : minutes;
     }
 
     /** Explains a day on which no time of this length is free. */
@@ -106,7 +144,7 @@ public record TimeRules(
                         opening.start(), start -> start.isBefore(opening.end()), start -> start.plus(step)))
                 .filter(start -> LocalDate.ofInstant(start, zone).equals(day))
                 .distinct() // openings can overlap
-                .map(start -> Slot.of(start, Duration.ofMinutes(minutes)))
+                .map(start -> slotAt(start, minutes))
                 .filter(slot -> objectionTo(slot, now).isEmpty())
                 .toList();
     }
@@ -160,7 +198,8 @@ public record TimeRules(
 
     private boolean hasKnownLength(Slot slot) {
         boolean wholeMinutes = slot.length().toSecondsPart() == 0;
-        return wholeMinutes && (lengths.isEmpty() || lengths.contains((int) slot.length().toMinutes()));
+        return wholeMinutes && (lengths.isEmpty() || lengths.contains((int) slot.length().toMinutes())
+                || lengths.contains(minutesOf(slot)));
     }
 
     private boolean isOnGrid(Instant start) {
@@ -168,6 +207,9 @@ public record TimeRules(
             return true;
         }
         Instant opening = hours.at(start, zone).orElseThrow().start();
+        if (everyMinutes >= MINUTES_PER_DAY) { // a day of 25 hours has no second start
+            return start.equals(opening);
+        }
         return Duration.between(opening, start).toNanos() % Duration.ofMinutes(everyMinutes).toNanos() == 0;
     }
 }

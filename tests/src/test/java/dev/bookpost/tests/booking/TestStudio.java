@@ -89,12 +89,15 @@ public final class TestStudio implements AutoCloseable {
     }
 
     public TestStudio(String name) {
+        this(name, Clock.fixed(NOW, ZoneOffset.UTC));
+    }
+
+    public TestStudio(String name, Clock clock) {
         pool = TestDatabase.pool(TestDatabase.create(name));
         pool.setMinimumIdle(1);
         db = DSL.using(pool, SQLDialect.POSTGRES);
         db.execute("update studio set time_zone = 'UTC'");
         transactions = new Database(pool).transactions(() -> {});
-        Clock clock = Clock.fixed(NOW, ZoneOffset.UTC);
         Passwords passwords = new PlainPasswords();
         Reminders reminders = new Reminders(clock);
         EmailAddress desk = new EmailAddress("desk@studio.example");

@@ -53,13 +53,13 @@ class SeriesTest extends StudioFixture {
     }
 
     @Test
-    void each_date_needs_approval_where_the_resource_does() {
+    void a_series_needs_approval_where_the_resource_does() {
         series(STUDIO.resource("'approval': 'manual'"), 40, "'weeks': 2").expect(201);
         assertThat(emails(regular)).containsExactly("series-requested");
+        assertThat(bookings(regular, "status")).containsExactly("PENDING", "PENDING");
         assertThat(bookings(regular, "id"))
-                .hasSize(2)
-                .allSatisfy(id -> assertThat(values(OWNER, "/api/bookings/" + id + "/mails", "kind"))
-                        .contains("booking-to-approve"));
+                .flatMap(id -> values(OWNER, "/api/bookings/" + id + "/mails", "kind"))
+                .containsOnlyOnce("booking-to-approve");
     }
 
     @Test

@@ -65,4 +65,22 @@ abstract class StudioFixture {
         return "/studio/bookings?resource=%s&from=%s&to=%s"
                 .formatted(resource, TestStudio.at(hour), TestStudio.at(hour + 1));
     }
+
+    static void edit(UUID resource, String fields) {
+        OWNER.send("PATCH", "/api/resources/" + resource, "{" + fields + "}").expect(200);
+    }
+
+    static void mark(String booking, String attendance) {
+        OWNER.send("PUT", "/api/bookings/" + booking + "/attendance", "{'attendance': '" + attendance + "'}")
+                .expect(200);
+    }
+
+    /** Returns the plain text of the latest queued email of a kind. */
+    static String email(Person person, String kind) {
+        return QueuedEmails.of(STUDIO, person, kind).getLast().getPlainText();
+    }
+
+    static int reminders(Person person) {
+        return QueuedEmails.of(STUDIO, person, "booking-reminder").size();
+    }
 }

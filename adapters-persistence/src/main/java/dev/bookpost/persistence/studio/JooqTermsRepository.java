@@ -1,0 +1,96 @@
+package dev.bookpost.persistence.studio;
+
+import static dev.bookpost.persistence.generated.Tables.BOOKING;
+import static dev.bookpost.persistence.generated.Tables.BOOKING_TERMS;
+import static dev.bookpost.persistence.generated.Tables.RESOURCE_ARCHIVE;
+
+import dev.bookpost.domain.booking.BookingState.Status;
+import dev.bookpost.domain.studio.internal.BookingTerms;
+import dev.bookpost.domain.studio.internal.BookingTerms.Mark;
+import dev.bookpost.domain.studio.internal.TermsRepository;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.NullMarked;
+
+@NullMarked
+record JooqTermsRepository(DSLContext db) implements TermsRepository {
+
+    @Override
+    public BookingTerms find(UUID bookingId) {
+        return db.fetchOptional(BOOKING_TERMS, BOOKING_TERMS.BOOKING_ID.eq(bookingId))
+                .map(row -> new BookingTerms(
+                        row.getFreeCancelHours(),
+                        Stream.of(Mark.values()).filter(mark -> row.get(column(mark))).collect(Collectors.toSet())))
+                .orElse(BookingTerms.NONE);
+    }
+
+    @Override
+    public Set<UUID> marked(Collection<UUID> bookingIds, Mark mark) {
+        return db.select(BOOKING_TERMS.BOOKING_ID)
+                .from(BOOKING_TERMS)
+                .where(BOOKING_TERMS.BOOKING_ID.eq(DSL.any(bookingIds.toArray(UUID[]::new))))
+                .and(column(mark))
+                .fetchSet(BOOKING_TERMS.BOOKING_ID);
+    }
+
+    @Override
+    public void mark(UUID bookingId, Mark mark) {
+        db.insertInto(BOOKING_TERMS, BOOKING_TERMS.BOOKING_ID, column(mark))
+                .values(bookingId, true)
+                .onConflict(BOOKING_TERMS.BOOKING_ID)
+                .doUpdate()
+                .set(column(mark), true)
+                .execute();
+    }
+
+    @Override
+    public void unmark(UUID bookingId, Mark mark) {
+        db.update(BOOKING_TERMS).set(column(mark), false).where(BOOKING_TERMS.BOOKING_ID.eq(bookingId)).execute();
+    }
+
+    private static Field<Boolean> column(Mark mark) {
+        return switch (mark) {
+            case MOVED_BY_STUDIO -> BOOKING_TERMS.MOVED_BY_STUDIO;
+            case CANCELLED_BY_DESK -> BOOKING_TERMS.CANCELLED_BY_DESK;
+            case OFFER_EXPIRED -> BOOKING_TERMS.OFFER_EXPIRED;
+            case EMAILED_SEPARATELY -> BOOKING_TERMS.EMAILED_SEPARATELY;
+        };
+    }
+
+    /** PostgreSQL's {@code least} ignores null. */
+    @Override
+    public void keepDeadline(UUID resourceId, int freeCancelHours, Instant now) {
+        db.insertInto(BOOKING_TERMS, BOOKING_TERMS.BOOKING_ID, BOOKING_TERMS.FREE_CANCEL_HOURS)
+                .select(DSL.select(BOOKING.ID, DSL.val(freeCancelHours))
+                        .from(BOOKING)
+                        .where(BOOKING.RESOURCE_ID.eq(resourceId), BOOKING.ENDS_AT.gt(now))
+                        .and(BOOKING.STATUS.in(Status.PENDING.name(), Status.CONFIRMED.name())))
+                .onConflict(BOOKING_TERMS.BOOKING_ID)
+                .doUpdate()
+                .set(BOOKING_TERMS.FREE_CANCEL_HOURS, DSL.least(BOOKING_TERMS.FREE_CANCEL_HOURS, DSL.val(freeCancelHours)))
+                .execute();
+    }
+
+    @Override
+    public void recordArchived(UUID resourceId, Instant now) {
+        db.insertInto(RESOURCE_ARCHIVE, RESOURCE_ARCHIVE.RESOURCE_ID, RESOURCE_ARCHIVE.ARCHIVED_AT)
+                .values(resourceId, now)
+                .onConflict(RESOURCE_ARCHIVE.RESOURCE_ID)
+                .doUpdate()
+                .set(RESOURCE_ARCHIVE.ARCHIVED_AT, now)
+                .execute();
+    }
+
+    @Override
+    public Map<UUID, Instant> archiveDates() {
+        return db.selectFrom(RESOURCE_ARCHIVE).fetchMap(RESOURCE_ARCHIVE.RESOURCE_ID, RESOURCE_ARCHIVE.ARCHIVED_AT);
+    }
+}

@@ -1,0 +1,122 @@
+package dev.bookpost.application.booking.internal;
+
+import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingMails;
+import dev.bookpost.domain.booking.BookingMails.Contents;
+import dev.bookpost.domain.booking.MailWords;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.NewMail;
+import dev.bookpost.domain.studio.internal.BookingTerms;
+import dev.bookpost.domain.studio.internal.BookingTerms.Mark;
+import dev.bookpost.domain.studio.internal.ChangePolicy;
+import dev.bookpost.domain.studio.internal.TermsRepository;
+import dev.bookpost.domain.text.Texts;
+import dev.bookpost.domain.text.Times;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Queues the emails about one booking, completed with its own deadline, its teacher and its cost. These are added as
+ * text, so that the payload keeps the shape that earlier releases can send.
+ */
+@NullMarked
+public record BookingEmails(Transaction tx) {
+
+    /** Queues an email about the booking's new status or, if it was moved, its new time. */
+    public void sendUpdate(NewMail email, ChangePolicy policy, boolean moved) {
+        Booking booking = policy.booking();
+        Texts texts = new Texts(email.locale());
+        Remarks remarks = new Remarks(new BookingFacts(tx), texts);
+        List<String> sentences = new ArrayList<>();
+        if (moved) {
+            sentences.add(texts.get(whoMoved(policy)));
+        }
+        if (booking.state().isLive()) {
+            sentences.addAll(policy.resource().rules().isClosed(booking.slot())
+                    ? List.of(texts.get("booking.CLOSED"))
+                    : remarks.teachers(policy.resource(), List.of(booking.slot())));
+            if (booking.details().seriesId() != null) {
+                TermsRepository.of(tx).mark(booking.id(), Mark.EMAILED_SEPARATELY);
+            }
+        }
+        sentences.addAll(remarks.cost(List.of(booking)));
+        send(email, policy, wordsFor(email, policy.terms(), texts), sentences);
+    }
+
+    private static String whoMoved(ChangePolicy policy) {
+        if (policy.terms().has(Mark.MOVED_BY_STUDIO)) {
+            return "remark.moved.studio";
+        }
+        return policy.booking().details().movedLate() ? "remark.moved.late" : "remark.moved.member";
+    }
+
+    /** The studio's own text for these kinds assumes that the member acted, so two cases have a standard one. */
+    private static MailWords wordsFor(NewMail email, BookingTerms terms, Texts texts) {
+        Contents contents = (Contents) email.contents();
+        MailWords words = contents.words();
+        String hello = contents.memberName() == null ? texts.get("mail.hello.nameless") : texts.get("mail.hello", "{name}");
+        return Stream.of(Mark.CANCELLED_BY_DESK, Mark.OFFER_EXPIRED)
+                .filter(terms::has)
+                .map(mark -> new MailWords(words.subject(), texts.get("mail.text." + mark, hello), words.second()))
+                .findFirst()
+                .orElse(words);
+    }
+
+    /** A reminder has no balance, which would be out of date by the time it is sent. */
+    public void sendReminder(NewMail email, ChangePolicy policy) {
+        Remarks remarks = new Remarks(new BookingFacts(tx), new Texts(email.locale()));
+        List<String> teacher = remarks.teachers(policy.resource(), List.of(policy.booking().slot()));
+        send(email, policy, ((Contents) email.contents()).words(), teacher);
+    }
+
+    private void send(NewMail email, ChangePolicy policy, MailWords words, List<String> sentences) {
+        Contents contents = rewrite(
+                (Contents) email.contents(), withParagraph(words, String.join(" ", sentences)), policy.freeUntil());
+        tx.outbox().add(new NewMail(
+                email.kind(), email.reference(), email.group(), email.recipient(), email.locale(), contents,
+                email.dueAt(), email.expiresAt(), email.bulk()));
+    }
+
+    /**
+     * Asks staff to decide on a booking, or on all dates of a series. The email shows the first date but belongs to the
+     * last, so it is not withdrawn when only the first one is cancelled or expires.
+     */
+    public void requestApproval(List<Booking> dates, Resource resource, Member member, EmailAddress to, Locale locale) {
+        Booking last = dates.getLast();
+        Contents contents = (Contents) BookingMails.toApprove(dates.getFirst(), resource, member, to, locale).contents();
+        MailWords words = withParagraph(contents.words(), describeRequest(dates, resource, new Texts(locale)));
+        tx.outbox().add(new NewMail(
+                BookingMails.TO_APPROVE, last.id(), null, to, locale,
+                rewrite(contents, words, contents.freeCancelUntil()), null, last.state().holdUntil()));
+    }
+
+    /** Tells staff what one decision covers. Returns an empty string for a single date. */
+    public static String describeRequest(List<Booking> dates, Resource resource, Texts texts) {
+        Times times = new Times(texts, resource.rules().zone());
+        return dates.size() == 1
+                ? ""
+                : texts.get(
+                        "series.request", dates.size(), times.day(dates.getFirst().slot().start()),
+                        times.day(dates.getLast().slot().start()));
+    }
+
+    private static MailWords withParagraph(MailWords words, String paragraph) {
+        return paragraph.isEmpty()
+                ? words
+                : new MailWords(words.subject(), words.first() + "\n\n" + paragraph, words.second());
+    }
+
+    private static Contents rewrite(Contents old, MailWords words, Instant freeCancelUntil) {
+        return new Contents(
+                old.studio(), words, old.bookingId(), old.revision(), old.state(), old.memberName(), old.resource(),
+                old.location(), old.zone(), old.memberZone(), old.slot(), old.before(), freeCancelUntil, old.token(),
+                old.neverInCalendar());
+    }
+}

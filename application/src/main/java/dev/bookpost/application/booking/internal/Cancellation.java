@@ -1,0 +1,45 @@
+package dev.bookpost.application.booking.internal;
+
+import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingState;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.studio.internal.BookingTerms;
+import dev.bookpost.domain.studio.internal.ChangePolicy;
+import dev.bookpost.domain.studio.internal.TermsRepository;
+import java.time.Instant;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Who cancels bookings of one member, and on whose behalf.
+ *
+ * @param byDesk staff cancel at the member's request
+ * @param excused the member is not charged even if it is late
+ */
+@NullMarked
+public record Cancellation(Transaction tx, BookingState state, boolean byDesk, boolean excused) {
+
+    /** Staff cancel as the studio unless the member asked them to, or the booking is their own. */
+    public static Cancellation by(
+            Transaction tx, Member actor, Booking booking, boolean memberAsked, boolean excused, @Nullable String reason,
+            Instant now) {
+        boolean own = actor.id().equals(booking.memberId());
+        BookingState.Actor by = own || memberAsked ? BookingState.Actor.MEMBER : BookingState.Actor.OPERATOR;
+        return new Cancellation(tx, BookingState.cancelled(by, reason, now), memberAsked && !own, excused);
+    }
+
+    /** Checks that a locked booking may be cancelled, and returns it with the details to store. */
+    public Booking prepare(Booking booking, Resource resource) {
+        if (state.cancelledBy() == BookingState.Actor.MEMBER) {
+            ChangePolicy.refuseIfAttended(booking);
+        }
+        if (byDesk) {
+            TermsRepository.of(tx).mark(booking.id(), BookingTerms.Mark.CANCELLED_BY_DESK);
+        }
+        return excused && new BookingFacts(tx).policy(booking, resource).isLate(state.fixedAt())
+                ? booking.withDetails(booking.details().asWaived())
+                : booking;
+    }
+}

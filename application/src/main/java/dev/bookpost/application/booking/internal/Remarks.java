@@ -1,0 +1,78 @@
+package dev.bookpost.application.booking.internal;
+
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingState.Status;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.pass.Pass;
+import dev.bookpost.domain.text.Texts;
+import dev.bookpost.domain.text.Times;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
+
+/** Writes the sentences that tell a member who teaches and what a booking costs, for pages and emails. */
+@NullMarked
+public record Remarks(BookingFacts facts, Texts texts) {
+
+    /** Names the teacher of one date, or for several dates the regular teacher and each substitute. */
+    public List<String> teachers(Resource resource, List<Slot> slots) {
+        Times times = new Times(texts, resource.rules().zone());
+        String regular = resource.requirements().teacher();
+        if (regular.isEmpty()) {
+            return List.of();
+        }
+        if (slots.size() == 1) {
+            return List.of(texts.get("remark.teacher", facts.teacher(resource, slots.getFirst())));
+        }
+        List<String> sentences = new ArrayList<>(List.of(texts.get("remark.teacher", regular)));
+        for (Slot slot : slots) {
+            String teacher = facts.teacher(resource, slot);
+            if (!teacher.equals(regular)) {
+                sentences.add(texts.get("remark.substitute", teacher, times.day(slot.start())));
+            }
+        }
+        return sentences;
+    }
+
+    /** Says what bookings of one member with the same status cost, and what is left on their passes. */
+    public List<String> cost(List<Booking> bookings) {
+        List<String> sentences = new ArrayList<>();
+        long late = count(bookings, Remarks::isCharged);
+        if (late > 0) {
+            sentences.add(bookings.size() == 1 ? texts.get("mail.cancelled.late") : texts.get("remark.late", late));
+        }
+        List<Booking> onPass = bookings.stream().filter(booking -> booking.details().passId() != null).toList();
+        long lost = count(onPass, Remarks::isCharged);
+        long used = count(onPass, booking -> booking.state().isLive() && !booking.details().waived());
+        addCount(sentences, "remark.lost", lost);
+        addCount(sentences, "remark.used", used);
+        addCount(sentences, "remark.returned", onPass.size() - lost - used);
+        if (late == 0 && onPass.isEmpty() && bookings.getFirst().state().status() == Status.CANCELLED) {
+            sentences.add(texts.get("remark.free"));
+        }
+        List<Pass> passes = facts.passes(onPass);
+        if (!passes.isEmpty()) {
+            sentences.add(texts.get(
+                    passes.size() == 1 ? "remark.balance" : "remark.balances",
+                    passes.stream().mapToInt(Pass::remaining).sum(),
+                    passes.stream().mapToInt(Pass::visits).sum()));
+        }
+        return sentences;
+    }
+
+    private static boolean isCharged(Booking booking) {
+        return booking.details().cancelledLate() && !booking.details().waived();
+    }
+
+    private static long count(List<Booking> bookings, Predicate<Booking> condition) {
+        return bookings.stream().filter(condition).count();
+    }
+
+    private void addCount(List<String> sentences, String key, long count) {
+        if (count > 0) {
+            sentences.add(texts.get(key, count));
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package dev.bookpost.application.booking.internal;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingState;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.notice.Notice;
+import dev.bookpost.domain.notice.internal.SummaryNotice;
+import dev.bookpost.domain.outbox.NewMail;
+import dev.bookpost.domain.text.Texts;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** Queues the one email that a member gets about several dates of a series. */
+@NullMarked
+public record SeriesEmails(Transaction tx) {
+
+    /** The dates have the same status. If they were cancelled, {@code byDesk} says that staff did it for the member. */
+    public void send(List<Booking> dates, Resource resource, Member member, boolean byDesk) {
+        if (!member.hasEmail()) {
+            return;
+        }
+        Booking first = dates.getFirst();
+        BookingState state = first.state();
+        Texts texts = new Texts(member.locale());
+        Remarks remarks = new Remarks(new BookingFacts(tx), texts);
+        List<Slot> slots = dates.stream().map(Booking::slot).toList();
+        List<String> sentences =
+                new ArrayList<>(state.isLive() ? remarks.teachers(resource, slots) : List.of(cause(state, byDesk, texts)));
+        sentences.addAll(remarks.cost(dates));
+        // A stranger may have typed the member's own reason.
+        String reason = state.reason() == null || state.cancelledBy() == BookingState.Actor.MEMBER
+                ? ""
+                : "\n\n" + texts.get("remark.reason", state.reason());
+        Notice notice = new Notice(
+                resource.studio().letterhead(member.locale()), resource.name().in(member.locale()),
+                resource.rules().zone(), slots, String.join(" ", sentences) + reason, "/bookings", state.fixedAt());
+        String kind = switch (state.status()) {
+            case PENDING -> Notice.SERIES_REQUESTED;
+            case CONFIRMED -> Notice.SERIES_BOOKED;
+            case CANCELLED -> Notice.SERIES_CANCELLED;
+            case FAILED -> SummaryNotice.SERIES_FAILED;
+        };
+        Record contents = kind.equals(SummaryNotice.SERIES_FAILED) ? new SummaryNotice(notice, List.of()) : notice;
+        // Sharing a group keeps a cancellation from overtaking the confirmation.
+        String group = requireNonNull(first.details().seriesId()).toString();
+        tx.outbox().add(new NewMail(
+                kind, first.id(), group, member.email(), member.locale(), contents, null, slots.getLast().end()));
+    }
+
+    private static String cause(BookingState state, boolean byDesk, Texts texts) {
+        if (byDesk) {
+            return texts.get("series.cause.DESK");
+        }
+        return texts.get("series.cause." + (state.failure() != null ? state.failure() : state.cancelledBy()));
+    }
+}

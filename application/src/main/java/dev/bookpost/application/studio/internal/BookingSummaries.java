@@ -1,0 +1,63 @@
+package dev.bookpost.application.studio.internal;
+
+import dev.bookpost.application.booking.internal.BookingEmails;
+import dev.bookpost.application.booking.internal.BookingFacts;
+import dev.bookpost.application.booking.internal.Remarks;
+import dev.bookpost.domain.Transactions;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.pass.Pass;
+import dev.bookpost.domain.studio.internal.ChangePolicy;
+import dev.bookpost.domain.text.Texts;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/** Gathers what the pages about one booking, or one time to book, say besides the booking itself. */
+@NullMarked
+public record BookingSummaries(Transactions transactions, Clock clock) {
+
+    /**
+     * The facts about a booking, with its texts in one language.
+     *
+     * @param teacher empty if there is none
+     * @param cost sentences addressed to the member, if there is anything to say
+     */
+    public record Summary(ChangePolicy policy, String teacher, Optional<Pass> pass, String cost) {}
+
+    /** The caller has checked that its user may see the booking. */
+    public Summary of(Booking booking, Resource resource, Texts texts) {
+        return transactions.call(tx -> {
+            BookingFacts facts = new BookingFacts(tx);
+            return new Summary(
+                    facts.policy(booking, resource),
+                    facts.teacher(resource, booking.slot()),
+                    facts.passes(List.of(booking)).stream().findFirst(),
+                    String.join(" ", new Remarks(facts, texts).cost(List.of(booking))));
+        });
+    }
+
+    public ChangePolicy policy(Booking booking, Resource resource) {
+        return transactions.call(tx -> new BookingFacts(tx).policy(booking, resource));
+    }
+
+    /** Says which dates a decision on this booking covers. Returns an empty string if it covers no others. */
+    public String request(Booking booking, Resource resource, Texts texts) {
+        if (booking.details().seriesId() == null) {
+            return "";
+        }
+        List<Booking> dates = transactions.call(tx -> new BookingFacts(tx).requestOf(booking, resource, clock.instant()));
+        return BookingEmails.describeRequest(dates, resource, texts);
+    }
+
+    public String teacher(Resource resource, Slot slot) {
+        return transactions.call(tx -> new BookingFacts(tx).teacher(resource, slot));
+    }
+
+    public Optional<Pass> usablePass(Member member, Resource resource, Slot slot) {
+        return transactions.call(tx -> new BookingFacts(tx).usablePass(member.id(), resource, slot));
+    }
+}

@@ -1,0 +1,110 @@
+package dev.bookpost.application.timetable.internal;
+
+import dev.bookpost.application.booking.BookingLocks;
+import dev.bookpost.application.timetable.internal.ClassMoves.Result;
+import dev.bookpost.application.timetable.internal.ClassMoves.WeeklyTime;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.booking.Substitution;
+import dev.bookpost.domain.booking.TimeRules;
+import dev.bookpost.domain.studio.StudioRepositories;
+import dev.bookpost.domain.timetable.SubstitutionRepository;
+import dev.bookpost.domain.waitlist.WaitlistEntry;
+import dev.bookpost.domain.waitlist.WaitlistRepository;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+
+/** One move of a class, under the locks of its resource and members. */
+@NullMarked
+record ClassMove(BookingLocks locks, Resource resource, Map<WeeklyTime, WeeklyTime> moves, Instant now) {
+
+    Result run(List<Booking> found) {
+        List<Booking> remaining = new ArrayList<>(
+                found.stream().map(locks::lock).filter(booking -> booking.state().isLive()).toList());
+        Map<UUID, ClassMoveEmail> emails = new LinkedHashMap<>();
+        moveSubstitutes();
+        List<WaitlistEntry> entries = takeOffWaitlists();
+        Set<Slot> vacated = new HashSet<>();
+        int total = remaining.size();
+        int before;
+        // A session can be in the way of the previous one until it has moved itself.
+        do {
+            before = remaining.size();
+            for (Booking booking : List.copyOf(remaining)) {
+                move(booking).ifPresent(moved -> {
+                    remaining.remove(booking);
+                    vacated.add(booking.slot());
+                    emails.computeIfAbsent(booking.memberId(), id -> new ClassMoveEmail()).add(booking.slot(), moved);
+                });
+            }
+        } while (remaining.size() < before);
+        int members = emails.size();
+        for (WaitlistEntry entry : entries) {
+            Slot slot = vacated.contains(entry.slot()) ? target(entry.slot()).orElseThrow() : entry.slot();
+            waitlists().add(resource.id(), entry.memberId(), slot, entry.note());
+            if (!slot.equals(entry.slot())) {
+                emails.computeIfAbsent(entry.memberId(), id -> new ClassMoveEmail()).addWaiting(entry.slot(), slot);
+            }
+        }
+        emails.forEach((id, email) -> email.send(locks.tx(), resource, locks.member(id), now));
+        return new Result(total - remaining.size(), members, remaining.size());
+    }
+
+    /** An offer or a member who has been checked in belongs to the old time. */
+    private Optional<Booking> move(Booking booking) {
+        if (booking.details().offered() || booking.details().attendance() != null) {
+            return Optional.empty();
+        }
+        // Making room for another booking may have given this one a different unit.
+        return target(booking.slot()).flatMap(slot -> locks.seats().moveQuietly(locks.lock(booking), slot));
+    }
+
+    /** Returns the new time for an old one, unless it is closed or has started. */
+    private Optional<Slot> target(Slot old) {
+        TimeRules rules = resource.rules();
+        return Optional.ofNullable(moves.get(WeeklyTime.of(old, resource)))
+                .map(time -> time.near(LocalDate.ofInstant(old.start(), rules.zone())))
+                .map(start -> rules.slotAt(start.atZone(rules.zone()).toInstant(), rules.shortestLength()))
+                .filter(slot -> slot.start().isAfter(now) && rules.isScheduled(slot) && !rules.isClosed(slot));
+    }
+
+    private void moveSubstitutes() {
+        SubstitutionRepository substitutions = StudioRepositories.of(locks.tx()).substitutions();
+        List<Substitution> moving = substitutions.during(Slot.of(now, ChronoUnit.CENTURIES.getDuration())).stream()
+                .filter(change -> change.resourceId().equals(resource.id()) && change.slot().start().isAfter(now))
+                .filter(change -> target(change.slot()).isPresent())
+                .toList();
+        moving.forEach(change -> substitutions.removeOverlapping(resource.id(), change.slot()));
+        for (Substitution change : moving) {
+            Slot period = resource.rules().withBreak(target(change.slot()).orElseThrow());
+            if (substitutions.during(period).stream().noneMatch(other -> other.resourceId().equals(resource.id()))) {
+                substitutions.add(new Substitution(resource.id(), period, change.teacher()));
+            }
+        }
+    }
+
+    /** Otherwise a waitlist would close when its last booking leaves. The entries are in order of joining. */
+    private List<WaitlistEntry> takeOffWaitlists() {
+        List<WaitlistEntry> entries = waitlists().ofResources(List.of(resource.id())).stream()
+                .filter(entry -> !resource.rules().isScheduled(entry.slot()) && target(entry.slot()).isPresent())
+                .filter(entry -> !locks.isErased(entry.memberId()))
+                .toList();
+        entries.forEach(entry -> waitlists().remove(entry.id()));
+        return entries;
+    }
+
+    private WaitlistRepository waitlists() {
+        return StudioRepositories.of(locks.tx()).waitlists();
+    }
+}

@@ -1,0 +1,118 @@
+package dev.bookpost.application.timetable.internal;
+
+import dev.bookpost.application.booking.internal.BookingEmails;
+import dev.bookpost.application.booking.internal.BookingFacts;
+import dev.bookpost.application.booking.internal.Remarks;
+import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingMails;
+import dev.bookpost.domain.booking.BookingState.Status;
+import dev.bookpost.domain.booking.CalendarEntry;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.booking.Studio;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.notice.Notice;
+import dev.bookpost.domain.notice.internal.SummaryNotice;
+import dev.bookpost.domain.outbox.NewMail;
+import dev.bookpost.domain.studio.internal.BookingTerms.Mark;
+import dev.bookpost.domain.studio.internal.TermsRepository;
+import dev.bookpost.domain.text.Texts;
+import dev.bookpost.domain.text.Times;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Collects what a class's move means for one member, and sends it as one email. */
+@NullMarked
+final class ClassMoveEmail {
+    private static final Comparator<Slot> BY_START = Comparator.comparing(Slot::start);
+
+    private final List<Slot> oldTimes = new ArrayList<>();
+    private final List<Booking> bookings = new ArrayList<>();
+    private final List<Slot> waitlists = new ArrayList<>();
+
+    void add(Slot before, Booking moved) {
+        oldTimes.add(before);
+        bookings.add(moved);
+    }
+
+    void addWaiting(Slot before, Slot after) {
+        oldTimes.add(before);
+        waitlists.add(after);
+    }
+
+    void send(Transaction tx, Resource resource, Member member, Instant now) {
+        if (!member.hasEmail()) {
+            return;
+        }
+        BookingFacts facts = new BookingFacts(tx);
+        if (oldTimes.size() == 1 && bookings.size() == 1 && isConfirmed(bookings.getFirst())) {
+            Booking only = bookings.getFirst();
+            NewMail usual = BookingMails.about(only, oldTimes.getFirst(), resource, member, null);
+            new BookingEmails(tx).sendUpdate(usual, facts.policy(only, resource), true);
+            return;
+        }
+        Locale locale = member.locale();
+        Texts texts = new Texts(locale);
+        List<Slot> slots =
+                Stream.concat(bookings.stream().map(Booking::slot), waitlists.stream()).sorted(BY_START).toList();
+        List<String> sentences = describe(new Times(texts, resource.rules().zone()));
+        sentences.addAll(new Remarks(facts, texts).teachers(resource, slots));
+        Notice notice = new Notice(
+                resource.studio().letterhead(locale), resource.name().in(locale), resource.rules().zone(), slots,
+                String.join(" ", sentences), "/bookings", now);
+        tx.outbox().add(new NewMail(
+                SummaryNotice.CLASS_MOVED, bookings.isEmpty() ? member.id() : bookings.getFirst().id(), null,
+                member.email(), locale, new SummaryNotice(notice, calendar(tx, resource, locale)), null,
+                slots.getLast().end()));
+    }
+
+    private List<String> describe(Times times) {
+        Texts texts = times.texts();
+        String before = join(oldTimes, slot -> times.format("class-moved.time", slot.start().atZone(times.zone())));
+        List<String> sentences = new ArrayList<>(List.of(texts.get("class-moved.before", before)));
+        if (!bookings.isEmpty()) {
+            sentences.add(texts.get("class-moved.booked"));
+        }
+        if (!bookings.stream().allMatch(ClassMoveEmail::isConfirmed)) {
+            sentences.add(texts.get("class-moved.pending"));
+        }
+        if (!waitlists.isEmpty()) {
+            sentences.add(texts.get("class-moved.waiting", join(waitlists, slot -> times.day(slot.start()))));
+        }
+        return sentences;
+    }
+
+    private static String join(List<Slot> slots, Function<Slot, String> format) {
+        return slots.stream().sorted(BY_START).map(format).distinct().collect(Collectors.joining(", "));
+    }
+
+    /** Updates the entries that earlier emails added. The summary of a series added none. */
+    private List<CalendarEntry> calendar(Transaction tx, Resource resource, Locale locale) {
+        Set<UUID> separate =
+                TermsRepository.of(tx).marked(bookings.stream().map(Booking::id).toList(), Mark.EMAILED_SEPARATELY);
+        Studio studio = resource.studio();
+        return bookings.stream()
+                .filter(ClassMoveEmail::isConfirmed)
+                .filter(booking -> booking.details().seriesId() == null || separate.contains(booking.id()))
+                .map(booking -> new CalendarEntry(
+                        booking.id(), booking.revision(), booking.state(), booking.slot(),
+                        CalendarEntry.title(resource.name().in(locale), studio.name().in(locale)),
+                        CalendarEntry.place(resource.location().in(locale), studio.address().in(locale)),
+                        "/bookings/" + booking.id()))
+                .toList();
+    }
+
+    private static boolean isConfirmed(Booking booking) {
+        return booking.state().status() == Status.CONFIRMED;
+    }
+}

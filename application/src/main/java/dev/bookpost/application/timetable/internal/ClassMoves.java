@@ -1,0 +1,143 @@
+package dev.bookpost.application.timetable.internal;
+
+import dev.bookpost.application.booking.BookingLifecycle;
+import dev.bookpost.application.booking.BookingLocks;
+import dev.bookpost.application.booking.Bookings;
+import dev.bookpost.application.member.Access;
+import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.Refusal.Code;
+import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.Transactions;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.booking.TimeRules;
+import dev.bookpost.domain.member.Member;
+import java.time.Clock;
+import java.time.DayOfWeek;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.TemporalAdjusters;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Moves what is left at a class's old times after its hours have changed: bookings, waitlists and substitutes. */
+@NullMarked
+public record ClassMoves(Transactions transactions, BookingLifecycle lifecycle, Clock clock) {
+    /** The move is one transaction, during which nobody can book the class. */
+    private static final int MAX_BOOKINGS = 2_000;
+
+    /** A start in the week, in the resource's time zone. */
+    public record WeeklyTime(DayOfWeek day, LocalTime time) {
+        static WeeklyTime of(Slot slot, Resource resource) {
+            ZonedDateTime start = slot.start().atZone(resource.rules().zone());
+            return new WeeklyTime(start.getDayOfWeek(), start.toLocalTime());
+        }
+
+        /** Reads what {@link #toString} writes. */
+        public static WeeklyTime parse(String text) {
+            String[] parts = text.split(" ", 2);
+            try {
+                return new WeeklyTime(DayOfWeek.valueOf(parts[0]), LocalTime.parse(parts[parts.length - 1]));
+            } catch (IllegalArgumentException | DateTimeParseException e) {
+                throw new Refusal(Code.INVALID_REQUEST);
+            }
+        }
+
+        /** Returns the occurrence that is at most three days from a date. */
+        LocalDateTime near(LocalDate date) {
+            return date.minusDays(3).with(TemporalAdjusters.nextOrSame(day)).atTime(time);
+        }
+
+        @Override
+        public String toString() {
+            return day + " " + time;
+        }
+    }
+
+    /** A time that still has bookings, with the class's current times and the nearest of them. */
+    public record OldTime(WeeklyTime from, int bookings, int members, List<WeeklyTime> choices, @Nullable WeeklyTime suggested) {}
+
+    /** How many bookings moved, how many members they belong to, and how many had to stay. */
+    public record Result(int moved, int members, int left) {}
+
+    /** Returns the old times that have upcoming bookings, or nothing if the resource is not a class. */
+    public List<OldTime> list(Member reader, UUID resourceId) {
+        Access.toRead(reader);
+        return transactions.call(tx -> {
+            Resource resource = tx.resources().get(resourceId);
+            List<WeeklyTime> choices = weeklyTimes(resource);
+            Map<WeeklyTime, List<UUID>> groups =
+                    new TreeMap<>(Comparator.comparing(WeeklyTime::day).thenComparing(WeeklyTime::time));
+            leftBehind(tx, resource).forEach(booking -> groups
+                    .computeIfAbsent(WeeklyTime.of(booking.slot(), resource), time -> new ArrayList<>())
+                    .add(booking.memberId()));
+            return groups.entrySet().stream()
+                    .map(group -> new OldTime(
+                            group.getKey(),
+                            group.getValue().size(),
+                            Set.copyOf(group.getValue()).size(),
+                            choices,
+                            nearest(group.getKey(), choices).orElse(null)))
+                    .toList();
+        });
+    }
+
+    /** Moves the bookings of each old time to its new one, and sends each member one email. */
+    public Result move(Member actor, UUID resourceId, Map<WeeklyTime, WeeklyTime> moves) {
+        Access.toRunDesk(actor);
+        return transactions.call(tx -> {
+            tx.resources().lockWithShared(List.of(resourceId));
+            Resource resource = tx.resources().get(resourceId);
+            if (!weeklyTimes(resource).containsAll(moves.values())) {
+                throw new Refusal(Code.OFF_GRID);
+            }
+            List<Booking> bookings = leftBehind(tx, resource)
+                    .filter(booking -> moves.containsKey(WeeklyTime.of(booking.slot(), resource)))
+                    .limit(MAX_BOOKINGS + 1L)
+                    .toList();
+            if (bookings.size() > MAX_BOOKINGS) {
+                throw Refusal.because(Code.INVALID_REQUEST, "fault.move.many|" + MAX_BOOKINGS);
+            }
+            BookingLocks locks = lifecycle.lockToChange(tx, resourceId, bookings.stream().map(Booking::memberId).toList());
+            Result result = new ClassMove(locks, resource, moves, clock.instant()).run(bookings);
+            lifecycle.availabilityChanged(locks);
+            return result;
+        });
+    }
+
+    private Stream<Booking> leftBehind(Transaction tx, Resource resource) {
+        return resource.isClass() && !resource.archived()
+                ? OffSchedule.visits(tx, resource, clock.instant()).map(Bookings.Visit::booking)
+                : Stream.empty();
+    }
+
+    /** Reads the times from a week in which no clocks change. */
+    private static List<WeeklyTime> weeklyTimes(Resource resource) {
+        TimeRules rules = resource.ownRules().withOnlyClosures(List.of());
+        LocalDate monday = LocalDate.of(2024, 1, 8);
+        return monday.datesUntil(monday.plusWeeks(1))
+                .flatMap(day -> rules.scheduledOn(day).stream())
+                .map(slot -> WeeklyTime.of(slot, resource))
+                .toList();
+    }
+
+    private static Optional<WeeklyTime> nearest(WeeklyTime from, List<WeeklyTime> choices) {
+        LocalDateTime old = from.near(LocalDate.EPOCH);
+        return choices.stream()
+                .min(Comparator.comparing(choice -> Duration.between(old, choice.near(old.toLocalDate())).abs()));
+    }
+}

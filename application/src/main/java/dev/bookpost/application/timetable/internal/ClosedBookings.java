@@ -1,0 +1,120 @@
+package dev.bookpost.application.timetable.internal;
+
+import dev.bookpost.application.booking.BookingLifecycle;
+import dev.bookpost.application.booking.BookingLocks;
+import dev.bookpost.application.booking.Bookings;
+import dev.bookpost.application.booking.Bookings.Visit;
+import dev.bookpost.application.booking.internal.ClosedTimes;
+import dev.bookpost.application.member.Access;
+import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.Transactions;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingState;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.booking.TimeRules;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.studio.internal.ChangePolicy;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The live bookings in times that the studio or a resource has closed. A null resource or period means any. */
+@NullMarked
+public record ClosedBookings(Transactions transactions, BookingLifecycle lifecycle, Clock clock) {
+    private static final int MAX_LISTED = 200;
+    private static final int CANCELLED_PER_TRANSACTION = 100;
+
+    /** The earliest bookings, and how many there are in all. */
+    public record Listing(List<Visit> first, int total) {}
+
+    private record Found(UUID id, Instant start) {}
+
+    public Listing list(Member reader, @Nullable UUID resourceId, @Nullable Slot period) {
+        Access.toRead(reader);
+        return transactions.call(tx -> {
+            List<Found> found = find(tx, resourceId, period);
+            Map<UUID, Resource> resources = new HashMap<>();
+            List<Visit> first = found.stream()
+                    .limit(MAX_LISTED)
+                    .flatMap(closed -> tx.bookings().find(closed.id()).stream())
+                    .map(booking -> new Visit(
+                            booking,
+                            resources.computeIfAbsent(booking.resourceId(), tx.resources()::get),
+                            tx.members().get(booking.memberId())))
+                    .toList();
+            return new Listing(first, found.size());
+        });
+    }
+
+    /**
+     * Cancels the bookings as the studio and emails their members. Without a reason, each gets that of its closure. If
+     * this fails part of the way through, calling it again cancels the rest.
+     *
+     * @return how many were cancelled
+     */
+    public int cancel(Member actor, @Nullable UUID resourceId, @Nullable Slot period, @Nullable String reason) {
+        Access.toRunDesk(actor);
+        String cleanReason = Bookings.cleanReason(reason);
+        List<Found> found = transactions.call(tx -> find(tx, resourceId, period));
+        int cancelled = 0;
+        for (int from = 0; from < found.size(); from += CANCELLED_PER_TRANSACTION) {
+            List<Found> batch = found.subList(from, Math.min(found.size(), from + CANCELLED_PER_TRANSACTION));
+            cancelled += transactions.call(tx -> cancel(tx, batch, cleanReason));
+        }
+        return cancelled;
+    }
+
+    private int cancel(Transaction tx, List<Found> batch, @Nullable String reason) {
+        List<Booking> bookings = batch.stream().flatMap(found -> tx.bookings().find(found.id()).stream()).toList();
+        BookingLocks locks = lifecycle.lockFor(tx, bookings);
+        int cancelled = 0;
+        for (Booking seen : bookings) {
+            Booking booking = locks.lock(seen);
+            TimeRules rules = locks.resource(booking.resourceId()).rules();
+            if (isCancellable(booking) && rules.isClosed(booking.slot())) {
+                String why = reason != null ? reason : reasonFor(rules, booking.slot()).orElse(null);
+                locks.seats().changeStatus(booking, BookingState.cancelled(BookingState.Actor.OPERATOR, why, clock.instant()));
+                cancelled++;
+            }
+        }
+        return cancelled;
+    }
+
+    private static Optional<String> reasonFor(TimeRules rules, Slot slot) {
+        return rules.closures().stream()
+                .filter(closure -> rules.withOnlyClosures(List.of(closure)).isClosed(slot))
+                .flatMap(closure -> Stream.ofNullable(closure.reason()))
+                .findFirst();
+    }
+
+    private List<Found> find(Transaction tx, @Nullable UUID resourceId, @Nullable Slot period) {
+        List<Found> found = new ArrayList<>();
+        for (Resource resource : resourceId == null ? tx.resources().all() : List.of(tx.resources().get(resourceId))) {
+            TimeRules rules = resource.rules();
+            ClosedTimes.spanning(rules.closures(), rules.zone(), clock.instant())
+                    .filter(span -> period == null || period.overlaps(span))
+                    .map(span -> period == null ? span : period.intersection(span))
+                    .ifPresent(span -> ClosedTimes.forEach(tx, resource, span, booking -> {
+                        if (isCancellable(booking)) {
+                            found.add(new Found(booking.id(), booking.slot().start()));
+                        }
+                    }));
+        }
+        found.sort(Comparator.comparing(Found::start));
+        return found;
+    }
+
+    private boolean isCancellable(Booking booking) {
+        return booking.isAhead(clock.instant()) && !ChangePolicy.isAttended(booking);
+    }
+}

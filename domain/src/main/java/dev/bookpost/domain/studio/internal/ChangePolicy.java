@@ -1,0 +1,75 @@
+package dev.bookpost.domain.studio.internal;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.Refusal.Code;
+import dev.bookpost.domain.booking.Attendance;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingDetails;
+import dev.bookpost.domain.booking.BookingState.Status;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.booking.TimeRules;
+import dev.bookpost.domain.studio.internal.BookingTerms.Mark;
+import java.time.Instant;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Decides what a change to a booking costs its member. The deadline is the most lenient one that the booking has had,
+ * and a change by the studio never costs a visit.
+ */
+@NullMarked
+public record ChangePolicy(Booking booking, Resource resource, BookingTerms terms) {
+
+    /** Returns the last moment at which the member can cancel or move the booking for free. */
+    public Instant freeUntil() {
+        return isChangedByStudio() ? booking.slot().start() : asBooked().freeCancelUntil(booking);
+    }
+
+    /** Returns the deadline that the booking gets if the member moves it in time. */
+    public Instant freeUntilAt(Slot slot) {
+        return asBooked().freeCancelUntil(slot);
+    }
+
+    /** Whether cancelling or moving the booking at the member's wish is late, and so uses up the visit. */
+    public boolean isLate(Instant now) {
+        return !isChangedByStudio() && asBooked().isLateToChange(booking, now);
+    }
+
+    /** Whether the studio moved the booking, closed its time or took that time off the schedule. */
+    private boolean isChangedByStudio() {
+        TimeRules rules = resource.rules();
+        return terms.has(Mark.MOVED_BY_STUDIO) || rules.isClosed(booking.slot()) || !rules.isScheduled(booking.slot());
+    }
+
+    private Resource asBooked() {
+        int current = resource.freeCancelHours();
+        return resource.withFreeCancelHours(Math.min(current, requireNonNullElse(terms.freeCancelHours(), current)));
+    }
+
+    /** A member who was marked present has had the visit, and cannot get it back by cancelling or moving. */
+    public static boolean isAttended(Booking booking) {
+        return booking.details().attendance() == Attendance.PRESENT;
+    }
+
+    public static void refuseIfAttended(Booking booking) {
+        if (isAttended(booking)) {
+            throw Refusal.because(Code.WRONG_STATE, "fault.attended");
+        }
+    }
+
+    /**
+     * Whether a closure excuses the booking now. A confirmed booking waits until its start, because the time can still
+     * be reopened. One that has ended is left alone, because it may have taken place before the closure was added.
+     */
+    public static boolean isExcusedByClosure(Booking booking, Resource resource, Instant now) {
+        BookingDetails details = booking.details();
+        boolean missed = booking.state().status() == Status.CONFIRMED && booking.isRunning(now) && details.passId() != null;
+        return (details.cancelledLate() || missed)
+                && !details.waived()
+                && !isAttended(booking)
+                && booking.slot().end().isAfter(now)
+                && resource.rules().isClosed(booking.slot());
+    }
+}

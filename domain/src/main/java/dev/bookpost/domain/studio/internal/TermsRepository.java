@@ -1,0 +1,43 @@
+package dev.bookpost.domain.studio.internal;
+
+import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.studio.StudioRepositories;
+import dev.bookpost.domain.studio.internal.BookingTerms.Mark;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+
+/** Stores {@link BookingTerms} and when resources were archived. Write only while the resource is locked. */
+@NullMarked
+public interface TermsRepository {
+
+    /** Implemented by the {@link StudioRepositories} of a store that has this repository. */
+    interface Provider {
+        TermsRepository terms();
+    }
+
+    /** In a store written for an earlier release, every booking follows its resource's current rules. */
+    static TermsRepository of(Transaction tx) {
+        return StudioRepositories.of(tx) instanceof Provider provider ? provider.terms() : new UnrecordedTerms();
+    }
+
+    BookingTerms find(UUID bookingId);
+
+    /** Returns those of the bookings that have the mark. */
+    Set<UUID> marked(Collection<UUID> bookingIds, Mark mark);
+
+    void mark(UUID bookingId, Mark mark);
+
+    void unmark(UUID bookingId, Mark mark);
+
+    /** Records a deadline for the resource's upcoming bookings, except those that have a more lenient one. */
+    void keepDeadline(UUID resourceId, int freeCancelHours, Instant now);
+
+    void recordArchived(UUID resourceId, Instant now);
+
+    /** Returns when each resource was last archived, where that is known. */
+    Map<UUID, Instant> archiveDates();
+}

@@ -1,0 +1,40 @@
+package dev.bookpost.domain.studio.internal;
+
+import dev.bookpost.domain.studio.internal.BookingTerms.Mark;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+
+/** Stands in for a store that has nowhere to keep terms. */
+@NullMarked
+final class UnrecordedTerms implements TermsRepository {
+    @Override
+    public BookingTerms find(UUID bookingId) {
+        return BookingTerms.NONE;
+    }
+
+    @Override
+    public Set<UUID> marked(Collection<UUID> bookingIds, Mark mark) {
+        return Set.of();
+    }
+
+    @Override
+    public void mark(UUID bookingId, Mark mark) {}
+
+    @Override
+    public void unmark(UUID bookingId, Mark mark) {}
+
+    @Override
+    public void keepDeadline(UUID resourceId, int freeCancelHours, Instant now) {}
+
+    @Override
+    public void recordArchived(UUID resourceId, Instant now) {}
+
+    @Override
+    public Map<UUID, Instant> archiveDates() {
+        return Map.of();
+    }
+}
