@@ -221,6 +221,7 @@ class BookpostComposerTest {
         MimeMessage message = ofStudio.compose(claimed(mail("confirmed", member(Locale.ENGLISH, "Min-ji"))));
         assertThat(EmailConverter.mimeMessageToEmail(message).getEmbeddedImages().getFirst().readAllBytes())
                 .isEqualTo(logo);
+        assertThat(EmailConverter.mimeMessageToEML(message)).contains("filename=logo.png", "Content-ID: <logo>");
     }
 
     @Test

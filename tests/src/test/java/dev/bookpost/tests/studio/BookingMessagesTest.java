@@ -106,13 +106,11 @@ class BookingMessagesTest extends StudioFixture {
     }
 
     @Test
-    void calendar_entries_name_the_studio_and_the_logo_has_a_file_name() {
+    void calendar_entries_name_the_studio() {
         String booking = book(member, room, 40);
         Email email = QueuedEmails.of(STUDIO, member, "booking-confirmed").getFirst();
         assertThat(List.of(email.getCalendarText(), member.page("/bookings/" + booking + "/calendar.ics")))
                 .allSatisfy(text -> assertThat(text).contains("SUMMARY:Room · "));
-        assertThat(email.getEmbeddedImages().getFirst().getDataSource().getName()).isEqualTo("logo.png");
-        assertThat(email.getEmbeddedImages().getFirst().getName()).isEqualTo("logo");
     }
 
     @Test

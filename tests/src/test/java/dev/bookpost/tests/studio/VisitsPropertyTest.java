@@ -111,7 +111,7 @@ class VisitsPropertyTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
-    void a_visit_is_lost_only_by_the_members_own_doing(int seed) {
+    void a_visit_is_lost_only_by_the_members_own_doing_in_short_runs(int seed) {
         run(seed, 70);
     }
 
