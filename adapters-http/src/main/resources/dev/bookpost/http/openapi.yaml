@@ -506,6 +506,7 @@ paths:
       summary: Import members (operators, front desk)
       description: All or nothing, up to 50,000 rows and 10 MB. Errors name the line and column.
       parameters:
+        - { name: dateOrder, in: query, description: For dates such as 03/04/2027, schema: { type: string, enum: [DAY_FIRST, MONTH_FIRST, YEAR_FIRST] } }
         - { name: dryRun, in: query, schema: { type: boolean } }
         - { name: invite, in: query, schema: { type: boolean } }
       requestBody:
@@ -1146,6 +1147,8 @@ components:
       type: object
       required: [created, updated, unchanged]
       properties:
+        passes: { type: integer }
+        warnings: { type: array, description: The first 50, items: { type: string } }
         created: { type: integer }
         updated: { type: integer }
         unchanged: { type: integer }

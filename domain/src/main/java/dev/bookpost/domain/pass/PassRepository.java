@@ -1,5 +1,6 @@
 package dev.bookpost.domain.pass;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
@@ -11,6 +12,16 @@ public interface PassRepository {
     void add(Pass pass);
     /** Returns a member's passes in order of expiry, with balances derived from their bookings. */
     List<Pass> of(UUID memberId);
+    /** Like {@link #add}, for many passes. */
+    default void addAll(List<Pass> passes) {
+        passes.forEach(this::add);
+    }
+
+    /** Returns the passes of several members. */
+    default List<Pass> ofAll(Collection<UUID> memberIds) {
+        return memberIds.stream().flatMap(id -> of(id).stream()).toList();
+    }
+
     /** Returns false if the member has no such pass. */
     boolean revoke(UUID memberId, UUID id);
 }
