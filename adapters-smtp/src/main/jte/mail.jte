@@ -34,7 +34,7 @@
 <div style="display:none;max-height:0;overflow:hidden">${mail.preview()}</div>
 <table class="page" role="presentation" width="100%" cellpadding="0" cellspacing="0" border="0" style="background:#f4f6f7"><tr><td align="center" style="padding:24px 12px">
 <table class="card" role="presentation" width="100%" cellpadding="0" cellspacing="0" border="0" style="max-width:600px;background:#ffffff;color:#192024;border-radius:16px;font-family:${family};font-size:16px;${lines}">
-<tr><td style="padding:20px 28px"><img src="cid:logo" height="28" alt="" style="vertical-align:middle;border:0"> <strong style="display:inline-block;vertical-align:middle;padding-left:6px">${mail.studio().name()}</strong></td></tr>
+<tr><td style="padding:20px 28px"><img src="cid:logo.png" height="28" alt="" style="vertical-align:middle;border:0"> <strong style="display:inline-block;vertical-align:middle;padding-left:6px">${mail.studio().name()}</strong></td></tr>
 <tr><td class="${look.css()}" bgcolor="${background}" style="padding:28px;background:${background};color:${look.time()}">
 <p class="word" style="margin:0 0 8px;font-size:16px;font-weight:600;color:${look.word()}">${mail.state()}</p>
 <h1 style="margin:0;font-size:34px;line-height:1.2;letter-spacing:-.03em;color:${look.time()}${look == MailText.Look.GONE ? ";text-decoration:line-through" : ""}">

@@ -23,7 +23,6 @@ import gg.jte.output.StringOutput;
 import jakarta.mail.Message.RecipientType;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
-import jakarta.mail.util.ByteArrayDataSource;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -140,19 +139,13 @@ public record BookpostComposer(
                 .withSubject(HeaderText.literal(text.words().subject()))
                 .withHTMLText(withCrLf(html.toString()))
                 .withPlainText(withCrLf(text.plain()))
-                .withEmbeddedImage("logo", logoFile())
+                .withEmbeddedImage("logo.png", requireNonNullElse(logo.get(), LOGO), "image/png")
                 .withContentTransferEncoding(ContentTransferEncoding.BASE_64)
                 .withHeader("Auto-Submitted", "auto-generated")
                 .withHeader("X-Auto-Response-Suppress", "All")
                 .withHeader("References", "<" + mail.reference() + "@" + idDomain + ">")
                 .fixingMessageId(MessageHeaders.messageId(mail, idDomain))
                 .fixingSentDate(Date.from(mail.dueAt()));
-    }
-
-    private ByteArrayDataSource logoFile() {
-        ByteArrayDataSource file = new ByteArrayDataSource(requireNonNullElse(logo.get(), LOGO), "image/png");
-        file.setName("logo.png");
-        return file;
     }
 
     private static byte[] usualLogo() {

@@ -221,7 +221,7 @@ class BookpostComposerTest {
         MimeMessage message = ofStudio.compose(claimed(mail("confirmed", member(Locale.ENGLISH, "Min-ji"))));
         assertThat(EmailConverter.mimeMessageToEmail(message).getEmbeddedImages().getFirst().readAllBytes())
                 .isEqualTo(logo);
-        assertThat(EmailConverter.mimeMessageToEML(message)).contains("filename=logo.png", "Content-ID: <logo>");
+        assertThat(EmailConverter.mimeMessageToEML(message)).contains("filename=logo.png", "Content-ID: <logo.png>");
     }
 
     @Test
