@@ -1,33 +1,43 @@
-@param ImportPages.Preview view
+@import dev.bookpost.application.directory.internal.ImportPlan
+@param ImportPreview view
 !{var page = view.form().page();}
-!{var outcome = view.outcome();}
+!{var plan = view.plan();}
 @template.screen(form = view.form(), title = page.text("import.preview"), content = @`
-  <dl class="stats">
-    <div><dt>${page.text("import.created")}</dt><dd>${page.text("number", outcome.created().size())}</dd></div>
-    <div><dt>${page.text("import.updated")}</dt><dd>${page.text("number", outcome.updated().size())}</dd></div>
-    <div><dt>${page.text("import.unchanged")}</dt><dd>${page.text("number", outcome.unchanged())}</dd></div>
-  </dl>
-  @if(!view.ignored().isEmpty())
-    <p class="panel wait">${page.text("import.ignored", String.join(", ", view.ignored()))}</p>
-  @endif
-  <form class="line" method="post" action="?save=1">
+  <form class="stack loose" method="post" action="?update=1">
     <input type="hidden" name="file" value="${view.file()}">
-    <button class="go">${page.text("import.save")}</button>
-    @if(view.invitations() > 0)
-      <button formaction="?save=1&invite=1">${page.text("import.invite", view.invitations())}</button>
+    <input type="hidden" name="seen" value="${view.input().fingerprint()}">
+    @for(var answer : view.answersElsewhere().entrySet())
+      <input type="hidden" name="line${answer.getKey()}" value="${answer.getValue()}">
+    @endfor
+    @if(view.unsaved())<p class="panel wait" role="alert">${page.text("import.unsaved")}</p>@endif
+    @if(!view.errors().isEmpty())
+      <div class="panel bad stack tight" role="alert">
+        <strong>${page.text("import.errors")}</strong>
+        @for(var error : view.errors())<p>${error}</p>@endfor
+      </div>
     @endif
-    <a href="?">${page.text("import.other")}</a>
+    <div class="pair">
+      @template.importchoices(view = view)
+      @if(plan != null)
+        <section class="stack">
+          <h2>${page.text("import.result")}</h2>
+          <dl class="stats">
+            <div><dt>${page.text("import.CREATED")}</dt><dd>${page.text("number", plan.created().size())}</dd></div>
+            <div><dt>${page.text("import.UPDATED")}</dt><dd>${page.text("number", plan.with(ImportPlan.Status.UPDATED).size())}</dd></div>
+            <div><dt>${page.text("import.UNCHANGED")}</dt><dd>${page.text("number", plan.unchanged())}</dd></div>
+            <div><dt>${page.text("import.passes")}</dt><dd>${page.text("number", plan.passes().size())}</dd></div>
+          </dl>
+          @if(view.toCheck() > 0)<p class="state wait">${page.text("import.check", view.toCheck())}</p>@endif
+          <p class="soft">${page.text("import.sample")}</p>
+          <div class="line">
+            <button class="go" formaction="?save=1">${page.text("import.save")}</button>
+            @if(view.invitations() > 0)
+              <button formaction="?save=1&invite=1">${page.text("import.invite", view.invitations())}</button>
+            @endif
+          </div>
+          @template.importentries(view = view)
+        </section>
+      @endif
+    </div>
   </form>
-  <p class="soft">${page.text("import.sample")}</p>
-  <ul class="rows">
-    @for(var update : view.updated())
-      <li>
-        <div>${view.describe(update.after())}<br><del class="soft small">${view.describe(update.before())}</del></div>
-        <span class="soft small">${page.text("import.updated")}</span>
-      </li>
-    @endfor
-    @for(var member : view.created())
-      <li><div>${view.describe(member)}</div><span class="soft small">${page.text("import.created")}</span></li>
-    @endfor
-  </ul>
 `)

@@ -2,7 +2,7 @@
 @param Question question
 !{var page = question.form().page();}
 !{var proof = question.proof();}
-!{var about = question.about().text();}
+!{var about = question.keys();}
 @template.layout(page = page, title = page.text(about + ".title"), content = @`
   <div class="stack loose narrow">
     <div class="stack"><h1>${page.text(about + ".title")}</h1><p><strong>${(proof.address() == null ? proof.member().email() : proof.address()).value()}</strong></p><p>${question.explanation()}</p></div>

@@ -39,6 +39,13 @@ public record LimitedMembers(Members members, Accounts accounts, Limits limits) 
         });
     }
 
+    public void offerFirstPassword(Context ctx, String email, String returnPath) {
+        limits.countMail(ctx, email, () -> {
+            members.offerFirstPassword(email, returnPath);
+            return null;
+        });
+    }
+
     /** It can rewrite every reminder of the member. */
     public Member change(Context ctx, Member member, Profile profile) {
         limits.countBooking(ctx, member, false);

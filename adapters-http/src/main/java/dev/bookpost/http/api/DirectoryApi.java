@@ -2,7 +2,10 @@ package dev.bookpost.http.api;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.bookpost.application.directory.MemberImport;
+import dev.bookpost.application.directory.internal.ImportChoices;
+import dev.bookpost.application.directory.internal.ImportFile;
+import dev.bookpost.application.directory.internal.ImportPlan;
+import dev.bookpost.application.directory.internal.Importer;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.member.Profile;
 import dev.bookpost.domain.Refusal;
@@ -13,6 +16,9 @@ import dev.bookpost.http.UseCases;
 import dev.bookpost.http.api.MemberApi.MemberJson;
 import dev.bookpost.http.csv.CsvExport;
 import dev.bookpost.http.csv.MemberCsv;
+import dev.bookpost.http.csv.internal.CsvTable;
+import dev.bookpost.http.csv.internal.DateOrder;
+import dev.bookpost.http.csv.internal.MemberReader;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
@@ -35,7 +41,24 @@ record DirectoryApi(UseCases useCases) {
             @Nullable String name,
             @Nullable String role) {}
 
-    record Imported(int created, int updated, int unchanged) {}
+    record Imported(int created, int updated, int unchanged, int passes, List<String> warnings) {
+        private static final int MAX_WARNINGS = 50;
+
+        static Imported of(ImportPlan plan, Texts texts) {
+            List<String> warnings = plan.entries().stream()
+                    .flatMap(entry -> entry.notes().stream()
+                            .map(note -> texts.get("import.warning", String.valueOf(entry.line()), texts.fault(note))))
+                    .limit(MAX_WARNINGS)
+                    .toList();
+            int updated = plan.with(ImportPlan.Status.UPDATED).size();
+            return new Imported(
+                    plan.created().size(),
+                    updated,
+                    plan.unchanged(),
+                    plan.passes().size(),
+                    warnings);
+        }
+    }
 
     void addTo(RoutesConfig routes) {
         routes.post("/api/members/import", this::importMembers);
@@ -54,14 +77,19 @@ record DirectoryApi(UseCases useCases) {
         Member actor = caller(ctx);
         Access.toRunDesk(actor);
         Request request = new Request(ctx);
-        var saving = request.flag("invite") ? MemberImport.Mode.SAVE_AND_INVITE : MemberImport.Mode.SAVE;
-        var mode = request.flag("dryRun") ? MemberImport.Mode.PREVIEW : saving;
+        boolean invite = request.flag("invite");
+        boolean dryRun = request.flag("dryRun");
+        DateOrder dateOrder = request.query("dateOrder", DateOrder::valueOf);
         if (requireNonNullElse(ctx.contentType(), "").matches("(?i)(application/json|multipart/).*")) {
             throw Refusal.because(Code.UNSUPPORTED_MEDIA_TYPE, "fault.csv.type");
         }
-        MemberCsv file = new MemberCsv(MemberCsv.readLimited(ctx.req().getInputStream()));
-        MemberImport.Outcome outcome = useCases.memberImport().run(actor, file.sheet(), mode);
-        ctx.json(new Imported(outcome.created().size(), outcome.updated().size(), outcome.unchanged()));
+        ImportFile file =
+                new MemberReader(new CsvTable(MemberCsv.readLimited(ctx.req().getInputStream()))).read(dateOrder);
+        Importer importer = new Importer(useCases.memberImport().transactions(), useCases.clock());
+        ImportPlan plan = dryRun
+                ? importer.preview(actor, file, ImportChoices.UNATTENDED)
+                : importer.save(actor, file, ImportChoices.UNATTENDED, invite);
+        ctx.json(Imported.of(plan, new Texts(request.locale())));
     }
 
     private void edit(Context ctx) {

@@ -9,6 +9,7 @@ import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.text.Texts;
+import dev.bookpost.http.csv.internal.SpreadsheetText;
 import io.javalin.http.Context;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -29,18 +30,21 @@ public record CsvExport(Exports exports, Member reader, Texts texts) {
     private static final DateTimeFormatter LOCAL_TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT);
 
     public void members(Context ctx) throws IOException {
-        List<Member> members = exports.members(reader);
+        List<Member> batch = exports.members(reader, null);
         CSVPrinter csv = open(ctx, "members.csv", texts.get("export.members.columns"));
-        for (Member member : members) {
-            print(
-                    csv,
-                    member.name(),
-                    member.emailText(),
-                    member.phone(),
-                    member.locale().getLanguage());
+        for (; !batch.isEmpty(); batch = exports.members(reader, batch.getLast())) {
+            for (Member member : batch) {
+                print(
+                        csv,
+                        member.name(),
+                        member.emailText(),
+                        member.phone(),
+                        member.locale().getLanguage());
+            }
         }
         csv.flush();
     }
+
     /** Exports the bookings between the optional query parameters {@code from} and {@code to}. */
     public void bookings(Context ctx) throws IOException {
         Filter filter = new Filter(

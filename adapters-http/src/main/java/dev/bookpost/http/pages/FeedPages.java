@@ -1,5 +1,6 @@
 package dev.bookpost.http.pages;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.feed.CalendarFeeds;
@@ -7,12 +8,18 @@ import dev.bookpost.domain.feed.Feed;
 import dev.bookpost.domain.member.Member;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.io.OutputStreamWriter;
+import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Creating and revoking calendar feeds, and the feeds themselves. */
@@ -31,12 +38,30 @@ record FeedPages(Pages pages) {
             routes.get(path, ctx -> show(ctx, ""));
             routes.post(path, ctx -> submit(ctx, path));
         }
-        routes.get("/calendar.ics", ctx -> {
-            String token = requireNonNullElse(ctx.queryParam("token"), "");
-            String calendar =
-                    pages.useCases().feeds().read(token, pages.settings().publicUrl());
-            ctx.contentType("text/calendar; charset=utf-8").result(calendar);
-        });
+        routes.get("/calendar.ics", this::stream);
+    }
+
+    private void stream(Context ctx) throws IOException {
+        String token = requireNonNullElse(ctx.queryParam("token"), "");
+        Stream<String> lines =
+                pages.useCases().feeds().lines(token, pages.settings().publicUrl());
+        ctx.contentType("text/calendar; charset=utf-8");
+        Writer out = new BufferedWriter(new OutputStreamWriter(ctx.outputStream(), UTF_8), 64 * 1024);
+        try {
+            // An iterator would buffer everything that a nested stream produces.
+            lines.forEachOrdered(line -> write(out, line));
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+        out.flush();
+    }
+
+    private static void write(Writer out, String line) {
+        try {
+            out.write(line);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private void show(Context ctx, String link) {

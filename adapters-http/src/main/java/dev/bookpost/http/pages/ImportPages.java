@@ -1,21 +1,29 @@
 package dev.bookpost.http.pages;
 
-import dev.bookpost.application.directory.MemberImport;
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import dev.bookpost.application.directory.internal.ImportFile;
+import dev.bookpost.application.directory.internal.ImportPlan;
+import dev.bookpost.application.directory.internal.Importer;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.http.csv.CsvExport;
 import dev.bookpost.http.csv.MemberCsv;
-import dev.bookpost.http.internal.TransferFailure;
+import dev.bookpost.http.csv.internal.CsvTable;
+import dev.bookpost.http.csv.internal.DateQuestion;
+import dev.bookpost.http.csv.internal.MemberReader;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import jakarta.servlet.MultipartConfigElement;
 import jakarta.servlet.ServletException;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -30,37 +38,15 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record ImportPages(Pages pages) {
     private static final String PATH = "/studio/members/import";
-    private static final int ROWS_SHOWN = 20;
     private static final int MAX_REQUEST_BYTES = MemberCsv.MAX_BYTES + 64 * 1024;
 
-    record Preview(Form form, MemberImport.Outcome outcome, List<String> ignored, String file) {
-        /** Shows both ends of the file, because totals and footnotes at the end look like members. */
-        List<Member> created() {
-            List<Member> all = outcome.created();
-            int half = ROWS_SHOWN / 2;
-            return all.size() <= ROWS_SHOWN
-                    ? all
-                    : Stream.concat(all.stream().limit(half), all.stream().skip(all.size() - half))
-                            .toList();
-        }
+    private static final int MAX_CHOICES_BYTES = 64 * 1024;
 
-        List<MemberImport.Update> updated() {
-            return outcome.updated().stream().limit(ROWS_SHOWN).toList();
-        }
+    /** Base64 adds a third to a file that cannot be compressed. */
+    private static final int MAX_FORM_BYTES = MAX_REQUEST_BYTES / 3 * 4 + MAX_CHOICES_BYTES;
 
-        long invitations() {
-            return outcome.created().stream().filter(Member::hasEmail).count();
-        }
-
-        String describe(Member member) {
-            return form.page()
-                    .join(
-                            member.name(),
-                            member.emailText(),
-                            member.phone(),
-                            member.locale().getDisplayLanguage(member.locale()));
-        }
-    }
+    /** A file with the choices that were made for it. The packed file is as the form carries it. */
+    private record Submission(byte[] file, String packed, Map<String, List<String>> fields) {}
 
     void addTo(RoutesConfig routes) {
         routes.get(PATH, ctx -> pages.render(ctx, "upload.jte", authorize(ctx)));
@@ -77,23 +63,50 @@ record ImportPages(Pages pages) {
 
     private void submit(Context ctx) throws IOException, ServletException {
         Form form = authorize(ctx);
-        Member actor = pages.member(form.page());
-        MemberImport importer = pages.useCases().memberImport();
         try {
-            if (form.has("save")) {
-                var mode = form.has("invite") ? MemberImport.Mode.SAVE_AND_INVITE : MemberImport.Mode.SAVE;
-                importer.run(actor, new MemberCsv(unpack(ctx)).sheet(), mode);
-                pages.go(ctx, "/studio/members?done=imported");
-            } else {
-                byte[] file = upload(ctx);
-                MemberCsv csv = new MemberCsv(file);
-                MemberImport.Outcome outcome = importer.run(actor, csv.sheet(), MemberImport.Mode.PREVIEW);
-                pages.render(ctx, "importpreview.jte", new Preview(form, outcome, csv.ignoredHeadings(), pack(file)));
-            }
+            Submission submission = ctx.isMultipart() ? firstUpload(ctx) : resubmission(ctx);
+            Form choices = new Form(form.page(), submission.fields(), null);
+            ImportForm input = new ImportForm(choices, new CsvTable(submission.file()));
+            saveOrPreview(ctx, form, input, submission.packed());
         } catch (Refusal refusal) {
             pages.render(ctx, "upload.jte", form.refused(ctx, refusal));
         }
     }
+
+    /** Errors are shown on the preview, because choosing other columns may be all that is needed. */
+    private void saveOrPreview(Context ctx, Form query, ImportForm input, String packed) {
+        Member actor = pages.member(query.page());
+        Importer importer = new Importer(
+                pages.useCases().memberImport().transactions(), pages.useCases().clock());
+        boolean saving = query.has("save") && !ctx.isMultipart();
+        Form form = input.form();
+        DateQuestion question = null;
+        ImportPlan plan = null;
+        try {
+            MemberReader reader = input.reader();
+            question = reader.dateQuestion().orElse(null);
+            ImportFile file = reader.read(question == null ? null : input.dateOrder());
+            if (saving && input.wasPreviewed()) {
+                importer.save(actor, file, input.choices(), query.has("invite"));
+                pages.go(ctx, "/studio/members?done=imported");
+                return;
+            }
+            plan = importer.preview(actor, file, input.choices());
+        } catch (Refusal refusal) {
+            form = form.refused(ctx, refusal);
+        }
+        boolean unsaved = saving && plan != null;
+        pages.render(
+                ctx,
+                "importpreview.jte",
+                new ImportPreview(form, input, packed, question, plan, query.count("page"), unsaved));
+    }
+
+    private static Submission firstUpload(Context ctx) throws IOException, ServletException {
+        byte[] file = upload(ctx);
+        return new Submission(file, pack(file), Map.of());
+    }
+
     /** The higher upload limit applies to this request only, and only after its sender was authorized. */
     private static byte[] upload(Context ctx) throws IOException, ServletException {
         if (ctx.req().getContentLengthLong() > MAX_REQUEST_BYTES) {
@@ -120,17 +133,28 @@ record ImportPages(Pages pages) {
         }
         return Base64.getUrlEncoder().withoutPadding().encodeToString(packed.toByteArray());
     }
-    /** Reads the form's only field as a stream, because it can exceed the limit for ordinary forms. */
-    private static byte[] unpack(Context ctx) throws IOException {
-        try (InputStream body = ctx.req().getInputStream()) {
-            body.skipNBytes("file=".length());
-            try (var gzip = new GZIPInputStream(Base64.getUrlDecoder().wrap(body))) {
-                return MemberCsv.readLimited(gzip);
-            }
-        } catch (IOException e) {
-            if (TransferFailure.of(e) == TransferFailure.CLIENT_GONE) {
-                throw e;
-            }
+    /** Reads the preview's form, which starts with the file and can exceed the limit for ordinary forms. */
+    private static Submission resubmission(Context ctx) throws IOException {
+        String body = new String(ctx.req().getInputStream().readNBytes(MAX_FORM_BYTES + 1), US_ASCII);
+        int end = body.contains("&") ? body.indexOf('&') : body.length();
+        if (body.length() > MAX_FORM_BYTES || body.length() - end > MAX_CHOICES_BYTES) {
+            ctx.header("Connection", "close");
+            throw MemberCsv.tooLarge();
+        }
+        if (!body.startsWith("file=")) {
+            throw new Refusal(Map.of("file", "fault.missing"));
+        }
+        String packed = body.substring("file=".length(), end);
+        // Every name and value is made of letters, digits, hyphens and underscores, so none is encoded.
+        Map<String, List<String>> fields = new HashMap<>();
+        Stream.of(body.substring(end).split("&"))
+                .map(field -> field.split("=", 2))
+                .filter(field -> field.length == 2)
+                .forEach(field -> fields.put(field[0], List.of(field[1])));
+        try (var gzip = new GZIPInputStream(
+                new ByteArrayInputStream(Base64.getUrlDecoder().decode(packed)))) {
+            return new Submission(MemberCsv.readLimited(gzip), packed, fields);
+        } catch (IOException | IllegalArgumentException e) {
             throw new Refusal(Code.INVALID_REQUEST);
         }
     }

@@ -30,7 +30,13 @@ public record MailLinkPages(Pages pages) {
         }
     }
 
-    record Question(Form form, Link about, Proof proof) {
+    /** @param firstPassword the member is signing up, so there is no old password to speak of */
+    record Question(Form form, Link about, Proof proof, boolean firstPassword) {
+        /** The start of the catalogue keys for this page. */
+        String keys() {
+            return firstPassword ? "first-password" : about.text();
+        }
+
 
         /** Who has not signed in as the owner of the address has not proved to know the password. */
         boolean asksForPassword() {
@@ -42,7 +48,7 @@ public record MailLinkPages(Pages pages) {
         }
 
         String explanation() {
-            return form.page().text(proof.changesAddress() ? "confirm.change" : about.text() + ".text");
+            return form.page().text(proof.changesAddress() ? "confirm.change" : keys() + ".text");
         }
 
         private boolean isOwner() {
@@ -58,7 +64,7 @@ public record MailLinkPages(Pages pages) {
             thank(ctx, link);
         } else {
             Form form = new Form(pages.page(ctx), Map.of(), refusal);
-            pages.render(ctx, "question.jte", new Question(form, link, proof));
+            pages.render(ctx, "question.jte", new Question(form, link, proof, returnPath(link, token).isPresent()));
         }
     }
 
@@ -66,6 +72,9 @@ public record MailLinkPages(Pages pages) {
         String token = ctx.queryParamAsClass("token", String.class).get();
         String password = link == Link.CONFIRM ? ctx.formParam("password") : null;
         Optional<Bookings.Visit> held = link == Link.CONFIRM ? heldBooking(token) : Optional.empty();
+        Optional<String> returnPath = returnPath(link, token);
+        Optional<String> email = returnPath.map(
+                unused -> pages.useCases().members().read(Purpose.RESET, token).member().email().value());
         try {
             switch (link) {
                 case CONFIRM -> pages.limited().confirm(
@@ -81,7 +90,16 @@ public record MailLinkPages(Pages pages) {
             open(ctx.status(400), link, refusal);
             return;
         }
+        if (returnPath.isPresent()) {
+            pages.signIn(ctx, pages.limited().signIn(ctx, email.orElseThrow(), ctx.formParam("password")));
+            pages.go(ctx, returnPath.get());
+            return;
+        }
         held.ifPresentOrElse(visit -> showBooking(ctx, visit), () -> thank(ctx, link));
+    }
+
+    private Optional<String> returnPath(Link link, String token) {
+        return link == Link.RESET ? pages.useCases().members().returnPath(token) : Optional.empty();
     }
 
     /** Finds the booking that is waiting for this confirmation. */

@@ -21,6 +21,8 @@ public record SignInPages(Pages pages, LimitedMembers limited) {
     /** Of this site. Browsers take {@code //evil.example} and {@code /\evil.example} for another one. */
     private static final Pattern PATH = Pattern.compile("/\\w\\p{Graph}*");
 
+    private static final int MAX_RETURN_PATH = 2_000;
+
     public void addTo(RoutesConfig routes) {
         routes.get("/sign-in", ctx -> pages.render(ctx, "signin.jte", Form.of(pages.page(ctx), ctx)));
         routes.post("/sign-in", this::signIn);
@@ -63,7 +65,7 @@ public record SignInPages(Pages pages, LimitedMembers limited) {
                     throw refusal;
                 } // who pressed the button twice has an account by now, with this password
                 if (pages.useCases().members().hasNoPassword(email)) {
-                    limited.forgotPassword(ctx, email);
+                    limited.offerFirstPassword(ctx, email, returnPath(ctx));
                     throw new Refusal(Map.of("email", "fault.email.invited"));
                 }
             }
@@ -71,5 +73,16 @@ public record SignInPages(Pages pages, LimitedMembers limited) {
         Session session = limited.signIn(ctx, email, password);
         pages.signIn(ctx, session);
         return session.member();
+    }
+
+    /** Returns the page on which to continue after signing up: this one, or the one that led to the sign-in page. */
+    private static String returnPath(Context ctx) {
+        String here = ctx.path() + (ctx.queryString() == null ? "" : "?" + ctx.queryString());
+        if (ctx.formParam("start") != null) { // another time was chosen because the first was taken
+            here = ctx.path() + "?start=" + Pages.encode(ctx.formParam("start")) + "&minutes=" + Pages.encode(
+                    requireNonNullElse(ctx.formParam("minutes"), requireNonNullElse(ctx.queryParam("minutes"), "")));
+        }
+        String path = ctx.path().equals("/sign-in") ? requireNonNullElse(ctx.queryParam("back"), "") : here;
+        return path.length() <= MAX_RETURN_PATH && PATH.matcher(path).matches() ? path : "/";
     }
 }

@@ -21,10 +21,12 @@ import org.jooq.Field;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Sends members as one array per column, so that an import takes two statements. */
 @NullMarked
 public record JooqDirectoryRepository(DSLContext db) implements DirectoryRepository {
+    private static final long IMPORT_LOCK = 0x626f6f6b_696d7074L; // "bookimpt"
     private static final Condition NOT_ERASED = MEMBER.NAME.ne("");
     private static final List<Field<?>> IMPORTED =
             List.of(MEMBER.ID, MEMBER.EMAIL, MEMBER.NAME, MEMBER.PHONE, MEMBER.LOCALE, MEMBER.TIME_ZONE);
@@ -37,6 +39,24 @@ public record JooqDirectoryRepository(DSLContext db) implements DirectoryReposit
                 .orderBy(DSL.lower(MEMBER.NAME), MEMBER.ID)
                 .limit(offset, limit)
                 .fetch(JooqMemberRepository::toMember);
+    }
+
+    @Override
+    public List<Member> after(@Nullable Member last, int limit) {
+        Condition follows = last == null
+                ? DSL.noCondition()
+                : DSL.row(DSL.lower(MEMBER.NAME), MEMBER.ID).gt(DSL.lower(last.name()), DSL.val(last.id()));
+        return db.selectFrom(MEMBER)
+                .where(NOT_ERASED, follows)
+                .orderBy(DSL.lower(MEMBER.NAME), MEMBER.ID)
+                .limit(limit)
+                .fetch(JooqMemberRepository::toMember);
+    }
+
+    @Override
+    public boolean lockForImport() {
+        db.fetch("select pg_advisory_xact_lock(?)", IMPORT_LOCK);
+        return true;
     }
 
     @Override

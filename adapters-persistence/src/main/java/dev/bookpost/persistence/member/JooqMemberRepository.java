@@ -9,9 +9,13 @@ import static org.jooq.impl.DSL.*;
 
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.booking.BookingState.Status;
+import dev.bookpost.domain.feed.Feed;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.MemberQuery;
 import dev.bookpost.domain.member.MemberRepository;
+import dev.bookpost.domain.member.MemberRepository.Account;
+import dev.bookpost.domain.member.MemberRepository.Login;
+import dev.bookpost.domain.member.MemberRepository.Proof;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.member.Token.Purpose;
@@ -23,11 +27,14 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
@@ -66,6 +73,12 @@ public record JooqMemberRepository(DSLContext db) implements MemberRepository {
         if (db.fetchExists(MEMBER, MEMBER.EMAIL.eq(member.email().value()).and(MEMBER.ID.ne(member.id())))) {
             return false;
         }
+        // Staff feeds end with the role. The stored role is checked too, because release 0.3 kept them on demotion.
+        db.deleteFrom(CALENDAR_FEED)
+                .where(CALENDAR_FEED.OWNER_ID.eq(member.id()), CALENDAR_FEED.SCOPE.ne(Feed.Scope.MEMBER.name()))
+                .and(member.role() == Role.MEMBER ? noCondition() : DSL.exists(
+                        selectOne().from(MEMBER).where(MEMBER.ID.eq(member.id()), MEMBER.ROLE.eq(Role.MEMBER.name()))))
+                .execute();
         MemberRecord row = toRow(member, null);
         row.touched(MEMBER.PASSWORD_HASH, false); // it stays as it is
         db.executeUpdate(row);
@@ -87,6 +100,25 @@ public record JooqMemberRepository(DSLContext db) implements MemberRepository {
     @Override
     public Optional<Member> lock(UUID id) {
         return LOCK.on(db).bind(MEMBER.ID, id).fetchFirst(row -> toMember(row.into(new MemberRecord())));
+    }
+
+    @Override
+    public List<Member> lockAll(Collection<UUID> ids) {
+        return db.selectFrom(MEMBER)
+                .where(MEMBER.ID.eq(any(ids.toArray(UUID[]::new))), MEMBER.NAME.ne(""))
+                .orderBy(MEMBER.ID)
+                .forNoKeyUpdate()
+                .fetchSize(1_000)
+                .collect(Collectors.mapping(JooqMemberRepository::toMember, Collectors.toList()));
+    }
+
+    @Override
+    public Set<UUID> withPassword(Collection<Member> members) {
+        return db.select(MEMBER.ID)
+                .from(MEMBER)
+                .where(MEMBER.ID.eq(any(members.stream().map(Member::id).toArray(UUID[]::new))))
+                .and(MEMBER.PASSWORD_HASH.isNotNull())
+                .fetchSet(MEMBER.ID);
     }
 
     @Override
@@ -170,6 +202,24 @@ public record JooqMemberRepository(DSLContext db) implements MemberRepository {
     }
 
     @Override
+    public List<Token> issueFirstConfirmations(List<Member> members, Instant now) {
+        List<Token> tokens = members.stream().map(member -> Token.of(Purpose.CONFIRM, now)).toList();
+        if (tokens.isEmpty()) {
+            return tokens;
+        }
+        String[] digests =
+                tokens.stream().map(token -> HexFormat.of().formatHex(Token.digest(token.text()))).toArray(String[]::new);
+        UUID[] ids = members.stream().map(Member::id).toArray(UUID[]::new);
+        String[] addresses = members.stream().map(member -> member.email().value()).toArray(String[]::new);
+        db.execute("""
+                insert into {0} (digest, member_id, about, purpose, expires_at)
+                select decode(digest, 'hex'), id, address, {1}, {2} from unnest({3}, {4}, {5}) as given (digest, id, address)""",
+                MEMBER_TOKEN, DSL.val(Purpose.CONFIRM.name()), DSL.val(tokens.getFirst().expiresAt()), DSL.val(digests),
+                DSL.val(ids), DSL.val(addresses));
+        return tokens;
+    }
+
+    @Override
     public List<Login> logins(Member member, String session) {
         Condition isHere = MEMBER_TOKEN.DIGEST.eq(Token.digest(session));
         return db.select(MEMBER_TOKEN.ABOUT, MEMBER_TOKEN.CREATED_AT, field(isHere))
@@ -198,6 +248,14 @@ public record JooqMemberRepository(DSLContext db) implements MemberRepository {
                 .fetchFirst(row -> new Proof(
                         toMember(row.into(new MemberRecord())),
                         purpose == Purpose.CONFIRM ? new EmailAddress(row.get(MEMBER_TOKEN.ABOUT)) : null));
+    }
+
+    @Override
+    public Optional<String> returnPath(String token) {
+        return db.select(MEMBER_TOKEN.ABOUT)
+                .from(MEMBER_TOKEN)
+                .where(MEMBER_TOKEN.DIGEST.eq(Token.digest(token)), MEMBER_TOKEN.PURPOSE.eq(Purpose.RESET.name()))
+                .fetchOptional(MEMBER_TOKEN.ABOUT);
     }
 
     @Override

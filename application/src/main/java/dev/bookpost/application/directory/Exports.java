@@ -1,18 +1,14 @@
 package dev.bookpost.application.directory;
 
 import dev.bookpost.application.booking.Bookings.Visit;
+import dev.bookpost.application.directory.internal.VisitBatches;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.Transactions;
-import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
-import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.studio.StudioRepositories;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -25,19 +21,15 @@ public record Exports(Transactions transactions) {
         Access.toRead(reader);
         return transactions.call(tx -> StudioRepositories.of(tx).directory().all());
     }
+    /** Returns the batch of members that follows this one by name, or the first for null. It is empty at the end. */
+    public List<Member> members(Member reader, @Nullable Member last) {
+        Access.toRead(reader);
+        return transactions.call(tx -> StudioRepositories.of(tx).directory().after(last, BATCH));
+    }
+
     /** Returns one batch of bookings in order of start time. The cursor is null for the first. */
     public Page<Visit> bookings(Member reader, Filter filter, @Nullable String cursor) {
         Access.toRead(reader);
-        return transactions.call(tx -> {
-            Page<Booking> page = tx.bookings().list(filter, new Page.Request(cursor, BATCH));
-            Map<UUID, Member> members = StudioRepositories.of(tx)
-                    .directory()
-                    .byId(page.items().stream().map(Booking::memberId).toList());
-            Map<UUID, Resource> resources = new HashMap<>();
-            return page.map(booking -> new Visit(
-                    booking,
-                    resources.computeIfAbsent(booking.resourceId(), tx.resources()::get),
-                    members.get(booking.memberId())));
-        });
+        return transactions.call(tx -> VisitBatches.read(tx, filter, new Page.Request(cursor, BATCH)));
     }
 }

@@ -72,7 +72,7 @@ public record MemberDirectory(Transactions transactions, Reminders reminders, Cl
             return member;
         });
     }
-    /** The old address may be a stranger's, so its links stop working and nothing more is sent to it. */
+    /** The old address may be a stranger's, so its links stop working. It is told only if it was confirmed. */
     private static void retireAddress(Transaction tx, Member before, Member after) {
         if (ownsAddress(tx, before)) {
             throw new Refusal(Code.FORBIDDEN, Map.of("email", "fault.email.owned"), List.of());
@@ -87,7 +87,11 @@ public record MemberDirectory(Transactions transactions, Reminders reminders, Cl
         } else {
             tx.outbox().about(references).stream()
                     .filter(mail -> mail.finishedAt() == null && !BookingMails.isForStaff(mail.kind()))
+                    .filter(mail -> !mail.kind().equals(MemberMails.EMAIL_CHANGE)) // to an earlier address
                     .forEach(mail -> tx.outbox().withdraw(mail.kind(), mail.reference()));
+        }
+        if (before.emailConfirmed()) {
+            tx.outbox().add(MemberMails.emailChanged(before, tx.resources().studio()));
         }
     }
     /** Whether only the member can change their address. Otherwise staff could take over the account. */

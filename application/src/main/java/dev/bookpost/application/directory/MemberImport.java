@@ -1,14 +1,13 @@
 package dev.bookpost.application.directory;
 
-import dev.bookpost.application.member.Access;
-import dev.bookpost.domain.Refusal;
-import dev.bookpost.domain.Refusal.Code;
+import dev.bookpost.application.directory.internal.ImportChoices;
+import dev.bookpost.application.directory.internal.ImportFile;
+import dev.bookpost.application.directory.internal.ImportLine;
+import dev.bookpost.application.directory.internal.ImportPlan;
+import dev.bookpost.application.directory.internal.Importer;
 import dev.bookpost.domain.Transactions;
-import dev.bookpost.domain.booking.Studio;
-import dev.bookpost.domain.directory.DirectoryRepository;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.studio.StudioRepositories;
 import java.time.Clock;
 import java.util.List;
 import java.util.Locale;
@@ -36,7 +35,21 @@ public record MemberImport(Transactions transactions, Clock clock) {
 
         /** Adds the errors that only show when rows are compared with each other. */
         public void checkDuplicates(ImportErrors errors) {
-            ImportMatcher.distinctRows(this, errors);
+            toFile().checkDuplicates(errors.errors);
+        }
+
+        private ImportFile toFile() {
+            List<ImportLine> lines = rows.stream()
+                    .map(row -> new ImportLine(
+                            row.line(),
+                            ImportLine.Kind.PERSON,
+                            row.name(),
+                            row.email(),
+                            row.phone(),
+                            row.locale(),
+                            null))
+                    .toList();
+            return new ImportFile(lines, nameColumn, emailColumn);
         }
     }
     /** A member before and after the import. */
@@ -45,24 +58,13 @@ public record MemberImport(Transactions transactions, Clock clock) {
     public record Outcome(List<Member> created, List<Update> updated, int unchanged) {}
 
     public Outcome run(Member actor, Sheet sheet, Mode mode) {
-        Access.toRunDesk(actor);
-        return transactions.call(tx -> {
-            Studio studio = tx.resources().lockStudio(); // a second import must see the first one's members
-            DirectoryRepository directory = StudioRepositories.of(tx).directory();
-            Outcome outcome = new ImportMatcher(sheet, directory.all()).match(actor.locale(), studio.zone());
-            if (mode == Mode.PREVIEW) {
-                return outcome;
-            }
-            if (directory.addAll(outcome.created()) != outcome.created().size()) {
-                throw Refusal.because(Code.WRONG_STATE, "fault.csv.concurrent");
-            }
-            directory.updateAll(outcome.updated().stream().map(Update::after).toList(), clock.instant());
-            if (mode == Mode.SAVE_AND_INVITE) {
-                outcome.created().stream()
-                        .filter(Member::hasEmail)
-                        .forEach(member -> MemberDirectory.sendInvitation(tx, member, studio, clock.instant()));
-            }
-            return outcome;
-        });
+        Importer importer = new Importer(transactions, clock);
+        ImportPlan plan = mode == Mode.PREVIEW
+                ? importer.preview(actor, sheet.toFile(), ImportChoices.UNATTENDED)
+                : importer.save(actor, sheet.toFile(), ImportChoices.UNATTENDED, mode == Mode.SAVE_AND_INVITE);
+        List<Update> updated = plan.with(ImportPlan.Status.UPDATED).stream()
+                .map(entry -> new Update(entry.before(), entry.after()))
+                .toList();
+        return new Outcome(plan.created(), updated, plan.unchanged());
     }
 }

@@ -1,17 +1,11 @@
 package dev.bookpost.application.feed;
 
-import dev.bookpost.application.booking.Bookings.Visit;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Refusal;
-import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
-import dev.bookpost.domain.booking.Booking;
-import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.CalendarEntry;
 import dev.bookpost.domain.booking.Requirements;
-import dev.bookpost.domain.booking.Resource;
-import dev.bookpost.domain.booking.SharedSchedule;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.feed.Feed;
 import dev.bookpost.domain.member.Member;
@@ -20,11 +14,10 @@ import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.studio.StudioRepositories;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.HashMap;
+import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -65,62 +58,37 @@ public record CalendarFeeds(Transactions transactions, Clock clock) {
     public void revoke(Member owner, UUID id) {
         transactions.run(tx -> StudioRepositories.of(tx).feeds().remove(owner.id(), id));
     }
-    /** Returns the iCalendar text of a feed, in its owner's language. */
+    /** Returns the iCalendar text of a feed, in its owner's language. Use {@link #lines} for a feed of any size. */
     public String read(String token, String publicUrl) {
+        return lines(token, publicUrl).collect(Collectors.joining());
+    }
+
+    /**
+     * Checks the token and returns the lines of a feed. They are read in batches as {@code forEach} consumes them, and no
+     * transaction stays open in between.
+     */
+    public Stream<String> lines(String token, String publicUrl) {
         return transactions.call(tx -> {
             Feed feed = StudioRepositories.of(tx).feeds().find(token).orElseThrow(Refusal::notFound);
             Member owner = tx.members().get(feed.ownerId());
             if (feed.scope() != Feed.Scope.MEMBER && owner.role() == Role.MEMBER) {
                 throw Refusal.notFound();
             }
+            Instant now = clock.instant();
+            Slot period = new Slot(now.minus(PAST), now.plus(FUTURE));
+            FeedEntries entries = new FeedEntries(transactions, owner, period, now, publicUrl);
             String name = tx.resources().studio().name().in(owner.locale()) + " " + feed.teacher();
-            return CalendarEntry.feed(
+            return CalendarEntry.feedLines(
                     name.strip(),
-                    visits(tx, feed)
-                            .map(visit -> entry(visit, owner, publicUrl))
-                            .toList());
+                    switch (feed.scope()) {
+                        case MEMBER -> entries.ofBookings(owner.id());
+                        case STUDIO -> entries.ofBookings(null);
+                        case TEACHER ->
+                            entries.ofTeacher(
+                                    feed.teacher(),
+                                    tx.resources().all(),
+                                    StudioRepositories.of(tx).substitutions().during(period));
+                    });
         });
-    }
-
-    private Stream<Visit> visits(Transaction tx, Feed feed) {
-        Slot period = new Slot(clock.instant().minus(PAST), clock.instant().plus(FUTURE));
-        UUID memberId = feed.scope() == Feed.Scope.MEMBER ? feed.ownerId() : null;
-        Map<UUID, Resource> resources = new HashMap<>();
-        Stream<Visit> visits = tx
-                .bookings()
-                .withMembers(new Filter(null, null, memberId, period.start(), period.end()))
-                .entrySet()
-                .stream()
-                .filter(row -> row.getKey().state().isLive())
-                .map(row -> new Visit(
-                        row.getKey(),
-                        resources.computeIfAbsent(row.getKey().resourceId(), tx.resources()::get),
-                        row.getValue()));
-        if (feed.scope() != Feed.Scope.TEACHER) {
-            return visits;
-        }
-        SharedSchedule schedule = tx.bookings().sharedSchedule(period);
-        return visits.filter(visit -> schedule.teacherAt(
-                        visit.resource(), visit.booking().slot().start())
-                .equalsIgnoreCase(feed.teacher()));
-    }
-
-    private static CalendarEntry entry(Visit visit, Member reader, String publicUrl) {
-        Booking booking = visit.booking();
-        Resource resource = visit.resource();
-        Locale locale = reader.locale();
-        String who = booking.memberId().equals(reader.id())
-                ? ""
-                : " · " + visit.member().name();
-        return new CalendarEntry(
-                booking.id(),
-                booking.revision(),
-                booking.state(),
-                booking.slot(),
-                resource.name().in(locale) + who,
-                CalendarEntry.place(
-                        resource.location().in(locale),
-                        resource.studio().address().in(locale)),
-                publicUrl + "/bookings/" + booking.id());
     }
 }

@@ -186,6 +186,27 @@ public record Members(Transactions transactions, Approvals approvals, Passwords 
                 .isPresent();
     }
 
+    /**
+     * Emails a link with which someone whom the studio added chooses their first password. Does nothing for anyone else.
+     *
+     * @param returnPath the page that they came from
+     */
+    public void offerFirstPassword(String email, String returnPath) {
+        Member.parseAddress(email).ifPresent(address -> transactions.run(tx -> tx.members().find(address)
+                .filter(account -> account.passwordHash() == null)
+                .flatMap(account -> tx.members().lock(account.member().id()))
+                .filter(member -> member.email().equals(address))
+                .ifPresent(member -> {
+                    Token token = tx.members().issue(member, Purpose.RESET, returnPath, clock.instant());
+                    tx.outbox().add(MemberMails.firstPassword(member, tx.resources().studio(), token));
+                })));
+    }
+
+    /** Returns the page to continue on, if this link is from {@link #offerFirstPassword}. */
+    public Optional<String> returnPath(String token) {
+        return transactions.call(tx -> tx.members().returnPath(token));
+    }
+
     /** Does not tell whether anybody has this address. */
     public void forgotPassword(String email) {
         EmailAddress address = EmailAddress.parse(email)

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Reads and writes many members at once. */
 @NullMarked
@@ -26,4 +27,18 @@ public interface DirectoryRepository {
      * queued for rewriting.
      */
     void updateAll(List<Member> members, Instant now);
+
+    /**
+     * Makes other imports, and nothing else, wait until the transaction ends.
+     *
+     * @return false if this store has no such lock
+     */
+    default boolean lockForImport() {
+        return false;
+    }
+
+    /** Returns the members who follow this one by name, or the first ones for null. The default ignores the limit. */
+    default List<Member> after(@Nullable Member last, int limit) {
+        return last == null ? all() : List.of();
+    }
 }

@@ -36,6 +36,11 @@ public final class MemberMails {
         return mail(WELCOME, INVITATION, member.email(), member, studio, "/confirm", token).asBulk();
     }
 
+    /** For someone whom the studio had already added when they tried to sign up. They are waiting for it. */
+    public static NewMail firstPassword(Member member, Studio studio, Token token) {
+        return mail(PASSWORD_RESET, INVITATION, member.email(), member, studio, "/reset", token);
+    }
+
     public static NewMail passwordReset(Member member, Studio studio, Token token) {
         return mail(PASSWORD_RESET, PASSWORD_RESET, member.email(), member, studio, "/reset", token);
     }

@@ -9,7 +9,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 public interface MemberRepository {
 
@@ -56,7 +58,8 @@ public interface MemberRepository {
     /**
      * Members have a limited number of tokens for each purpose: the oldest make room.
      *
-     * @param about the address that it confirms, or the program that signs in with it; null: neither
+     * @param about the address that it confirms, the program that signs in with it, or the page to return to after
+     *     choosing a password; null for none of these
      */
     Token issue(Member member, Purpose purpose, String about, Instant now);
 
@@ -102,5 +105,28 @@ public interface MemberRepository {
         return search(null, new Page.Request(null, Integer.MAX_VALUE - 1)).items().stream()
                 .filter(member -> member.role() == Role.OPERATOR)
                 .toList();
+    }
+
+    /** Locks several members in a fixed order. Erased ones are left out. */
+    default List<Member> lockAll(Collection<UUID> ids) {
+        return ids.stream().sorted().flatMap(id -> lock(id).stream()).toList();
+    }
+
+    /** Returns the ids of those who have chosen a password. */
+    default Set<UUID> withPassword(Collection<Member> members) {
+        return members.stream()
+                .filter(member -> find(member.email()).map(Account::passwordHash).isPresent())
+                .map(Member::id)
+                .collect(Collectors.toSet());
+    }
+
+    /** Issues a token that confirms the address to each of these new members, in the same order. */
+    default List<Token> issueFirstConfirmations(List<Member> members, Instant now) {
+        return members.stream().map(member -> issue(member, Purpose.CONFIRM, member.email().value(), now)).toList();
+    }
+
+    /** Returns the page that a password link leads to afterwards, if it was issued with one and this store reads it. */
+    default Optional<String> returnPath(String token) {
+        return Optional.empty();
     }
 }

@@ -48,7 +48,7 @@ class CsvTest extends StudioFixture {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            name,email/Refused,a@x.example/B,A@x.example | line 3, column 2
+            name,email,phone/Refused,a@x.example,1/Refused,A@x.example,2 | line 3, column 2
             name,email/Refused,a@x.example//B,nonsense   | line 4, column 2
             name,email,이메일/Refused,,                  | line 1, column 3
             name,phone/Refused,1.01E+09                  | line 2, column 2
@@ -123,7 +123,7 @@ class CsvTest extends StudioFixture {
 
     @Test
     void invalid_and_shared_addresses_are_reported_together() {
-        assertThat(upload("", "name,email\nA,a@x.example\nB,nonsense\nC,a@x.example")
+        assertThat(upload("", "name,email,phone\nA,a@x.example,1\nB,nonsense,\nA,a@x.example,2")
                         .json()
                         .findValuesAsText("field"))
                 .containsExactly("line 3, column 2", "line 4, column 2");

@@ -1,4 +1,4 @@
-package dev.bookpost.http.csv;
+package dev.bookpost.http.csv.internal;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -6,13 +6,13 @@ import org.jspecify.annotations.NullMarked;
 
 /** Keeps spreadsheets from running text as a formula, or dropping digits from a phone number. */
 @NullMarked
-final class SpreadsheetText {
+public final class SpreadsheetText {
     private static final Pattern NEEDS_APOSTROPHE = Pattern.compile("(?s)'*+(\\s*+[=+@＝＋－＠-].*|0\\d+|\\d{12,})");
     private static final Pattern TEXT_FORMULA = Pattern.compile("=\"([^\"]*)\"");
 
     private SpreadsheetText() {}
 
-    static String escape(String text) {
+    public static String escape(String text) {
         return NEEDS_APOSTROPHE.matcher(text).matches() ? "'" + text : text;
     }
     /** Also reads {@code ="010"}, which other programs export for the same purpose. */

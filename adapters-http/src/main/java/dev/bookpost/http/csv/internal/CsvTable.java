@@ -1,0 +1,173 @@
+package dev.bookpost.http.csv.internal;
+
+import dev.bookpost.application.directory.internal.LineErrors;
+import dev.bookpost.domain.Faults;
+import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.outbox.EmailAddress;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
+
+/** A decoded member list with its heading row, which may come after title rows, and the likely meaning of each column. */
+@NullMarked
+public final class CsvTable {
+    private static final int MAX_TITLE_LINES = 50;
+    private static final int MAX_COLUMNS = 500;
+    private static final int SAMPLE_LENGTH = 64 * 1024;
+    private static final int SAMPLE_ROWS = 100;
+    private static final Pattern NOT_A_NAME =
+            Pattern.compile("(?i)\\P{L}*|\\w{0,3}-?\\d+|y|n|yes|no|true|false|o|x|(in)?active|예|아니[오요]");
+    private static final Pattern GENDER = Pattern.compile("(?i)[남여][성자]?|m|f");
+    private static final Pattern PHONE_NUMBER = Pattern.compile("\\+?[\\d ()-]{9,}");
+
+    /**
+     * A column that has a heading or values.
+     *
+     * @param number counts from 1
+     * @param samples its distinct values in the first rows
+     * @param doubtful whether the guess rests on a heading that could mean something else
+     */
+    public record Column(int number, String heading, List<String> samples, ColumnMeaning guess, boolean doubtful) {}
+
+    private record Header(char delimiter, CsvLine line) {
+        /** A certain heading counts twice. A row with an address or phone number is a member, not a header. */
+        long score() {
+            boolean isData = line.cells().stream()
+                    .anyMatch(cell ->
+                            isAddress(cell) || PHONE_NUMBER.matcher(cell).matches());
+            return isData
+                    ? -1
+                    : line.cells().stream()
+                            .map(Heading::of)
+                            .filter(heading -> heading.meaning() != ColumnMeaning.IGNORED)
+                            .mapToLong(heading -> heading.certain() ? 2 : 1)
+                            .sum();
+        }
+    }
+
+    private final String text;
+    private final Header header;
+    private final List<Column> columns;
+
+    /** Throws a refusal if the file is not a table. */
+    public CsvTable(byte[] file) {
+        text = CsvEncoding.decode(file);
+        new Faults()
+                .unless(text.lines().allMatch(line -> line.length() <= CsvLine.MAX_LENGTH), "file", "fault.csv.long")
+                .refuse();
+        header = findHeader(text.substring(0, Math.min(text.length(), SAMPLE_LENGTH)));
+        columns = guess(sample());
+    }
+
+    public List<Column> columns() {
+        return columns;
+    }
+
+    /** Returns the guessed meanings by column number. */
+    public Map<Integer, ColumnMeaning> guesses() {
+        return columns.stream().collect(Collectors.toMap(Column::number, Column::guess));
+    }
+
+    CsvLine headings() {
+        return header.line();
+    }
+
+    /** Passes each row after the headings to the reader, until it returns false. Repeated headings are left out. */
+    void read(LineErrors errors, Predicate<CsvLine> reader) {
+        CsvLine.read(
+                text,
+                header.delimiter(),
+                errors,
+                line -> line.number() <= headings().number()
+                        || line.cells().equals(headings().cells())
+                        || reader.test(line));
+    }
+
+    static boolean isAddress(String cell) {
+        return cell.contains("@") && EmailAddress.parse(cell).isPresent();
+    }
+
+    /** Picks the row and delimiter that give the most known headings or, without any, the first of the widest rows. */
+    private static Header findHeader(String sample) {
+        List<Header> candidates = new ArrayList<>();
+        for (char delimiter : List.of(',', ';', '\t')) {
+            CsvLine.read(sample, delimiter, new LineErrors(), line -> {
+                candidates.add(new Header(delimiter, line));
+                return line.number() <= MAX_TITLE_LINES;
+            });
+        }
+        return candidates.stream()
+                .filter(candidate -> candidate.score() > 0)
+                .max(Comparator.comparingLong(Header::score))
+                .or(() -> candidates.stream()
+                        .max(Comparator.comparingLong(
+                                candidate -> candidate.line().filled().count()))
+                        .filter(widest -> widest.score() == 0))
+                .orElseThrow(() -> new Refusal(Map.of("line 1, column 1", "fault.csv.header|1|1")));
+    }
+
+    /** Returns the columns, each with the meaning that it would have on its own. */
+    private List<Column> sample() {
+        List<CsvLine> rows = new ArrayList<>();
+        int width = Math.min(headings().cells().size(), MAX_COLUMNS);
+        new Faults()
+                .unless(headings().cells().stream().skip(width).allMatch(String::isBlank), "file", "fault.csv.columns")
+                .refuse();
+        read(new LineErrors(), line -> {
+            rows.add(new CsvLine(
+                    line.number(), line.cells().stream().limit(width).toList()));
+            return rows.size() < SAMPLE_ROWS;
+        });
+        List<Column> found = new ArrayList<>();
+        for (int number : IntStream.rangeClosed(1, width).toArray()) {
+            String title = headings().cell(number);
+            List<String> samples = rows.stream()
+                    .map(row -> row.cell(number))
+                    .filter(cell -> !cell.isEmpty())
+                    .distinct()
+                    .toList();
+            Heading heading = Heading.of(title);
+            ColumnMeaning guess = contradicts(samples, heading, title) ? ColumnMeaning.IGNORED : heading.meaning();
+            if (!title.isEmpty() || !samples.isEmpty()) {
+                found.add(new Column(number, title, samples, guess, !heading.certain()));
+            }
+        }
+        return found;
+    }
+
+    /** "Member" may hold numbers or yes and no, and 성 means both surname and sex. */
+    private static boolean contradicts(List<String> samples, Heading heading, String title) {
+        if (heading.meaning() == ColumnMeaning.NAME && !heading.certain()) {
+            return samples.stream().allMatch(NOT_A_NAME.asMatchPredicate());
+        }
+        return title.equals("성") && samples.stream().allMatch(GENDER.asMatchPredicate());
+    }
+
+    private static List<Column> guess(List<Column> columns) {
+        Set<ColumnMeaning> taken = EnumSet.noneOf(ColumnMeaning.class);
+        columns.stream().filter(column -> !column.doubtful()).forEach(column -> taken.add(column.guess()));
+        if (taken.contains(ColumnMeaning.FIRST_NAME)) {
+            taken.add(ColumnMeaning.NAME);
+        }
+        boolean hasVisits = columns.stream().anyMatch(column -> column.guess() == ColumnMeaning.VISITS);
+        List<Column> guessed = new ArrayList<>();
+        for (Column column : columns) {
+            boolean dropped = (column.doubtful() && !taken.add(column.guess()))
+                    || (column.guess() == ColumnMeaning.EXPIRY && !hasVisits);
+            guessed.add(
+                    dropped || column.guess() == ColumnMeaning.IGNORED
+                            ? new Column(
+                                    column.number(), column.heading(), column.samples(), ColumnMeaning.IGNORED, false)
+                            : column);
+        }
+        return guessed;
+    }
+}

@@ -1,0 +1,76 @@
+package dev.bookpost.http.pages;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.bookpost.application.directory.internal.ImportChoices;
+import dev.bookpost.application.directory.internal.ImportChoices.Answer;
+import dev.bookpost.application.directory.internal.ImportChoices.Question;
+import dev.bookpost.http.csv.internal.ColumnMeaning;
+import dev.bookpost.http.csv.internal.CsvTable;
+import dev.bookpost.http.csv.internal.DateOrder;
+import dev.bookpost.http.csv.internal.MemberReader;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The choices on the import preview. A missing field has the value that the first preview shows. */
+@NullMarked
+record ImportForm(Form form, CsvTable table) {
+    private static final Pattern LINE_FIELD = Pattern.compile("line(\\d{1,9})");
+
+    ColumnMeaning meaning(CsvTable.Column column) {
+        return option("column" + column.number(), List.of(ColumnMeaning.values()))
+                .orElse(column.guess());
+    }
+
+    MemberReader reader() {
+        return form.has("seen") ? new MemberReader(table, meanings()) : new MemberReader(table);
+    }
+
+    @Nullable
+    DateOrder dateOrder() {
+        return option("dateOrder", List.of(DateOrder.values())).orElse(null);
+    }
+
+    ImportChoices choices() {
+        Map<Long, Answer> byLine = new TreeMap<>();
+        for (String field : form.fields().keySet()) {
+            Matcher line = LINE_FIELD.matcher(field);
+            if (line.matches()) {
+                option(field, List.of(Answer.values()))
+                        .ifPresent(answer -> byLine.put(Long.valueOf(line.group(1)), answer));
+            }
+        }
+        Answer names = option("names", Question.NAME.answers()).orElse(Answer.FAMILY);
+        return new ImportChoices(names, form.has("replace"), byLine);
+    }
+
+    /** Identifies the choices that a preview was made with. */
+    String fingerprint() {
+        return UUID.nameUUIDFromBytes((meanings() + " " + dateOrder() + " " + choices()).getBytes(UTF_8))
+                .toString();
+    }
+
+    /** Whether the user has seen the effect of these choices. The preview of release 0.3 had none to make. */
+    boolean wasPreviewed() {
+        return form.fields().isEmpty() || form.typed("seen").equals(fingerprint());
+    }
+
+    private Map<Integer, ColumnMeaning> meanings() {
+        Map<Integer, ColumnMeaning> meanings = new TreeMap<>();
+        table.columns().forEach(column -> meanings.put(column.number(), meaning(column)));
+        return meanings;
+    }
+
+    private <T extends Enum<T>> Optional<T> option(String field, List<T> options) {
+        return options.stream()
+                .filter(option -> option.name().equals(form.typed(field)))
+                .findFirst();
+    }
+}

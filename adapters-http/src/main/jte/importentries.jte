@@ -1,0 +1,34 @@
+@param ImportPreview view
+!{var page = view.form().page();}
+!{var answers = view.input().choices().byLine();}
+!{int pageCount = view.pageCount();}
+<ul class="rows">
+  @for(var entry : view.shown())
+    <li>
+      <div class="stack tight">
+        <p><b>${entry.after().name()}</b><br><span class="soft small">${view.describe(entry.after())}</span></p>
+        @if(!entry.before().equals(entry.after()))
+          <del class="soft small">${page.join(entry.before().name(), view.describe(entry.before()))}</del>
+        @endif
+        @for(var pass : entry.passes())<p class="small">${view.describe(pass)}</p>@endfor
+        @for(var note : entry.notes())<p class="state wait small">${page.texts().fault(note)}</p>@endfor
+        @if(entry.question() != null)
+          <select id="line${entry.line()}" name="line${entry.line()}" aria-label="${page.text("import.line", String.valueOf(entry.line()))}">
+            <option value="">${page.text("import.answer.default." + entry.question())}</option>
+            @for(var answer : entry.question().answers())
+              <option value="${answer}" selected="${answer == answers.get(entry.line())}">${page.text("import.answer." + answer)}</option>
+            @endfor
+          </select>
+        @endif
+      </div>
+      <p class="soft small">${page.text("import." + entry.status())}<br>${page.text("import.line", String.valueOf(entry.line()))}</p>
+    </li>
+  @endfor
+</ul>
+@if(pageCount > 1)
+  <div class="line">
+    @if(view.pageNumber() > 0)<button formaction="?page=${view.pageNumber() - 1}">${page.text("members.previous")}</button>@endif
+    <span class="soft">${page.text("import.page", view.pageNumber() + 1, pageCount)}</span>
+    @if(view.pageNumber() + 1 < pageCount)<button formaction="?page=${view.pageNumber() + 1}">${page.text("members.next")}</button>@endif
+  </div>
+@endif

@@ -1,0 +1,107 @@
+package dev.bookpost.application.directory.internal;
+
+import dev.bookpost.application.directory.internal.ImportPlan.Status;
+import dev.bookpost.application.member.Access;
+import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.Refusal.Code;
+import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.Transactions;
+import dev.bookpost.domain.booking.Studio;
+import dev.bookpost.domain.directory.DirectoryRepository;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.member.MemberMails;
+import dev.bookpost.domain.member.Token;
+import dev.bookpost.domain.studio.StudioRepositories;
+import java.time.Clock;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
+
+/** Imports members and their passes, all or nothing. It never sets a role, replaces an address or edits staff. */
+@NullMarked
+public record Importer(Transactions transactions, Clock clock) {
+    private static final int BATCH = 1_000;
+
+    /** Returns what {@link #save} would do. It takes no locks. */
+    public ImportPlan preview(Member actor, ImportFile file, ImportChoices choices) {
+        Access.toRunDesk(actor);
+        return transactions.call(tx -> plan(tx, actor, file, choices));
+    }
+
+    /** Saves the file, and invites the new members who have an address if asked to. */
+    public ImportPlan save(Member actor, ImportFile file, ImportChoices choices, boolean invite) {
+        Access.toRunDesk(actor);
+        return transactions.call(tx -> {
+            StudioRepositories repositories = StudioRepositories.of(tx);
+            DirectoryRepository directory = repositories.directory();
+            if (!directory.lockForImport()) { // a second import must see the first one's members
+                tx.resources().lockStudio();
+            }
+            ImportPlan plan = plan(tx, actor, file, choices);
+            List<Member> created = plan.created();
+            refuseIfChanged(directory.addAll(created) != created.size());
+            if (invite) {
+                inBatches(created.stream().filter(Member::hasEmail).toList(), batch -> invite(tx, batch));
+            }
+            inBatches(plan.passes(), repositories.passes()::addAll);
+            // Last, because these members cannot book while they are locked.
+            lockUnchanged(tx, plan);
+            directory.updateAll(
+                    plan.with(Status.UPDATED).stream()
+                            .map(ImportPlan.Entry::after)
+                            .toList(),
+                    clock.instant());
+            return plan;
+        });
+    }
+
+    private static ImportPlan plan(Transaction tx, Member actor, ImportFile file, ImportChoices choices) {
+        StudioRepositories repositories = StudioRepositories.of(tx);
+        List<Member> members = repositories.directory().all();
+        ZoneId zone = tx.resources().studio().zone();
+        return new ImportPlanner(
+                        file, choices, actor.locale(), zone, tx.members().withPassword(members))
+                .plan(members, repositories.passes()::ofAll);
+    }
+
+    private void invite(Transaction tx, List<Member> members) {
+        Studio studio = tx.resources().studio();
+        List<Token> tokens = tx.members().issueFirstConfirmations(members, clock.instant());
+        tx.outbox()
+                .addAll(IntStream.range(0, members.size())
+                        .mapToObj(i -> MemberMails.invitation(members.get(i), studio, tokens.get(i)))
+                        .toList());
+    }
+
+    /** The plan was made without locks, so a member may have been edited or erased, or have chosen a password. */
+    private static void lockUnchanged(Transaction tx, ImportPlan plan) {
+        List<ImportPlan.Entry> touched = plan.entries().stream()
+                .filter(entry -> entry.status() == Status.UPDATED
+                        || (entry.status() == Status.UNCHANGED
+                                && !entry.passes().isEmpty()))
+                .toList();
+        Set<Member> current = Set.copyOf(tx.members()
+                .lockAll(touched.stream().map(entry -> entry.before().id()).toList()));
+        List<Member> renamed = touched.stream()
+                .filter(entry -> !entry.before().name().equals(entry.after().name()))
+                .map(ImportPlan.Entry::before)
+                .toList();
+        refuseIfChanged(!touched.stream().map(ImportPlan.Entry::before).allMatch(current::contains)
+                || !tx.members().withPassword(renamed).isEmpty());
+    }
+
+    private static void refuseIfChanged(boolean changed) {
+        if (changed) {
+            throw Refusal.because(Code.WRONG_STATE, "fault.csv.concurrent");
+        }
+    }
+
+    private static <T> void inBatches(List<T> items, Consumer<List<T>> work) {
+        for (int from = 0; from < items.size(); from += BATCH) {
+            work.accept(items.subList(from, Math.min(items.size(), from + BATCH)));
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package dev.bookpost.application.directory.internal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.charset.Charset;
+import java.text.Normalizer;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
+/** Compares names and phone numbers as different systems write them, and recognises damaged text. */
+@NullMarked
+final class PersonText {
+    private static final Pattern SEPARATORS = Pattern.compile("[\\s\\p{Pd}.,'’]+");
+    private static final Pattern ACCENTS = Pattern.compile("\\p{InCombiningDiacriticalMarks}");
+    private static final Pattern NOT_DIGITS = Pattern.compile("^\\+82|\\D");
+    private static final Pattern LEADING_ZEROS = Pattern.compile("^0+");
+
+    /** What an encoder writes for a character that it lacks. A question mark in a remark, as in "(new?)", is meant. */
+    private static final Pattern REPLACED = Pattern.compile("\ufffd|\\?\\?|\\?(?!\\))|^#{3,}$");
+
+    private static final Charset WINDOWS = Charset.forName("windows-1252");
+
+    private PersonText() {}
+
+    static String identity(String name, String phone) {
+        return key(name) + "\n" + number(phone);
+    }
+
+    /** Ignores case, spacing and punctuation. */
+    static String key(String name) {
+        return SEPARATORS.matcher(name.toLowerCase(Locale.ROOT)).replaceAll("");
+    }
+
+    /** Also ignores accents and the order of the words. */
+    static boolean sameName(String one, String other) {
+        return key(one).equals(key(other)) || words(one).equals(words(other));
+    }
+
+    private static List<String> words(String name) {
+        String decomposed = Normalizer.normalize(name.toLowerCase(Locale.ROOT), Normalizer.Form.NFKD);
+        return SEPARATORS
+                .splitAsStream(ACCENTS.matcher(decomposed).replaceAll(""))
+                .sorted()
+                .toList();
+    }
+
+    static boolean sameNumber(String one, String other) {
+        return number(one).equals(number(other));
+    }
+
+    /** Ignores punctuation, Korea's country code, and the leading zeros that spreadsheets drop. */
+    private static String number(String phone) {
+        String digits = NOT_DIGITS
+                .matcher(Normalizer.normalize(phone, Normalizer.Form.NFKC))
+                .replaceAll("");
+        return LEADING_ZEROS.matcher(digits).replaceFirst("");
+    }
+
+    /** Whether characters were replaced, or UTF-8 was read as Windows-1252, as in "JosÃ©". */
+    static boolean isDamaged(String text) {
+        if (REPLACED.matcher(text).find()) {
+            return true;
+        }
+        String reread = new String(text.getBytes(WINDOWS), UTF_8);
+        return reread.length() < text.length() && reread.indexOf('\ufffd') < 0 && reread.indexOf('?') < 0;
+    }
+}

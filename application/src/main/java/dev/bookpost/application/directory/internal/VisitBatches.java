@@ -1,0 +1,33 @@
+package dev.bookpost.application.directory.internal;
+
+import dev.bookpost.application.booking.Bookings.Visit;
+import dev.bookpost.domain.Page;
+import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingRepository.Filter;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.studio.StudioRepositories;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+
+/** Reads a long list of bookings in batches, with their members and resources. */
+@NullMarked
+public final class VisitBatches {
+    private VisitBatches() {}
+
+    /** Returns one batch in order of start time. The caller checks access. */
+    public static Page<Visit> read(Transaction tx, Filter filter, Page.Request request) {
+        Page<Booking> page = tx.bookings().list(filter, request);
+        Map<UUID, Member> members = StudioRepositories.of(tx)
+                .directory()
+                .byId(page.items().stream().map(Booking::memberId).toList());
+        Map<UUID, Resource> resources = new HashMap<>();
+        return page.map(booking -> new Visit(
+                booking,
+                resources.computeIfAbsent(booking.resourceId(), tx.resources()::get),
+                members.get(booking.memberId())));
+    }
+}
