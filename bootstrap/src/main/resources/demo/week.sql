@@ -1,17 +1,20 @@
--- Fictional members, three past weeks and a busy coming week. No emails are queued.
+-- Fictional members with passes, three past weeks and a busy coming week. No emails are queued.
 set local time zone 'Asia/Seoul';
 
 update resource set teacher = staffing.teacher, room = staffing.room
-from (values ('Reformer group class', 'Choi Yu-na', 'Studio A'),
-             ('Mat Pilates for beginners', 'Park Ji-hoon', 'Studio B'),
-             ('Private lesson with Kim Seo-yeon', 'Kim Seo-yeon', ''),
-             ('Private lesson with Park Ji-hoon', 'Park Ji-hoon', '')) staffing (name, teacher, room)
+from (values ('Reformer group class', '최유나', 'Studio A'),
+             ('Mat Pilates for beginners', '박지훈', 'Studio B'),
+             ('Private lesson with Kim Seo-yeon', '김서연', ''),
+             ('Private lesson with Park Ji-hoon', '박지훈', '')) staffing (name, teacher, room)
 where names->>'en' = staffing.name;
 
 insert into member (id, email, name, phone, locale, time_zone)
 select md5('demo' || n)::uuid, 'member' || n || '@hangang.example',
-       (array['Kim', 'Lee', 'Park', 'Jung', 'Kang', 'Yoon', 'Han'])[n % 7 + 1] || ' '
-           || (array['Ha-eun', 'Do-yun', 'Su-bin', 'Ji-woo', 'Ye-jin', 'Si-on', 'Da-som', 'Tae-ho', 'Na-ri'])[n % 9 + 1],
+       case when n % 3 = 0
+            then (array['Emma', 'Daniel', 'Sofia', 'Noah', 'Priya'])[n / 3 % 5 + 1] || ' '
+                 || (array['Miller', 'Garcia', 'Nguyen', 'Brown'])[n / 3 % 4 + 1]
+            else (array['김', '이', '박', '정', '강', '윤', '한'])[n % 7 + 1]
+                 || (array['하은', '도윤', '수빈', '지우', '예진', '시온', '다솜', '태호', '나리'])[n % 9 + 1] end,
        '010-0000-' || (1000 + n), case when n % 3 = 0 then 'en' else 'ko' end, 'Asia/Seoul'
 from generate_series(0, 59) n;
 
@@ -43,3 +46,19 @@ select gen_random_uuid(), resource_id, md5('demo' || (first_member + seats + pla
        starts_at, starts_at + '50 min'
 from demo_lesson, generate_series(1, 2) place
 where seats = 12 and starts_at > now();
+
+-- The mat class needs a pass. Everything else stays open to someone who has just signed up.
+update resource set requires_pass = true where names->>'en' = 'Mat Pilates for beginners';
+
+insert into member_pass (id, member_id, visits, valid_from, valid_until, resource_ids)
+select md5('pass' || member_id)::uuid, member_id,
+       case when row_number() over (order by member_id) % 7 = 0 then count(*) + 1
+            else greatest(count(*) + 3, 10) end,
+       current_date - 30,
+       current_date + case when row_number() over (order by member_id) % 11 = 0 then 9 else 60 end, '{}'
+from booking join resource on resource.id = resource_id
+where requires_pass
+group by member_id;
+
+update booking set pass_id = md5('pass' || member_id)::uuid
+where resource_id in (select id from resource where requires_pass);
