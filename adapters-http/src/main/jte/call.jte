@@ -11,20 +11,16 @@
 <form class="panel stack" method="post">
   <input type="hidden" name="key" value="${form.key()}">
   <button class="hide" tabindex="-1" aria-hidden="true"></button><%-- Enter presses the first one --%>
-  @template.problem(form = form)
-  @if(form.has("classList"))<input type="hidden" name="classList" value="1">@endif
   @if(form.has("weekly"))<input type="hidden" name="weekly" value="1">@endif
+  @if(form.has("singleVisit"))<input type="hidden" name="singleVisit" value="1">@endif
   @if(day.isJoiningWaitlist())<input type="hidden" name="waitlist" value="1">@endif
   @if(day.withoutPass().isPresent())
-    <p><a href="${page.link(day.withoutPass().get())}">${page.text("pass.issue")}: ${day.withoutPass().get().name()}</a></p>
+    @template.nopass(form = form, member = day.withoutPass().get())
+  @else
+    @template.problem(form = form)
   @endif
   @if(day.offersWaitlist())<div><button name="waitlist" value="1">${page.text("waitlist.add")}</button></div>@endif
-  @if(form.fault("again") != null)
-    <div class="panel wait line" role="alert">
-      <p>${form.fault("again")}</p>
-      <button name="again" value="1">${page.text("book.again")}</button>
-    </div>
-  @endif
+  @if(form.fault("again") != null)@template.again(form = form)@endif
   @if(!others.isEmpty())
     <p>${page.text("taken.instead")}</p>
     <div class="line">
@@ -62,11 +58,12 @@
   </div>
   @if(form.fault("who") != null || form.fields().containsKey("email"))
     <div class="fields">
-      @template.field(id = "name", label = page.text("name"), value = form.typedOr("name", who.matches("[^@\\d]*") ? who : ""), autocomplete = "off", fault = form.fault("name"))
+      @template.field(id = "name", label = page.text("name"), value = form.typedOr("name", day.desk().nameOfNewMember()), autocomplete = "off", fault = form.fault("name"))
       @template.field(id = "email", label = page.text("email"), type = "email", value = form.typed("email"), autocomplete = "off", fault = form.fault("email"))
       @template.field(id = "phone", label = page.text("group.phone"), value = form.typed("phone"), autocomplete = "off", fault = form.fault("phone"))
       @template.language(form = form, value = page.texts().locale())
     </div>
+    <p class="hint">${page.text("pass.single.included")}</p>
   @endif
   <label class="check"><input type="checkbox" name="confirm" value="1" checked="${form.refusal() == null || !form.typed("confirm").isEmpty()}">${page.text("schedule.confirm")}</label>
   <div class="line">

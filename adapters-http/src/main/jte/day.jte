@@ -30,6 +30,7 @@
             !{var booking = request.booking();}
             <div class="panel wait stack">
               <div><h3><a id="request-${booking.id().toString()}" href="${base}/bookings/${booking.id().toString()}">${page.name(request.member())}</a></h3><p>${times.near(booking.slot().start(), page.now())}<br>${page.text(request.resource().name())}, ${page.text("minutes", booking.slot().length().toMinutes())}</p>
+                @if(!request.seriesText().isEmpty())<p>${request.seriesText()}</p>@endif
                 @if(booking.details().offered())@template.state(booked = request, css = "small")<p>${request.member().phone()}</p>@endif
                 <p class="soft small">@if(!booking.note().isEmpty())“${booking.note()}”<br>@endif${request.deadlineText()}</p></div>
               @if(request.canBeApproved())
@@ -59,25 +60,25 @@
           @for(var agenda : day.agendas())
             @if(!agenda.hours().isEmpty())
               !{var resource = agenda.resource();}
-              <section><h3><a id="${resource.id().toString()}" href="${base}/studio/bookings?resource=${resource.id().toString()}&from=${agenda.day().start().toString()}&to=${agenda.day().end().toString()}">${page.text(resource.name())}</a><br><span class="soft small">${page.text(resource.location())}</span></h3>
+              <section><h3><a id="${resource.id().toString()}" href="${base}/studio/bookings?resource=${resource.id().toString()}&from=${agenda.day().start().toString()}&to=${agenda.day().end().toString()}">${page.text(resource.name())}</a><br><span class="soft small">${page.join(page.text(resource.location()), resource.isClass() ? "" : resource.requirements().teacher())}</span></h3>
                 <ol>
                   @for(var piece : agenda.pieces(from, to))
                     !{var height = day.height(piece.from(), piece.to());}
                     !{var id = resource.id() + "-" + piece.from();}
                     !{var current = piece.contains(page.now()) ? "time" : null;}
+                    !{var cell = day.cell(agenda, piece);}
                     @if(piece.kind() == Kind.BOOKED)
-                      !{var only = resource.capacity() == 1 && piece.visits().size() == 1 ? piece.visits().getFirst() : null;}
-                      !{var link = only != null ? "/bookings/" + only.booking().id() : "/studio/bookings?resource=" + resource.id() + "&from=" + piece.from() + "&to=" + piece.to();}
-                      !{var waits = piece.visits().stream().anyMatch(visit -> visit.booking().state().holdUntil() != null);}
-                      <li class="${height}"><a id="${id}" href="${base}${link}" class="${waits ? "wait" : day.isFull(resource, piece) ? "filled" : null}" aria-current="${current}"><span>${times.clock(piece.from())}</span> <b>${only != null ? page.name(only.member()) : page.text("schedule.places", piece.peak(), resource.capacity())}</b>@if(day.isFull(resource, piece))<b>${page.text("full")}</b>@endif<small>${waits ? page.text("schedule.waits") : page.text("minutes", (piece.to().getEpochSecond() - piece.from().getEpochSecond()) / 60)}</small></a></li>
+                      <li class="${height}"><a id="${id}" href="${cell.link()}" class="${cell.tone()}" aria-current="${current}"><span>${times.clock(piece.from())}</span> <b>${cell.title()}</b>@if(cell.isFull())<b>${page.text("full")}</b>@endif<small>${cell.details()}</small></a></li>
+                    @elseif(piece.kind() == Kind.CLOSED && cell.isCancelledClass())
+                      <li class="${height}"><a id="${id}" class="off" href="${cell.link()}"><span>${times.clock(piece.from())}</span> <b>${page.text("schedule.cancelled")}</b><small>${piece.reason()}</small></a></li>
                     @elseif(piece.kind() == Kind.CLOSED)
                       <li class="${height}"><a id="${id}" class="off"><span>${times.clock(piece.from())}</span> <b>${piece.reason() == null ? page.text("resource.closed") : piece.reason()}</b>@if(piece.to().isBefore(to))<small>${page.text("until", times.clock(piece.to()))}</small>@endif</a></li>
                     @elseif(piece.kind() == Kind.FREE && resource.isClass())
-                      <li class="${height}"><a id="${id}" class="vacant" href="${day.classLink(resource, piece)}"><span>${times.clock(piece.from())}</span> <b>${page.text("schedule.places", 0, resource.capacity())}</b></a></li>
+                      <li class="${height}"><a id="${id}" class="vacant" href="${cell.link()}"><span>${times.clock(piece.from())}</span> <b>${cell.title()}</b><small>${cell.details()}</small></a></li>
                     @elseif(piece.kind() == Kind.FREE)
                       <li class="free ${height}"><a id="${id}" href="${page.runsDesk() ? "?day=" + date + "&resource=" + resource.id() + "&start=" + piece.from().atZone(times.zone()).toLocalDateTime() + "#new" : null}">${page.text("schedule.free", times.clock(piece.from()), times.clock(piece.to()))}</a></li>
                     @else
-                      <li class="gap ${height}${day.isClosed(agenda, piece) ? " closed" : ""}"></li>
+                      <li class="gap ${height}${cell.isOutsideHours() ? " closed" : ""}"></li>
                     @endif
                   @endfor
                 </ol></section>

@@ -3,26 +3,35 @@
 !{var resource = group.resource();}
 !{var title = resource == null ? page.text("group.all") : page.text(resource.name());}
 !{var times = page.times(resource == null ? page.studio().zone() : resource.rules().zone());}
-!{var ahead = group.ahead();}
-@template.layout(page = page, title = title, content = @`
-  <div class="stack airy">
+@template.layout(page = page, title = title, live = group.isOpenLesson(), content = @`
+  <div class="stack loose">
     <div class="stack">
       @template.back(page = page, start = group.span().start())
       <h1>${title}</h1>
       <p class="soft">@template.joined(one = times.dayAndSpan(group.span()), other = resource == null ? "" : page.join(page.text(resource.location()), group.teacher()))</p>
+      <p><strong>${group.headCount()}</strong></p>
+      @if(group.closure().isPresent() && group.closedBookings() == 0)
+        <p class="state off">@template.icon(name = "x")${page.text(resource != null && resource.isClass() ? "schedule.cancelled" : "resource.closed")}</p>
+      @endif
       @template.done(form = group.form())
-      @template.problem(form = group.form())
+      @if(group.desk().withoutPass().isEmpty())@template.problem(form = group.form())@endif
       @if(group.form().typed("cancelled").matches("\\d{1,5}"))
         <p class="panel ok" role="status">${page.text("group.cancelled", Integer.valueOf(group.form().typed("cancelled")))}</p>
       @endif
     </div>
-    @if(group.bookings().isEmpty())
+    @if(group.closedBookings() > 0 && page.runsDesk())@template.closedoffer(group = group)@endif
+    @if(group.wasRescheduled())
+      <p class="panel wait">${page.text("moves.title")}. <a href="${page.base()}/studio/resources/${resource.id().toString()}">${page.text("moves.open")}</a></p>
+    @endif
+    @if(group.isOpenLesson())@template.classadd(group = group)@endif
+    @if(group.rows().isEmpty())
       <p>${page.text("group.none")}</p>
     @else
       <table>
         <thead><tr><th class="attendee">${page.text("group.member")}</th><th>${page.text("group.state")}</th></tr></thead>
         <tbody>
-          @for(var booked : group.bookings())
+          @for(var row : group.rows())
+            !{var booked = row.booked();}
             !{var booking = booked.booking();}
             <tr id="booking-${booking.id().toString()}">
               <td>
@@ -30,6 +39,12 @@
                 <small>${page.join(times.near(booking.slot().start(), page.now()),
                     resource == null ? page.text(booked.resource().name()) : "")}</small>
                 <small>${booked.member().phone()}</small>
+                @if(row.balance() != null)
+                  <small>${row.balanceText()}</small>
+                  @if(row.balance().runningOut())
+                    <a class="state wait small" href="${page.link(booked.member())}#passes">@template.icon(name = "alert")${page.text("pass.low")}</a>
+                  @endif
+                @endif
                 @if(!booking.note().isEmpty())<p class="small note">“${booking.note()}”</p>@endif
               </td>
               <td>
@@ -52,22 +67,20 @@
         </tbody>
       </table>
     @endif
-    @template.waitlist(page = page, waiting = group.waiting(), byName = true)
-    @if(group.isOpenLesson())@template.lessonforms(group = group)@endif
-    @if(group.canCancel())
-      <form class="panel stack" method="post">
-        <h2>${page.text(ahead > 0 ? "group.cancel" : "group.close")}</h2>
-        <p>@if(ahead > 0)${page.text("group.cancel.text", ahead)}@endif ${page.text("group.cancel.open")}</p>
-        @template.field(id = "reason", label = page.text("group.cancel.reason"), value = group.form().typed("reason"), autocomplete = "off", fault = group.form().fault("reason"))
-        @if(group.form().fault("closures") != null)
-        <p class="err">${group.form().fault("closures")}</p>
-      @endif
-      @if(ahead > 0)
-        <div><button class="danger">${page.text("group.cancel.button", ahead)}</button></div>
-      @else
-        <div><button class="danger" name="empty" value="1">${page.text("group.close")}</button></div>
-      @endif
-      </form>
+    @if(group.roster().next() != null)
+      <p><a class="btn" rel="next" href="${group.link()}&cursor=${Pages.encode(group.roster().next())}">${page.text("members.next")}</a></p>
     @endif
+    @template.waitlist(page = page, waiting = group.waiting(), byName = true)
+    <div class="pair">
+      @if(group.isOpenLesson() && !group.teacher().isEmpty())
+        <form class="panel stack" method="post" action="${group.link()}">
+          <h2>${page.text("substitute")}</h2>
+          @template.input(form = group.form(), id = "teacher", label = page.text("setting.teacher"), value = group.teacher(),
+              hint = page.text("substitute.hint"))
+          <div><button name="action" value="substitute">${page.text("substitute.save")}</button></div>
+        </form>
+      @endif
+      @if(group.canCancel())@template.classcancel(group = group)@endif
+    </div>
   </div>
 `)

@@ -29,6 +29,7 @@
   <body>
     <svg hidden>
       <symbol id="i-user" viewBox="0 0 24 24"><circle cx="12" cy="8" r="4.5"/><path d="M3.5 21c1-4.5 4.5-6 8.5-6s7.5 1.5 8.5 6"/></symbol>
+      <symbol id="i-menu" viewBox="0 0 24 24"><path d="M4 6.5h16M4 12h16M4 17.5h16"/></symbol>
       <symbol id="i-pin" viewBox="0 0 24 24"><path d="M12 21.5s-7-6.2-7-11.5a7 7 0 0114 0c0 5.3-7 11.5-7 11.5z"/><circle cx="12" cy="10" r="2.5"/></symbol>
       <symbol id="i-clock" viewBox="0 0 24 24"><circle cx="12" cy="12" r="9.5"/><path d="M12 6.5V12l3.5 2"/></symbol>
       <symbol id="i-left" viewBox="0 0 24 24"><path d="M14.5 6l-6 6 6 6"/></symbol>
@@ -41,22 +42,14 @@
       <symbol id="i-mail" viewBox="0 0 24 24"><rect x="2.5" y="5" width="19" height="14.5" rx="3"/><path d="M3.5 7.5L12 14l8.5-6.5"/></symbol>
     </svg>
     <a class="skip" href="#main">${page.text("skip")}</a>
-    <header class="${page.isOfStudio() ? "top staff" : "top"}"><div class="${width}">
-        <a class="brand" href="${base}${page.isOfStudio() ? "/studio/day" : "/"}"><img src="${page.logo()}" alt="${studio.name().isEmpty() ? page.text("back.home") : ""}" width="32" height="32">${studio.name()}</a>
+    <header class="${page.isOfStudio() && !page.consoleOnly() ? "top staff" : "top"}"><div class="${width}">
+        <a class="brand" href="${base}${page.isOfStudio() ? "/studio/day" : "/"}"><img src="${page.logo()}" alt="${studio.name().isEmpty() ? page.text("back.home") : ""}" width="32" height="32"><span>${studio.name()}</span></a>
+        @if(page.isOfStudio() && !page.consoleOnly())
+          @template.staffnav(page = page)
+        @else
         <nav aria-label="${page.text("nav")}">
           @if(page.consoleOnly())
             <a href="${base}/console" aria-current="${page.current("/console")}">${page.text("nav.console")}</a>
-          @elseif(page.isOfStudio())
-            <a href="${base}/studio/day" aria-current="${page.current("/studio/day")}">${page.text("nav.day")}</a>
-            <a href="${base}/studio/week" aria-current="${page.current("/studio/week")}">${page.text("nav.week")}</a>
-            <a href="${base}/studio/month" aria-current="${page.current("/studio/month")}">${page.text("nav.month")}</a>
-            <a href="${base}/studio/members" aria-current="${page.current("/studio/members")}">${page.text("members")}</a>
-            @if(!page.isForFrontDesk())
-            <a href="${base}/studio/resources" aria-current="${page.current("/studio/resources")}">${page.text("nav.resources")}</a>
-            <a href="${base}/studio/mails" aria-current="${page.current("/studio/mails")}">${page.text("nav.texts")}</a>
-            @endif
-            <a href="${base}/console" aria-current="${page.current("/console")}">${page.text("nav.console")}</a>
-            <a href="${base}/studio/notifications" aria-current="${page.current("/studio/notifications")}">${page.text("notifications")}</a>
           @else
           <a class="opt" href="${base}/" aria-current="${page.path().equals("/") ? "page" : page.current("/resources")}">${page.text("nav.book")}</a>
           @if(page.isForStaff())
@@ -70,6 +63,7 @@
           @endif
         </nav>
         @template.usermenu(page = page)
+        @endif
     </div></header>
     <main id="main" class="${width}">
       ${content}

@@ -31,12 +31,20 @@
           </table>
         </section>
       @endif
-      @if(history.truncated())<p><a href="?all=1">${page.text("members.history")}</a></p>@endif
+      @if(history.truncated() && form.has("all"))
+        <p class="soft small">${page.text("members.history.limit")}</p>
+      @elseif(history.truncated())
+        <p><a href="?all=1">${page.text("members.history")}</a></p>
+      @endif
     </div>
     <div class="stack loose">
-      <section class="stack">
+      <section class="stack" id="passes">
         <h2>${page.text("passes")}</h2>
-        @template.passes(page = page, passes = view.passes(), editable = page.runsDesk())
+        @template.passes(page = page, passes = view.passes(), actions = pass -> @`
+          @if(page.runsDesk() && !pass.pass().revoked())
+            @template.passedit(form = view.editForm(pass), pass = pass, open = view.isOpen(pass))
+          @endif
+        `)
         @if(page.runsDesk())@template.passform(view = view)@endif
       </section>
       @if(view.canEdit())

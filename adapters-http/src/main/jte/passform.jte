@@ -1,13 +1,9 @@
 @param MemberPage.View view
-!{var form = view.form();}
+!{var form = view.newPassForm();}
 !{var page = form.page();}
-<form class="panel stack" method="post">
+<form class="panel stack" method="post" action="?">
   <input type="hidden" name="key" value="${form.key()}">
-  <div class="fields">
-    @template.input(form = form, id = "visits", label = page.text("pass.visits"), type = "number", value = "10")
-    @template.input(form = form, id = "validFrom", label = page.text("pass.validFrom"), type = "date")
-    @template.input(form = form, id = "validUntil", label = page.text("pass.validUntil"), type = "date")
-  </div>
+  @template.passterms(form = form, visits = page.text("pass.visits"))
   @if(view.passResources().isEmpty())
     <p class="hint">${page.text("pass.unused")}</p>
   @else

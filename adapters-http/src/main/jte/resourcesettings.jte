@@ -11,23 +11,42 @@
 @template.settings(settings = settings, shown = ResourceForm.of(resource), title = title, closures = page.text("settings.closures"), head = @`
   <a class="back" href="${page.base()}/studio/resources">@template.icon(name = "left")${page.text("nav.resources")}</a>
   <div class="line"><h1>${title}</h1>@if(!isNew)<a class="end" href="${page.base()}/resources/${resource.id().toString()}">${page.text("settings.member")}</a>@endif</div>
-  @if(!settings.stranded().isEmpty())
-    <div class="panel wait stack tight" role="status">
-      <strong>${page.text("settings.stranded", settings.stranded().size())}</strong>
-      @for(var visit : settings.stranded())
-        !{var when = page.times(resource.rules().zone()).dayAndSpan(visit.booking().slot());}
-        <a href="${page.base()}/bookings/${visit.booking().id().toString()}">${page.join(when, visit.member().name())}</a>
-      @endfor
-    </div>
+  @if(!isNew)
+    <p class="narrow-only"><a href="#closures">${page.text("settings.closures.count", settings.closures().size() + settings.studioClosures().size())}</a></p>
   @endif
+`, list = @`
+  @template.leftbehind(page = page, resource = resource, left = settings.leftBehind())
 `, above = @`
   @if(isNew)
     <input type="hidden" name="key" value="${form.key()}" autocomplete="off">
   @endif
-  <section class="split"><div class="stack tight"><h2>${page.text("settings.name")}</h2><p class="soft small">${page.text("settings.name.text")}</p></div>
-    <div class="stack mid">
-      @template.translated(form = form, id = "name", name = "names")
-      @template.translated(form = form, id = "section", list = "sections")
+  <section class="stack">
+    <h2>${page.text("settings.basics")}</h2>
+    <div class="fields">@template.translated(form = form, id = "name", name = "names")</div>
+    <div class="fields two">
+      @template.suggested(form = form, id = "teacher", options = settings.known(needs -> needs.teacher()))
+      @template.suggested(form = form, id = "room", options = settings.known(needs -> needs.room()))
+    </div>
+    <p class="hint">${page.text("settings.needs.text")}</p>
+    <div class="fields two">
+      @template.setting(form = form, id = "capacity", css = "")
+      @template.field(id = "lengths", label = page.text("settings.lengths"), value = settings.lengths(), autocomplete = "off",
+          hint = page.text("settings.lengths.hint"), fault = form.fault("lengths"))
+    </div>
+    <label class="check">
+      <input type="checkbox" name="requiresPass" value="true" checked="${form.typed("requiresPass").equals("true")}">
+      ${page.text("setting.requiresPass")}
+    </label>
+  </section>
+  <section class="stack tight">
+    <h2>${page.text("settings.hours")}</h2>
+    <p class="soft small">${page.text("settings.hours.text", page.times(resource.rules().zone()).place())}</p>
+    @template.hours(form = form)
+  </section>
+`, below = @`
+  <div>
+    @template.fold(form = form, title = page.text("settings.texts"), hint = page.text("settings.texts.text"), content = @`
+      <div class="fields">@template.translated(form = form, id = "section", list = "sections")</div>
       @for(var locale : Texts.LANGUAGES)
         <datalist id="sections.${locale.getLanguage()}">
           @for(var section : settings.sections(locale))
@@ -35,56 +54,32 @@
           @endfor
         </datalist>
       @endfor
-      @template.translated(form = form, id = "locations")
+      <div class="fields">@template.translated(form = form, id = "locations")</div>
       @template.translated(form = form, id = "descriptions", large = true)
-    </div></section>
-  <section class="split"><div class="stack tight"><h2>${page.text("settings.hours")}</h2><p class="soft small">${page.text("settings.hours.text", page.times(resource.rules().zone()).place())}</p></div>
-    <div class="stack mid">
-      @template.hours(form = form)
-      @template.zone(page = page, value = form.typed("timeZone"), hint = page.text("settings.zone"), fault = form.fault("timeZone"))
-    </div></section>
-`, below = @`
-  <section class="split"><div class="stack tight"><h2>${page.text("setting.lengths")}</h2><p class="soft small">${page.text("settings.lengths")}</p></div>
-    <div class="stack mid"><fieldset class="line" id="lengths"><legend class="hide">${page.text("setting.lengths")}</legend>
-        @for(var minutes : settings.lengths())
-          <label class="check"><input type="checkbox" name="lengths" value="${minutes}" checked="${settings.isChosen(minutes)}">${page.text("minutes", minutes)}</label>
-        @endfor
-      </fieldset>
-      @template.field(id = "length", name = "lengths", label = page.text("settings.lengths.other"), css = "short-in", autocomplete = "off", hint = page.text("settings.lengths.hint"), fault = form.fault("lengths"))
+    `)
+    @template.fold(form = form, title = page.text("settings.starts"), hint = page.text("settings.starts.text"), content = @`
       @template.setting(form = form, id = "everyMinutes")
       @template.setting(form = form, id = "breakMinutes")
-      @template.setting(form = form, id = "capacity")
-    </div></section>
-  <section class="split"><div class="stack tight"><h2>${page.text("settings.notice")}</h2><p class="soft small">${page.text("settings.notice.text")}</p></div>
-    <div class="stack mid">
+      @template.zone(page = page, value = form.typed("timeZone"), hint = page.text("settings.zone"), fault = form.fault("timeZone"))
+    `)
+    @template.fold(form = form, title = page.text("settings.notice"), hint = page.text("settings.notice.text"), content = @`
       @template.setting(form = form, id = "noticeHours")
       @template.setting(form = form, id = "horizonDays")
       @template.setting(form = form, id = "maxPerMember")
       @template.setting(form = form, id = "freeCancelHours")
       @template.setting(form = form, id = "reminderLead", type = "text")
-    </div></section>
-  <section class="split">
-    <div class="stack tight"><h2>${page.text("settings.needs")}</h2><p class="soft small">${page.text("settings.needs.text")}</p></div>
-    <div class="stack mid">
-      @template.suggested(form = form, id = "teacher", options = settings.known(needs -> needs.teacher()))
-      @template.suggested(form = form, id = "room", options = settings.known(needs -> needs.room()))
-      <label class="check">
-        <input type="checkbox" name="requiresPass" value="true" checked="${form.typed("requiresPass").equals("true")}">
-        ${page.text("setting.requiresPass")}
-      </label>
-    </div>
-  </section>
-  <section class="split"><h2>${page.text("setting.approval")}</h2>
-    <div class="stack mid"><fieldset class="stack" id="approval"><legend class="hide">${page.text("setting.approval")}</legend>
+    `)
+    @template.fold(form = form, title = page.text("setting.approval"), hint = page.text(settings.approvalKey()), content = @`
+      <fieldset class="stack" id="approval"><legend class="hide">${page.text("setting.approval")}</legend>
         @for(var approval : List.of("automatic", "manual"))
           <label class="check"><input type="radio" name="approval" value="${approval}" checked="${approval.equals(form.typed("approval"))}"><span>${page.text("setting.approval." + approval)}<br><span class="soft small">${page.text("setting.approval." + approval + ".text")}</span></span></label>
         @endfor
         @if(form.fault("approval") != null)<p class="err">${form.fault("approval")}</p>@endif
       </fieldset>
       @template.setting(form = form, id = "holdTime", type = "text")
-    </div></section>
+    `)
+  </div>
   @if(!isNew)
-    <section class="split"><h2>${page.text("settings.archive")}</h2>
-      <label class="check"><input type="checkbox" name="archived" value="true" checked="${form.typed("archived").equals("true")}"><span>${page.text("setting.archived")}<br><span class="soft small">${page.text("setting.archived.text")}</span></span></label></section>
+    <label class="check"><input type="checkbox" name="archived" value="true" checked="${form.typed("archived").equals("true")}"><span>${page.text("setting.archived")}<br><span class="soft small">${page.text("setting.archived.text")}</span></span></label>
   @endif
 `)

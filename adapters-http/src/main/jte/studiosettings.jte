@@ -19,8 +19,8 @@
     <div class="panel stack"><h2>${page.text("settings.first")}</h2><p><a href="#name">${page.text("settings.first.studio")}</a></p><p><a href="${path}new">${page.text("settings.first.resource")}</a></p></div>
   @endif
 `, above = @`
-  <section class="split" id="studio"><div class="stack tight"><h2>${page.text("settings.studio")}</h2><p class="soft small">${page.text("settings.studio.text")}</p></div>
-    <div class="stack mid">
+  <section class="stack" id="studio"><div class="stack tight"><h2>${page.text("settings.studio")}</h2><p class="soft small">${page.text("settings.studio.text")}</p></div>
+    <div class="stack">
       @template.translated(form = form, id = "name", name = "names")
       @template.translated(form = form, id = "intro", large = true)
       @template.translated(form = form, id = "address", large = true)

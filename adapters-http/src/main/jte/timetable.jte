@@ -16,20 +16,12 @@
       @for(var day : view.days())
         <section class="stack tight">
           <h3>${times.format("day.column", day)}</h3>
-          @for(var time : view.offScheduleOn(day))
-            <a class="lesson wait" href="${page.base()}${ClassListPage.path(time.resource().id(), time.slot())}">
-              <strong>${times.span(time.slot())}</strong>
-              <span>${page.text(time.resource().name())}</span>
-              <b>${page.text("timetable.offSchedule", time.bookings())}</b>
-            </a>
-          @endfor
-          @for(var lesson : view.on(day))
-            <a class="lesson ${view.tone(lesson)}" href="${view.link(lesson)}">
-              <strong>${times.span(lesson.slot())}</strong>
-              <span>${page.text(lesson.resource().name())}</span>
-              <span class="soft">${view.teacher(lesson)}</span>
-              <span class="soft">${lesson.resource().requirements().room()}</span>
-              <b>${view.seats(lesson)}</b>
+          @for(var entry : view.on(day))
+            <a class="lesson ${entry.tone()}" href="${entry.link()}">
+              <strong>${times.span(entry.slot())}</strong>
+              <span>${page.text(entry.resource().name())}</span>
+              <span class="soft">${page.join(entry.teacher(), entry.resource().requirements().room())}</span>
+              <b>${entry.status()}</b>
             </a>
           @else
             <p class="soft small">${page.text("timetable.none")}</p>

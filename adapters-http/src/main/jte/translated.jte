@@ -1,4 +1,3 @@
-@import dev.bookpost.domain.text.Texts
 @import dev.bookpost.http.pages.Form
 @param Form form
 @param String id
@@ -6,8 +5,8 @@
 @param boolean large = false
 @param String list = null
 !{var page = form.page();}
-@for(var locale : Texts.LANGUAGES.reversed())
+@for(var locale : page.languages())
   !{var field = (name == null ? id : name) + "." + locale.getLanguage();}
-  !{var first = locale.equals(Texts.LANGUAGES.getLast());}
+  !{var first = locale.equals(page.texts().locale());}
   @template.field(id = first ? id : field, name = field, label = page.text("setting.in", page.text("setting." + id), locale.getDisplayLanguage(page.texts().locale())), value = form.typed(field), autocomplete = "off", large = large, list = list == null ? null : list + "." + locale.getLanguage(), fault = first ? form.fault(id) : null)
 @endfor

@@ -6,7 +6,7 @@
     !{var name = page.member().get().name();}
     @if(!page.consoleOnly())
       <a aria-label="${name}" href="${page.base()}/account" aria-current="${page.current("/account")}">
-        @template.icon(name = "user")@if(!page.isOfStudio())<span class="opt">${name}</span>@endif
+        @template.icon(name = "user")<span class="opt">${name}</span>
       </a>
     @endif
     <a href="${page.base()}/sign-out">${page.text("sign-out")}</a>

@@ -298,7 +298,9 @@ paths:
     post:
       tags: [Bookings]
       summary: Reschedule a booking
-      description: Operators can change the end of a running booking by keeping its start.
+      description: >-
+        Operators can change the end of a running booking by keeping its start. Refused with `wrong-state` if the
+        member was marked present.
       parameters: [{ $ref: '#/components/parameters/Id' }, { $ref: '#/components/parameters/IfMatch' }]
       requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/Slot' } } } }
       responses:
@@ -309,6 +311,7 @@ paths:
     post:
       tags: [Bookings]
       summary: Cancel a booking
+      description: Refused with `wrong-state` if the member was marked present.
       parameters: [{ $ref: '#/components/parameters/Id' }, { $ref: '#/components/parameters/IfMatch' }]
       requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/Reason' } } } }
       responses:
@@ -319,6 +322,7 @@ paths:
     post:
       tags: [Bookings]
       summary: Approve a booking (operators)
+      description: A date of a weekly request decides all its dates.
       parameters: [{ $ref: '#/components/parameters/Id' }, { $ref: '#/components/parameters/IfMatch' }]
       responses:
         '200': { $ref: '#/components/responses/Booking' }
@@ -328,6 +332,7 @@ paths:
     post:
       tags: [Bookings]
       summary: Reject a booking (operators)
+      description: A date of a weekly request decides all its dates.
       parameters: [{ $ref: '#/components/parameters/Id' }, { $ref: '#/components/parameters/IfMatch' }]
       requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/Reason' } } } }
       responses:
@@ -689,6 +694,23 @@ paths:
           content: { application/json: { schema: { $ref: '#/components/schemas/Pass' } } }
         default: { $ref: '#/components/responses/Refused' }
   /api/members/{id}/passes/{passId}:
+    patch:
+      tags: [Running a studio]
+      summary: Edit or extend a pass (operators, front desk)
+      description: >-
+        Missing fields stay as they are, and null removes a date. `visits` is the total, and cannot be less than the
+        visits already used. Bookings already charged to the pass stay. A revoked pass cannot be edited.
+      parameters:
+        - { $ref: '#/components/parameters/Id' }
+        - { name: passId, in: path, required: true, schema: { type: string } }
+      requestBody:
+        content: { application/json: { schema: { $ref: '#/components/schemas/PassChange' } } }
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { $ref: '#/components/schemas/Pass' } } }
+        '409': { $ref: '#/components/responses/Conflict' }
+        default: { $ref: '#/components/responses/Refused' }
     delete:
       tags: [Running a studio]
       summary: Revoke a pass (operators, front desk)
@@ -1216,6 +1238,12 @@ components:
         validFrom: { type: string, format: date }
         validUntil: { type: string, format: date }
         resourceIds: { type: array, items: { $ref: '#/components/schemas/Id' } }
+    PassChange:
+      type: object
+      properties:
+        visits: { type: integer }
+        validFrom: { type: [string, 'null'], format: date }
+        validUntil: { type: [string, 'null'], format: date }
     Pass:
       type: object
       required: [id, memberId, remaining, visits]

@@ -71,6 +71,7 @@ final class BookingService {
         running.every(Duration.ofSeconds(5), () -> transactions.run(approvals::expireHolds));
         running.every(Duration.ofSeconds(1), () -> reminders.refreshQueued(transactions, REMINDER_BATCH));
         running.every(Duration.ofSeconds(5), useCases.waitlists()::review);
+        running.every(Duration.ofMinutes(1), useCases.resources()::returnClosedVisits);
         running.every(Duration.ofHours(1), useCases.accounts()::forget);
     }
 

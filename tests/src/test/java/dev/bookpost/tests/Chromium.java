@@ -7,6 +7,8 @@ import com.deque.html.axecore.selenium.AxeBuilder;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -121,9 +123,18 @@ final class Chromium {
 
     /** @param words on a link, a button or a choice, or a part of them */
     Chromium press(String words) {
+        return pressWithin("", words);
+    }
+
+    /** Presses a control in the list item that contains this text. */
+    Chromium pressInRow(String row, String words) {
+        return pressWithin("//li[contains(., \"%s\")]".formatted(row), words);
+    }
+
+    private Chromium pressWithin(String scope, String words) {
         String label = "[contains(normalize-space(), \"%1$s\") or contains(@aria-label, \"%1$s\")]".formatted(words);
         String control = "//*[self::a or self::button or self::label or self::summary or self::option]";
-        shown(By.xpath(control + "[not(@aria-hidden)]" + label)).click();
+        shown(By.xpath(scope + control + "[not(@aria-hidden)]" + label)).click();
         return check();
     }
 
@@ -151,6 +162,11 @@ final class Chromium {
         input.clear();
         input.sendKeys(text);
         return this;
+    }
+
+    /** Returns the id of the first visible field with this name. */
+    String idOf(String name) {
+        return shown(By.name(name)).getDomAttribute("id");
     }
 
     /** For date and time fields, in which typing depends on the browser's locale. */
@@ -195,6 +211,16 @@ final class Chromium {
     /** The whole page, in fonts that look the same everywhere. */
     byte[] picture() {
         return picture(width);
+    }
+
+    /** Saves the page as on a phone and on a desk, if the run has {@code -Dpictures=FOLDER}. */
+    void save(String name) throws IOException {
+        String folder = System.getProperty("pictures");
+        if (folder != null) {
+            for (int window : List.of(390, 1280)) {
+                Files.write(Path.of(folder, name + "-" + window + ".png"), picture(window));
+            }
+        }
     }
 
     byte[] picture(int window) {

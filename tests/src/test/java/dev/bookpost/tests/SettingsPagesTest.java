@@ -39,8 +39,10 @@ class SettingsPagesTest {
         String id = path.substring(path.lastIndexOf('/') + 1);
         member.post("/api/bookings", Program.booking(id, Program.slot(55))).expect(201);
         assertThat(fillIn(path, "from=" + MONDAY.plusDays(2), "reason=Holiday & rest"))
-                .contains("Saved.", "Holiday &amp; rest", "1 booking overlaps this closure.")
-                .contains("/studio/bookings?resource=" + id + "&amp;from=" + at(48) + "&to=" + at(72));
+                .contains("Saved", "Holiday &amp; rest", "Cancel 1 booking");
+        assertThat(operator.open(path))
+                .contains("Holiday &amp; rest", "1 booking overlaps this closure.")
+                .contains("/studio/bookings?resource=" + id + "&amp;from=" + at(48) + "&amp;to=" + at(72));
         assertThat(freeTimes(forMembers)).containsExactly(at(7), at(8), at(9), at(18), at(19));
 
         String remove = operator.open(path).replaceFirst("(?s).* name=\"remove\" value=\"([^\"]+)\".*", "$1");
@@ -63,7 +65,7 @@ class SettingsPagesTest {
         assertThat(refused)
                 .contains("Not saved yet.", "Fix these 4 fields:", "<a href=\"#hours.fri\">Friday, opening hours</a>")
                 .contains("21:00 to 14:00 ends before it starts. Did you mean 14:00-21:00?")
-                .contains("value=\"07:00-13:00, 21:00-14:00\"", "value=\"many\"", "value=\"95\" checked")
+                .contains("value=\"07:00-13:00, 21:00-14:00\"", "value=\"many\"", "value=\"95\"")
                 .contains("value=\"soon\"", "value=\"Repairs\"", "value=\"&lt;script>\"").doesNotContain("<script>");
         assertThat(operator.open(path)).isEqualTo(before);
         assertThat(fillIn(path)).contains("Saved.");
@@ -76,7 +78,7 @@ class SettingsPagesTest {
         assertThat(fillIn(path, "noticeHours=1000", "horizonDays=1", "lengths=50, 80"))
                 .contains("Enter 42 or more");
         assertThat(fillIn(path, "lengths=2")).contains("each from 5 to");
-        assertThat(fillIn(path, "lengths=50", "lengths=90, 120")).contains("value=\"90\" checked", "value=\"120\" checked");
+        assertThat(fillIn(path, "lengths=50", "lengths=90, 120")).contains("value=\"50, 90, 120\"");
         assertThat(fillIn(path, "lengths=50", "lengths=80")).contains("Saved.");
     }
 
@@ -91,7 +93,9 @@ class SettingsPagesTest {
             LocalDate quiet = MONDAY.minusDays(1);
             fillIn(RESOURCES, "from=" + quiet);
             assertThat(fillIn(RESOURCES, "phone=02-1", "from=" + MONDAY, "to=" + MONDAY.plusDays(6)))
-                    .contains("<span>02-1</span>", "this closure.", "?from=" + at(0) + "&to=" + at(7 * 24))
+                    .contains("This time is closed", "Practice room");
+            assertThat(operator.open(RESOURCES))
+                    .contains("<span>02-1</span>", "this closure.", "?from=" + at(0) + "&amp;to=" + at(7 * 24))
                     .containsSubsequence("this closure.", "value=\"" + quiet);
             assertThat(freeTimes("/resources/" + Program.resource("왕초보 매트 필라테스"))).isEmpty();
         } finally {

@@ -75,7 +75,7 @@ class StudioPagesTest {
 
     private void staffPages(Client owner, Sql database) throws IOException {
         Texts texts = new Texts(Locale.of(language));
-        for (String name : List.of("day", "week", "month", "members", "staff", "notifications", "calendars")) {
+        for (String name : List.of("day", "week", "month", "members", "passes", "staff", "notifications", "calendars")) {
             visit(name, owner, "/studio/" + name + "?language=" + language);
         }
         page.press(texts.get("feeds.create"));
@@ -226,12 +226,6 @@ class StudioPagesTest {
     }
 
     private void save(String name) throws IOException {
-        String folder = System.getProperty("pictures");
-        if (folder != null) {
-            for (int width : List.of(390, 1280)) {
-                Files.write(
-                        Path.of(folder, "studio-%s-%s-%s.png".formatted(name, language, width)), page.picture(width));
-            }
-        }
+        page.save("studio-" + name + "-" + language);
     }
 }

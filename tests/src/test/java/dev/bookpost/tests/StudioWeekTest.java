@@ -9,12 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
 import java.time.LocalTime;
-import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.temporal.TemporalAdjusters;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,13 +23,7 @@ class StudioWeekTest {
     @TempDir
     Path directory;
 
-    /** A place where it is daytime, so that today's classes are still ahead whenever the test runs. */
-    private final ZonedDateTime now = Stream.of("Asia/Seoul", "Asia/Dubai", "Europe/London", "America/Chicago")
-            .map(zone -> ZonedDateTime.now(ZoneId.of(zone)))
-            .filter(time -> time.getHour() >= 5 && time.getHour() <= 17)
-            .findFirst()
-            .orElseThrow();
-
+    private final ZonedDateTime now = Daytime.now();
     private final String soon = hour(1);
     private final String later = hour(4);
     private final Chromium page = new Chromium(1280, true);
@@ -82,9 +74,10 @@ class StudioWeekTest {
         click("Add to class");
         finished("book a caller", 2, "Confirmed");
 
-        click(lesson(soon, 1)).type("who", "Visitor").expecting(400); // not a member yet
-        click("Add to class", "new walk-in");
-        finished("book a walk-in", 3, "Visitor\nToday");
+        click(lesson(soon, 1)).type("who", "Visitor");
+        Eventually.until(() -> page.text().contains("No members match"));
+        click("new walk-in");
+        finished("book a walk-in", 2, "Visitor\nToday");
 
         click(lesson(later, 0)).type("who", "Guest 101");
         click("Repeat weekly").type("weeks", "12");

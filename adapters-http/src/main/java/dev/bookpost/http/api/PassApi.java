@@ -1,9 +1,13 @@
 package dev.bookpost.http.api;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.bookpost.application.pass.Passes;
 import dev.bookpost.domain.booking.Attendance;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.pass.Pass;
+import dev.bookpost.http.Json;
 import dev.bookpost.http.UseCases;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
@@ -20,9 +24,9 @@ record PassApi(UseCases useCases) {
     void addTo(RoutesConfig routes) {
         routes.get("/api/members/{id}/passes", this::list);
         routes.post("/api/members/{id}/passes", this::issue);
+        routes.patch("/api/members/{id}/passes/{passId}", this::edit);
         routes.delete("/api/members/{id}/passes/{passId}", ctx -> {
-            UUID passId = ctx.pathParamAsClass("passId", UUID.class).get();
-            useCases.passes().revoke(caller(ctx), Request.id(ctx), passId);
+            useCases.passes().revoke(caller(ctx), Request.id(ctx), passId(ctx));
             ctx.status(204);
         });
         routes.put("/api/bookings/{id}/attendance", this::mark);
@@ -42,6 +46,20 @@ record PassApi(UseCases useCases) {
         Pass pass = useCases.passes()
                 .issue(caller(ctx), Request.id(ctx), request.body(Passes.NewPass.class), request.key());
         ctx.status(201).json(pass);
+    }
+
+    private void edit(Context ctx) {
+        Member actor = caller(ctx);
+        ObjectNode given = new Request(ctx).body(ObjectNode.class);
+        ctx.json(useCases.passes().edit(actor, Request.id(ctx), passId(ctx), present -> {
+            ObjectNode merged = Json.MAPPER.valueToTree(present);
+            merged.setAll(given);
+            return Json.read(merged.toString().getBytes(UTF_8), Passes.Terms.class);
+        }));
+    }
+
+    private static UUID passId(Context ctx) {
+        return ctx.pathParamAsClass("passId", UUID.class).get();
     }
 
     private void mark(Context ctx) {

@@ -1,6 +1,10 @@
 package dev.bookpost.http.pages;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.bookpost.application.attendance.AttendanceRegister;
+import dev.bookpost.application.booking.Bookings.Visit;
+import dev.bookpost.application.timetable.internal.Rosters;
 import dev.bookpost.application.waitlist.Waitlists;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
@@ -8,10 +12,15 @@ import dev.bookpost.domain.booking.Attendance;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.BookingWindow;
+import dev.bookpost.domain.booking.Closure;
 import dev.bookpost.domain.booking.Overlaps;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.pass.Pass;
+import dev.bookpost.domain.pass.PassLedger;
+import dev.bookpost.domain.text.Typed;
 import dev.bookpost.http.UseCases;
 import dev.bookpost.http.pages.BookingPages.Booked;
 import io.javalin.config.RoutesConfig;
@@ -19,6 +28,9 @@ import io.javalin.http.Context;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -26,45 +38,116 @@ import org.jspecify.annotations.Nullable;
 /** The bookings of a class or a period, with attendance, the waitlist, a substitute and cancellation. */
 @NullMarked
 record ClassListPage(Pages pages) {
+    /** A day on which the clocks go back. Teachers and waitlists are not shown for longer periods. */
+    private static final Duration LONGEST_DAY = Duration.ofHours(25);
+
+    private static final int MAX_QUERY = 254;
+
+    /** A booking, and the pass that it is charged to. */
+    record Row(Booked booked, PassLedger.@Nullable Balance balance) {
+        String balanceText() {
+            Page page = booked.page();
+            if (balance == null) {
+                return "";
+            }
+            Pass pass = balance.pass();
+            return page.join(
+                    page.text("pass.balance", pass.remaining(), pass.visits()),
+                    pass.validUntil() == null || !balance.runningOut()
+                            ? ""
+                            : page.text("until", booked.times().format("day.month", pass.validUntil())));
+        }
+    }
+
+    /** {@code closedBookings} counts the bookings that lie in a closure and have yet to be cancelled. */
     record View(
-            Form form,
+            DeskForm desk,
             @Nullable Resource resource,
             Slot span,
-            List<Booked> bookings,
+            Rosters.Roster roster,
+            int closedBookings,
+            List<Row> rows,
             List<Waitlists.WaitingMember> waiting,
             String teacher) {
-        long ahead() {
-            return bookings.stream().filter(Booked::isAhead).count();
+        Form form() {
+            return desk.form();
         }
+
+        String link() {
+            return form().page().base() + path(resource == null ? null : resource.id(), span);
+        }
+
+        String headCount() {
+            Page page = form().page();
+            boolean oneClass = resource != null && resource.isClass()
+                    && span.length().toMinutes() == resource.rules().shortestLength();
+            return page.join(
+                    oneClass || isOneTime()
+                            ? page.text("timetable.booked", roster.booked(), requireNonNull(resource).capacity())
+                            : page.text("schedule.count", roster.booked()),
+                    waiting.isEmpty() ? "" : page.text("waitlist.count", waiting.size()));
+        }
+
+        private boolean isOneTime() {
+            return resource != null && !rows.isEmpty()
+                    && rows.stream().allMatch(row -> row.booked().booking().slot().equals(span));
+        }
+
+        /** Returns the closure that this whole period lies in. */
+        Optional<Closure> closure() {
+            Studio studio = form().page().studio();
+            return (resource == null
+                            ? new ClosureLookup(studio.closures(), studio.zone())
+                            : new ClosureLookup(resource.rules().closures(), resource.rules().zone()))
+                    .covering(span);
+        }
+
+        /** Whether this class has another time now, so that its bookings can be moved together. */
+        boolean wasRescheduled() {
+            return resource != null
+                    && resource.isClass()
+                    && isOneTime()
+                    && form().page().isForOperator()
+                    && roster.ahead() > closedBookings
+                    && span.start().isAfter(form().page().now())
+                    && !resource.archived()
+                    && !isOpenLesson();
+        }
+
         /** Whether the page shows exactly one date of one resource that the visitor can still change. */
         boolean isOpenLesson() {
             return resource != null
                     && !resource.archived()
-                    && form.page().runsDesk()
+                    && form().page().runsDesk()
                     && resource.rules()
-                            .objectionTo(span, form.page().now(), BookingWindow.OVERRIDDEN)
+                            .objectionTo(span, form().page().now(), BookingWindow.OVERRIDDEN)
                             .isEmpty();
         }
 
         boolean canCancel() {
-            return isOpenLesson() || (ahead() > 0 && form.page().runsDesk());
+            return isOpenLesson() || (roster.ahead() > closedBookings && form().page().runsDesk());
         }
 
         boolean isFull() {
-            List<Slot> taken = bookings.stream()
+            List<Slot> taken = rows.stream()
+                    .map(Row::booked)
                     .filter(Booked::isAhead)
                     .map(booked -> booked.booking().slot())
                     .toList();
             return resource != null && new Overlaps(taken).peak(span) >= resource.capacity();
         }
 
+        boolean includesSingleVisit() {
+            return resource != null && resource.requirements().pass() && !isFull() && !form().has("weekly");
+        }
+
         boolean isWaitlistOpen() {
             return resource != null
-                    && resource.rules().objectionTo(span, form.page().now()).isEmpty();
+                    && resource.rules().objectionTo(span, form().page().now()).isEmpty();
         }
 
         String startValue() {
-            return new LocalTimeField("start", form.page().studio().zone()).write(span.start());
+            return new LocalTimeField("start", form().page().studio().zone()).write(span.start());
         }
     }
 
@@ -84,11 +167,31 @@ record ClassListPage(Pages pages) {
         Resource resource = id == null ? null : useCases.resources().get(id);
         Slot span = span(ctx);
         Filter filter = new Filter(null, id, null, span.start(), span.end());
-        List<Booked> bookings = useCases.bookings().visits(reader, filter).stream()
-                .map(visit -> Booked.of(pages, form, visit, List.of()))
+        Rosters.Roster roster = pages.rosters().read(reader, filter, ctx.queryParam("cursor"));
+        boolean oneDay = span.length().compareTo(LONGEST_DAY) <= 0;
+        return new View(
+                new DeskForm(useCases, reader, form),
+                resource,
+                span,
+                roster,
+                pages.closedBookings().list(reader, id, span).total(),
+                rows(form, reader, roster.visits()),
+                oneDay ? useCases.waitlists().list(reader, filter) : List.of(),
+                oneDay && resource != null ? useCases.timetable().teacher(resource, span) : "");
+    }
+
+    private List<Row> rows(Form form, Member reader, List<Visit> visits) {
+        List<UUID> passIds = visits.stream()
+                .map(visit -> visit.booking().details().passId())
+                .filter(Objects::nonNull)
                 .toList();
-        String teacher = resource == null ? "" : useCases.timetable().teacher(resource, span);
-        return new View(form, resource, span, bookings, useCases.waitlists().list(reader, filter), teacher);
+        Map<UUID, PassLedger.Balance> balances = pages.useCases().passes().balances(reader, passIds, form.page().now());
+        return visits.stream()
+                .map(visit -> {
+                    UUID passId = visit.booking().details().passId();
+                    return new Row(Booked.of(pages, form, visit, List.of()), passId == null ? null : balances.get(passId));
+                })
+                .toList();
     }
 
     private static Slot span(Context ctx) {
@@ -106,6 +209,7 @@ record ClassListPage(Pages pages) {
         Slot span = span(ctx);
         String here = path(resource.getOrNull(), span);
         return switch (form.typed("action")) {
+            case "add" -> add(new DeskForm(useCases, actor, form), resource.get(), here);
             case "attendance" -> {
                 Booking booking = recordAttendance(pages, form, form.id("booking"));
                 yield here + "#booking-" + booking.id();
@@ -118,6 +222,8 @@ record ClassListPage(Pages pages) {
                 useCases.timetable().substitute(actor, resource.get(), span, form.typed("teacher"));
                 yield here + "&done=saved";
             }
+            case "cancelClosed" ->
+                here + "&cancelled=" + pages.closedBookings().cancel(actor, resource.getOrNull(), span, form.typed("reason"));
             case "" -> {
                 int cancelled = useCases.bookings().cancelAll(actor, resource.getOrNull(), span, form.typed("reason"));
                 yield here + (cancelled == 0 && form.has("empty") ? "&done=closed" : "&cancelled=" + cancelled);
@@ -125,6 +231,16 @@ record ClassListPage(Pages pages) {
             default -> throw new Refusal(Code.INVALID_REQUEST);
         };
     }
+    /** A name that is not exact is a search, not a mistake: the page comes back with the members that match. */
+    private static String add(DeskForm desk, UUID resourceId, String here) {
+        Form form = desk.form();
+        if (desk.isAboutOnePerson()) {
+            return desk.submit(resourceId, booking -> here);
+        }
+        String who = Typed.line(form.typed("who"), MAX_QUERY).orElseThrow(() -> new Refusal(Map.of("who", "fault.who.missing")));
+        return here + "&who=" + Pages.encode(who) + (form.has("weekly") ? "&weekly=1" : "");
+    }
+
     /** Handles the attendance buttons, which the booking page has too. */
     static Booking recordAttendance(Pages pages, Form form, UUID id) {
         AttendanceRegister register = pages.useCases().attendance();

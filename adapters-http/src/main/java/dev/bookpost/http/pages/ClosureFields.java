@@ -2,6 +2,7 @@ package dev.bookpost.http.pages;
 
 import dev.bookpost.application.booking.StudioForm.ClosureForm;
 import dev.bookpost.domain.Faults;
+import dev.bookpost.domain.booking.Closure;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,14 @@ record ClosureFields(Form form) {
         return Stream.concat(present.stream(), added().stream())
                 .filter(closure -> !(closure.from() + "/" + closure.to()).equals(form.typed("remove")))
                 .distinct()
+                .toList();
+    }
+
+    /** Returns the saved closure that this form added, if any. */
+    List<Closure> addedAmong(List<Closure> saved) {
+        return added().map(ClosureForm::toClosure).stream()
+                .flatMap(typed -> saved.stream()
+                        .filter(closure -> closure.from().equals(typed.from()) && closure.to().equals(typed.to())))
                 .toList();
     }
 

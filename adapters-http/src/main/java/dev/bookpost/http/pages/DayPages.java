@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.toMap;
 
 import dev.bookpost.application.booking.Agenda;
 import dev.bookpost.application.booking.Bookings.Visit;
+import dev.bookpost.application.waitlist.Waitlists.WaitingMember;
 import dev.bookpost.domain.Page.Request;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
@@ -40,18 +41,24 @@ public record DayPages(Pages pages) {
     }
 
     /**
-     * @param form for a new booking; links to free times fill it in
+     * @param desk for a new booking; links to free times fill it in
      * @param hours in which anything is open or booked
      * @param requests that wait for the studio, of any day
-     * @param callers whom the form may mean
+     * @param waiting the waitlists of this day
      */
     record Day(
-            Form form, LocalDate date, List<Instant> hours, List<Agenda> agendas, List<Booked> requests,
-            List<Member> callers,
-            Optional<Member> chosen, Optional<Member> withoutPass) {
+            DeskForm desk, LocalDate date, List<Instant> hours, List<Agenda> agendas, List<Booked> requests,
+            List<WaitingMember> waiting, List<Member> callers, Optional<Member> chosen, Optional<Member> withoutPass) {
+        Form form() {
+            return desk.form();
+        }
+
+        DayCell cell(Agenda agenda, Agenda.Piece piece) {
+            return new DayCell(form().page(), agenda, piece, waiting);
+        }
 
         String requestsTitle() {
-            Page page = form.page();
+            Page page = form().page();
             long approvals = requests.stream().filter(request -> request.look() != Look.OFFERED).count();
             return page.join(
                     approvals == 0 ? "" : page.text("schedule.requests", approvals),
@@ -60,27 +67,15 @@ public record DayPages(Pages pages) {
 
         /** Whether the form came back only to ask who should join the waitlist. */
         boolean isJoiningWaitlist() {
-            return form.has("waitlist") && !form.faults().isEmpty();
+            return form().has("waitlist") && !form().faults().isEmpty();
         }
 
         boolean offersWaitlist() {
-            return form.refusal() != null && form.refusal().code() == Refusal.Code.SLOT_TAKEN;
-        }
-
-        boolean isFull(Resource resource, Agenda.Piece piece) {
-            return resource.capacity() > 1 && piece.peak() >= resource.capacity();
-        }
-
-        boolean isClosed(Agenda agenda, Agenda.Piece piece) {
-            return agenda.hours().stream().noneMatch(new Slot(piece.from(), piece.to())::overlaps);
-        }
-
-        String classLink(Resource resource, Agenda.Piece piece) {
-            return form.page().base() + ClassListPage.path(resource.id(), new Slot(piece.from(), piece.to()));
+            return form().refusal() != null && form().refusal().code() == Refusal.Code.SLOT_TAKEN;
         }
 
         String startValue(Slot slot) {
-            return new LocalTimeField("start", form.page().studio().zone()).write(slot.start());
+            return new LocalTimeField("start", form().page().studio().zone()).write(slot.start());
         }
 
         /** As the style sheet has it, in steps of five minutes. */
@@ -97,8 +92,8 @@ public record DayPages(Pages pages) {
         LocalDate date = ctx.queryParamAsClass("day", LocalDate.class)
                 .getOrDefault(LocalDate.ofInstant(page.now(), zone));
         Slot day = new Slot(date.atStartOfDay(zone).toInstant(), date.plusDays(1).atStartOfDay(zone).toInstant());
-        List<Visit> visits = pages.useCases().bookings()
-                .visits(reader, new Filter(null, null, null, day.start(), day.end())).stream()
+        Filter wholeDay = new Filter(null, null, null, day.start(), day.end());
+        List<Visit> visits = pages.useCases().bookings().visits(reader, wholeDay).stream()
                 .filter(visit -> visit.booking().state().isLive())
                 .toList();
         Map<UUID, Resource> resources = Stream.concat(
@@ -116,17 +111,15 @@ public record DayPages(Pages pages) {
                 .dropWhile(hour -> busy.stream().noneMatch(Slot.of(hour, HOUR)::overlaps))
                 .takeWhile(hour -> busy.stream().anyMatch(slot -> slot.end().isAfter(hour)))
                 .toList();
-        List<Booked> requests = booked(form, reader, new Filter(Status.PENDING, null, null, page.now(), null)).stream()
+        Filter pending = new Filter(Status.PENDING, null, null, page.now(), null);
+        List<Visit> unanswered = pages.rosters().read(reader, pending, null).visits();
+        List<Booked> requests = pages.useCases().series().onePerRequest(unanswered).stream()
+                .map(visit -> Booked.of(pages, form, visit, List.of()))
                 .filter(booked -> booked.look() == Look.WAITING || booked.look() == Look.OFFERED)
                 .toList();
         DeskForm desk = new DeskForm(pages.useCases(), reader, form);
-        return new Day(form, date, hours, agendas, requests, desk.suggestions(), desk.chosen(), desk.withoutPass());
-    }
-
-    private List<Booked> booked(Form form, Member reader, Filter filter) {
-        return pages.useCases().bookings().visits(reader, filter).stream()
-                .map(visit -> Booked.of(pages, form, visit, List.of()))
-                .toList();
+        List<WaitingMember> waiting = pages.useCases().waitlists().list(reader, wholeDay);
+        return new Day(desk, date, hours, agendas, requests, waiting, desk.suggestions(), desk.chosen(), desk.withoutPass());
     }
 
     private void book(Context ctx) {
@@ -134,7 +127,8 @@ public record DayPages(Pages pages) {
         Member operator = pages.member(form.page());
         try {
             UUID resourceId = ctx.formParamAsClass("resource", UUID.class).get();
-            pages.go(ctx, new DeskForm(pages.useCases(), operator, form).submit(resourceId));
+            pages.go(ctx, new DeskForm(pages.useCases(), operator, form)
+                    .submit(resourceId, booking -> "/bookings/" + booking.id()));
         } catch (Refusal refusal) {
             pages.render(ctx, "day.jte", day(ctx, form.refused(ctx, refusal)));
         }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /** The form with which staff book for a member. It asks instead of guessing who or when is meant. */
@@ -26,7 +27,7 @@ record DeskForm(UseCases useCases, Member operator, Form form) {
     private static final Request SUGGESTIONS = new Request(null, 10);
 
     /** Books, joins the waitlist or starts a series, and returns the path to go to. */
-    String submit(UUID resourceId) {
+    String submit(UUID resourceId, Function<Booking, String> pathAfterBooking) {
         Access.toRunDesk(operator);
         Slot slot = slot(useCases.resources().get(resourceId));
         if (form.has("weekly")) {
@@ -40,7 +41,22 @@ record DeskForm(UseCases useCases, Member operator, Form form) {
         if (!booking.state().isLive()) { // an old form was sent again after its booking was cancelled
             throw new Refusal(Code.IDEMPOTENCY_CONFLICT);
         }
-        return form.has("classList") ? ClassListPage.path(resourceId, slot) : "/bookings/" + booking.id();
+        return pathAfterBooking.apply(booking);
+    }
+
+    /** Whether the form names a chosen member, a new walk-in, or exactly one member in full. */
+    boolean isAboutOnePerson() {
+        Access.toRunDesk(operator);
+        return form.has("member") || form.has("walkIn") || isExact(search(form.typed("who")));
+    }
+
+    private boolean isExact(List<Member> found) {
+        return found.size() == 1 && new MemberQuery(form.typed("who")).matchesExactly(found.getFirst());
+    }
+
+    /** Returns what was searched for if it can be a new member's name, and otherwise an empty string. */
+    String nameOfNewMember() {
+        return form.typed("who").matches("[^@\\d]*") ? form.typed("who") : "";
     }
     /** Returns the member who was picked by a link or button instead of being searched for. */
     Optional<Member> chosen() {
@@ -66,21 +82,25 @@ record DeskForm(UseCases useCases, Member operator, Form form) {
                 && useCases.bookings().atSameTime(operator, request).isPresent()) {
             throw new Refusal(Code.WRONG_STATE, Map.of("again", "book.held.member"), List.of());
         }
-        return useCases.bookings().book(operator, request, BookingWindow.OVERRIDDEN);
+        return form.has("singleVisit") || form.has("walkIn")
+                ? useCases.bookings().bookWithSingleVisit(operator, request)
+                : useCases.bookings().book(operator, request, BookingWindow.OVERRIDDEN);
     }
 
     /** Lists the members to choose from after the form was refused. */
     List<Member> suggestions() {
-        if (form.fault("who") != null) {
-            return search(form.typed("who"));
-        }
-        return form.fault("email") == null ? List.of() : search(form.typed("email"));
+        return form.fault("who") == null && form.fault("email") == null ? List.of() : matches();
+    }
+
+    /** Lists the members who match the search, or who have the address that was refused. */
+    List<Member> matches() {
+        return search(form.typed(form.fault("email") == null ? "who" : "email"));
     }
 
     private Slot slot(Resource resource) {
         Duration length = form.minutes(resource.rules().shortestLength());
         List<Slot> slots = new LocalTimeField("start", form.page().studio().zone())
-                .read(form).stream().map(start -> Slot.of(start, length)).toList();
+                .read(form).stream().map(start -> resource.rules().slotAt(start, (int) length.toMinutes())).toList();
         if (slots.size() > 1) {
             throw new Refusal(Code.INVALID_REQUEST, Map.of("start", "fault.start.twice"), slots);
         }
@@ -97,9 +117,8 @@ record DeskForm(UseCases useCases, Member operator, Form form) {
     private Member findOrInvite() {
         String who = form.typed("who");
         List<Member> found = search(who);
-        boolean exact = found.size() == 1 && new MemberQuery(who).matchesExactly(found.getFirst());
         boolean inviting = !form.typed("email").isBlank();
-        if (exact && (!inviting || EmailAddress.parse(who).isPresent())) {
+        if (isExact(found) && (!inviting || EmailAddress.parse(who).isPresent())) {
             return found.getFirst();
         }
         if (inviting) {

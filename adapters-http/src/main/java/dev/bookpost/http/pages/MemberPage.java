@@ -19,6 +19,7 @@ import dev.bookpost.http.pages.BookingPages.Booked;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 
@@ -26,6 +27,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record MemberPage(Pages pages) {
     private static final int HISTORY_SHOWN = 20;
+    private static final int MAX_HISTORY = 1_000;
 
     record History(List<Booked> upcoming, List<Booked> past, List<TrackedMail> emails, boolean truncated) {}
 
@@ -41,6 +43,21 @@ record MemberPage(Pages pages) {
             return member.role() == Role.MEMBER
                     ? form.page().runsDesk()
                     : form.page().isForOperator();
+        }
+
+        /** Returns the form that issues a pass, without what was typed into the form of an existing one. */
+        Form newPassForm() {
+            return form.has("pass") ? new Form(form.page(), Map.of(), null) : form;
+        }
+
+        /** Returns the form that edits this pass: as it was refused, or else with the present terms. */
+        Form editForm(PassRow row) {
+            return isOpen(row) && !form.faults().isEmpty() ? form : Form.showing(form.page(), row.pass());
+        }
+
+        /** Whether a link or a refused edit is about this pass. */
+        boolean isOpen(PassRow row) {
+            return form.typed("pass").equals(row.id());
         }
 
         boolean canInvite() {
@@ -71,7 +88,7 @@ record MemberPage(Pages pages) {
     }
 
     private History history(Form form, Member member) {
-        int limit = form.has("all") ? Integer.MAX_VALUE : HISTORY_SHOWN;
+        int limit = form.has("all") ? MAX_HISTORY : HISTORY_SHOWN;
         Bookings bookings = pages.useCases().bookings();
         Bookings.PastVisits past = bookings.past(member, limit);
         List<TrackedMail> emails = pages.useCases().accounts().mails(member).reversed().stream()
@@ -100,6 +117,7 @@ record MemberPage(Pages pages) {
             case "save" -> useCases.directory().edit(actor, id, ctx.formParam("email"), form.profile());
             case "invite" -> useCases.directory().invite(actor, id);
             case "issue" -> useCases.passes().issue(actor, id, newPass(form), form.key());
+            case "edit" -> useCases.passes().edit(actor, id, form.id("pass"), present -> terms(form));
             case "revoke" -> useCases.passes().revoke(actor, id, form.id("pass"));
             case "leave" -> useCases.waitlists().leave(actor, form.id("entry"));
             case "erase" -> {
@@ -118,10 +136,14 @@ record MemberPage(Pages pages) {
                 List.of(),
                 "fault.unreadable",
                 ids -> ids.stream().map(UUID::fromString).toList());
-        return new Passes.NewPass(
+        Passes.Terms terms = terms(form);
+        return new Passes.NewPass(terms.visits(), terms.validFrom(), terms.validUntil(), resources);
+    }
+
+    private static Passes.Terms terms(Form form) {
+        return new Passes.Terms(
                 form.count("visits"),
                 form.has("validFrom") ? form.typed("validFrom") : null,
-                form.has("validUntil") ? form.typed("validUntil") : null,
-                resources);
+                form.has("validUntil") ? form.typed("validUntil") : null);
     }
 }

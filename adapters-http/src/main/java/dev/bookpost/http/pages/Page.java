@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -132,6 +133,11 @@ record Page(
 
     boolean isForFrontDesk() {
         return runsDesk() && !isForOperator();
+    }
+
+    /** The reader's language comes first. */
+    List<Locale> languages() {
+        return Stream.concat(Stream.of(texts.locale()), Texts.LANGUAGES.stream()).distinct().toList();
     }
 
     LocalDate today() {

@@ -4,6 +4,9 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.member.Members.Session;
 import dev.bookpost.application.member.Profile;
+import dev.bookpost.application.timetable.internal.ClassMoves;
+import dev.bookpost.application.timetable.internal.ClosedBookings;
+import dev.bookpost.application.timetable.internal.Rosters;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.booking.Booking;
@@ -76,13 +79,27 @@ public record Pages(UseCases useCases, HttpSettings settings, LimitedMembers lim
         render(ctx, "message.jte", new Message(page, page.texts().fault(key), refusal.faults().containsKey("token")));
     }
 
+    /** Internal use cases are not in {@link UseCases}, whose signatures are public API. */
+    Rosters rosters() {
+        return new Rosters(useCases.bookings().transactions(), useCases.clock());
+    }
+
+    ClosedBookings closedBookings() {
+        return new ClosedBookings(
+                useCases.bookings().transactions(), useCases.approvals().lifecycle(), useCases.clock());
+    }
+
+    ClassMoves classMoves() {
+        return new ClassMoves(useCases.bookings().transactions(), useCases.approvals().lifecycle(), useCases.clock());
+    }
+
     static String encode(String parameter) {
         return URLEncoder.encode(parameter, StandardCharsets.UTF_8);
     }
 
     /** Mails bring their own styles, and strangers have a hand in them: nothing in this answer can run. */
     void showMail(Context ctx, Page page, String html) {
-        ctx.contentType(HTML).result(html.replace("cid:logo", page.logo()));
+        ctx.contentType(HTML).result(html.replace("cid:logo.png", page.logo()));
         ctx.header(
                 "Content-Security-Policy",
                 "sandbox allow-popups allow-same-origin; " // preview.js writes into it

@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** A pass as members and staff see it. */
 @NullMarked
-record PassRow(String id, String balance, String terms, boolean active) {
+record PassRow(Page page, Pass pass, String resources) {
     static List<PassRow> of(Pages pages, Page page, Member member) {
         return pages.useCases().passes().of(pages.member(page), member.id()).stream()
                 .map(pass -> of(pages, page, pass))
@@ -18,20 +18,32 @@ record PassRow(String id, String balance, String terms, boolean active) {
                 .toList();
     }
 
-    private static PassRow of(Pages pages, Page page, Pass pass) {
-        Times times = page.times(page.studio().zone());
+    static PassRow of(Pages pages, Page page, Pass pass) {
         String resources = pass.resourceIds().stream()
                 .map(id -> page.text(pages.useCases().resources().get(id).name()))
                 .collect(Collectors.joining(", "));
+        return new PassRow(page, pass, resources);
+    }
+
+    String id() {
+        return pass.id().toString();
+    }
+
+    String balance() {
+        return page.text("pass.balance", pass.remaining(), pass.visits());
+    }
+
+    String terms() {
+        Times times = page.times(page.studio().zone());
         String from =
                 pass.validFrom() == null ? "" : page.text("pass.from", times.format("day.year", pass.validFrom()));
         String until = pass.validUntil() == null
                 ? page.text("pass.unlimited")
                 : page.text("until", times.format("day.year", pass.validUntil()));
-        return new PassRow(
-                pass.id().toString(),
-                page.text("pass.balance", pass.remaining(), pass.visits()),
-                page.join(from, until, resources),
-                !pass.hasEnded(page.today()));
+        return page.join(from, until, resources);
+    }
+
+    boolean active() {
+        return !pass.hasEnded(page.today());
     }
 }

@@ -10,12 +10,16 @@ import dev.bookpost.application.booking.Resources;
 import dev.bookpost.application.booking.Resources.Closed;
 import dev.bookpost.application.booking.StudioForm;
 import dev.bookpost.application.booking.StudioForm.ClosureForm;
+import dev.bookpost.application.timetable.internal.ClassMoves;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.booking.BookingRepository.Filter;
+import dev.bookpost.domain.booking.Closure;
 import dev.bookpost.domain.booking.OpeningHours;
 import dev.bookpost.domain.booking.Requirements;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Resource.Approval;
+import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.member.Member;
@@ -25,10 +29,12 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -39,7 +45,6 @@ public record SettingsPages(Pages pages) {
 
     private static final String PATH = "/studio/resources";
     private static final List<String> LANGUAGES = Texts.LANGUAGES.stream().map(Locale::getLanguage).toList();
-    private static final List<String> USUAL_LENGTHS = List.of("30", "50", "60", "80", "90", "120");
 
     public void addTo(RoutesConfig routes) {
         routes.get(PATH, ctx -> showStudio(ctx, null));
@@ -49,11 +54,23 @@ public record SettingsPages(Pages pages) {
     }
 
     /**
+     * The bookings that no longer fit a resource's hours.
+     *
+     * @param times the old weekly times of a class, whose bookings can be moved together
+     * @param result of the move that was just made; empty if none was
+     */
+    record LeftBehind(List<Bookings.Visit> visits, List<ClassMoves.OldTime> times, String result) {
+        static final LeftBehind NOTHING = new LeftBehind(List.of(), List.of(), "");
+    }
+
+    /**
      * @param saved which part was saved just now; null: none
+     * @param studioClosures those of the whole studio, on the page of a resource
      * @param resources all of the studio; before them the one that is set up, without an id if it is new
      */
     record Settings(
-            Form form, String saved, List<Closed> closures, List<Resource> resources, List<Bookings.Visit> stranded) {
+            Form form, String saved, List<Closed> closures, List<Closed> studioClosures, List<Resource> resources,
+            LeftBehind leftBehind) {
 
         /** The teachers or rooms that resources already name. */
         List<String> known(Function<Requirements, String> name) {
@@ -71,18 +88,17 @@ public record SettingsPages(Pages pages) {
             return ends.size() == 1 ? ends.getFirst() : form.page().text("span", ends.toArray());
         }
 
-        /** The usual ones, and what else was chosen. */
-        List<String> lengths() {
-            return Stream.concat(USUAL_LENGTHS.stream(), typedLengths(form)).distinct().toList();
+        String lengths() {
+            return String.join(", ", form.all("lengths"));
+        }
+
+        String approvalKey() {
+            return form.typed("approval").equals("manual") ? "setting.approval.manual" : "setting.approval.automatic";
         }
 
         /** That others are listed under. */
         List<String> sections(Locale locale) {
             return resources.stream().map(any -> any.section().in(locale)).distinct().toList();
-        }
-
-        boolean isChosen(String length) {
-            return typedLengths(form).anyMatch(length::equals);
         }
     }
 
@@ -93,8 +109,8 @@ public record SettingsPages(Pages pages) {
         Studio studio = page.studio();
         pages.render(ctx, "studiosettings.jte", new Settings(
                 requireNonNullElse(refused, Form.showing(page, StudioForm.of(studio))), ctx.queryParam("saved"),
-                resources().closed(reader, null, studio.closures(), studio.zone()),
-                resources().all(reader), List.of()));
+                resources().closed(reader, null, studio.closures(), studio.zone()), List.of(),
+                resources().all(reader), LeftBehind.NOTHING));
     }
 
     /** @param refused null: nothing was sent */
@@ -106,16 +122,19 @@ public record SettingsPages(Pages pages) {
         pages.render(ctx, "resourcesettings.jte", new Settings(
                 requireNonNullElse(refused, showing(page, resource)), ctx.queryParam("saved"),
                 resources().closed(reader, resource.id(), rules.closures(), rules.zone()),
+                isNew(ctx) ? List.of() : resources().closed(reader, resource.id(), page.studio().closures(), rules.zone()),
                 Stream.concat(Stream.of(resource), resources().all(reader).stream()).toList(),
-                isNew(ctx) ? List.of() : pages.useCases().timetable().offSchedule(reader, resource)));
+                isNew(ctx) ? LeftBehind.NOTHING : new LeftBehind(
+                        pages.useCases().timetable().offSchedule(reader, resource),
+                        pages.classMoves().list(reader, resource.id()),
+                        ClassMoveForm.result(new Form(page, ctx.queryParamMap(), null)))));
     }
 
     /** @param save does it, and returns the address of the result */
     private void save(Context ctx, BiFunction<Context, Form, String> save, BiConsumer<Context, Form> giveBack) {
         Form form = Form.of(pages.page(ctx), ctx);
-        boolean aboutClosures = !(form.typed("from") + form.typed("remove")).isEmpty();
         try {
-            pages.go(ctx, save.apply(ctx, form) + (aboutClosures ? "?saved=closures#closures" : "?saved=all"));
+            pages.go(ctx, save.apply(ctx, form));
         } catch (Refusal refusal) {
             if (refusal.faults().isEmpty()) {
                 throw refusal;
@@ -125,11 +144,11 @@ public record SettingsPages(Pages pages) {
     }
 
     private String saveStudio(Context ctx, Form form) {
-        resources().changeStudio(pages.member(form.page()), present -> new StudioForm(
+        Studio saved = resources().changeStudio(pages.member(form.page()), present -> new StudioForm(
                 parts(form, "names", LANGUAGES), parts(form, "intro", LANGUAGES), parts(form, "address", LANGUAGES),
                 form.typed("phone"), given(form, "privacyUrl"), given(form, "timeZone"),
                 new ClosureFields(form).applyTo(seen(form, present).closures())));
-        return PATH;
+        return afterSaving(form, PATH, null, saved.closures(), saved.zone());
     }
 
     private String saveResource(Context ctx, Form form) {
@@ -138,7 +157,23 @@ public record SettingsPages(Pages pages) {
                 ? resources().add(operator, form.key(), read(form, List.of()))
                 : resources().change(
                         operator, ResourcePages.id(ctx), present -> read(form, seen(form, present).closures()));
-        return PATH + "/" + saved.id();
+        TimeRules rules = saved.ownRules();
+        return afterSaving(form, PATH + "/" + saved.id(), saved.id(), rules.closures(), rules.zone());
+    }
+
+    /** A new closure that has bookings leads to their list, which offers to cancel them. */
+    private String afterSaving(Form form, String path, UUID resourceId, List<Closure> closures, ZoneId zone) {
+        List<Closure> added = new ClosureFields(form).addedAmong(closures);
+        return resources().closed(pages.member(form.page()), resourceId, added, zone).stream()
+                .filter(closed -> closed.bookings() > 0)
+                .findFirst()
+                .map(closed -> bookingsIn(closed) + "&done=saved")
+                .orElse(path + (form.has("from") || form.has("remove") ? "?saved=closures#closures" : "?saved=all"));
+    }
+
+    static String bookingsIn(Closed closed) {
+        Filter during = closed.during();
+        return ClassListPage.path(during.resourceId(), new Slot(during.from(), during.to()));
     }
 
     /** Who sends an old page must not undo unseen what others have saved. */
@@ -195,7 +230,7 @@ public record SettingsPages(Pages pages) {
         return parts.stream().collect(toMap(part -> part, part -> form.typed(field + "." + part)));
     }
 
-    /** Boxes that were ticked, and a field that takes several. */
+    /** The field takes several. */
     private static Stream<String> typedLengths(Form form) {
         return form.all("lengths").stream().flatMap(typed -> Arrays.stream(typed.strip().split("[,\\s]+")));
     }

@@ -14,6 +14,8 @@ public record StudioPages(Pages pages, Limits limits) {
         new ImportPages(pages).addTo(routes); // before /studio/members/{id}
         new MemberListPage(pages).addTo(routes);
         new MemberPage(pages).addTo(routes);
+        new ClassMoveForm(pages).addTo(routes);
+        new PassListPage(pages).addTo(routes);
         new StaffPage(pages).addTo(routes);
         new SeriesPage(pages, limits).addTo(routes);
         new TimetablePages(pages).addTo(routes);

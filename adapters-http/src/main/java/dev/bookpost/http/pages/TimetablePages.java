@@ -1,80 +1,42 @@
 package dev.bookpost.http.pages;
 
+import dev.bookpost.application.booking.Bookings.Visit;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.timetable.Timetable;
 import dev.bookpost.application.timetable.Timetable.Lesson;
+import dev.bookpost.application.timetable.internal.Rosters;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.SharedSchedule;
 import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.member.Member;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.time.LocalDate;
+import java.util.Comparator;
 import java.util.List;
-import java.util.UUID;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** The week's classes. Members book from it, and staff open class lists. */
 @NullMarked
 record TimetablePages(Pages pages) {
-    record View(Page page, LocalDate first, List<Lesson> lessons, List<Timetable.OffScheduleTime> offSchedule) {
+    /** One box in a day's column. */
+    record Entry(Resource resource, Slot slot, String teacher, String status, String tone, @Nullable String link) {}
+
+    record View(Page page, LocalDate first, List<Entry> entries) {
         List<LocalDate> days() {
             return first.datesUntil(first.plusWeeks(1)).toList();
         }
 
-        List<Lesson> on(LocalDate day) {
-            return lessons.stream()
-                    .filter(lesson -> startsOn(lesson.slot(), day))
+        List<Entry> on(LocalDate day) {
+            return entries.stream()
+                    .filter(entry -> LocalDate.ofInstant(entry.slot().start(), page.studio().zone()).equals(day))
+                    .sorted(Comparator.comparing(entry -> entry.slot().start()))
                     .toList();
-        }
-
-        List<Timetable.OffScheduleTime> offScheduleOn(LocalDate day) {
-            return offSchedule.stream()
-                    .filter(time -> startsOn(time.slot(), day))
-                    .toList();
-        }
-
-        private boolean startsOn(Slot slot, LocalDate day) {
-            return LocalDate.ofInstant(slot.start(), page.studio().zone()).equals(day);
-        }
-
-        @Nullable
-        String link(Lesson lesson) {
-            UUID id = lesson.resource().id();
-            Slot slot = lesson.slot();
-            if (page.isOfStudio()) {
-                return page.base() + ClassListPage.path(id, slot);
-            }
-            String query =
-                    "?start=" + slot.start() + "&minutes=" + slot.length().toMinutes();
-            return lesson.bookable() ? page.base() + "/resources/" + id + "/book" + query : null;
-        }
-
-        String tone(Lesson lesson) {
-            if (!lesson.bookable()) {
-                return "off";
-            }
-            return lesson.free() == 0 ? "wait" : "";
-        }
-
-        String teacher(Lesson lesson) {
-            return lesson.hasSubstitute() ? page.text("timetable.substitute", lesson.teacher()) : lesson.teacher();
-        }
-
-        String seats(Lesson lesson) {
-            if (page.isOfStudio()) {
-                return page.join(
-                        page.text(
-                                "timetable.booked",
-                                lesson.booked(),
-                                lesson.resource().capacity()),
-                        lesson.waiting() == 0 ? "" : page.text("waitlist.count", lesson.waiting()),
-                        lesson.clashes() ? page.text("timetable.clash") : "");
-            }
-            if (!lesson.bookable()) {
-                return page.text("timetable.unavailable");
-            }
-            return lesson.free() == 0
-                    ? page.join(page.text("full"), page.text("waitlist"))
-                    : page.text("seats.left", lesson.free());
         }
     }
 
@@ -89,10 +51,74 @@ record TimetablePages(Pages pages) {
 
     private void show(Context ctx, Page page) {
         LocalDate first = ctx.queryParamAsClass("week", LocalDate.class).getOrDefault(page.today());
-        Timetable timetable = pages.useCases().timetable();
+        List<Lesson> lessons = pages.useCases().timetable().week(first);
+        List<Entry> entries = page.isOfStudio()
+                ? forStaff(page, first, lessons)
+                : lessons.stream().map(lesson -> forMember(page, lesson)).toList();
+        pages.render(ctx, "timetable.jte", new View(page, first, entries));
+    }
+
+    private static Entry forMember(Page page, Lesson lesson) {
+        Slot slot = lesson.slot();
+        if (!lesson.bookable()) {
+            return entry(page, lesson, page.text("timetable.unavailable"), null);
+        }
+        return entry(
+                page,
+                lesson,
+                lesson.free() == 0
+                        ? page.join(page.text("full"), page.text("waitlist"))
+                        : page.text("seats.left", lesson.free()),
+                page.base() + "/resources/" + lesson.resource().id() + "/book?start=" + slot.start() + "&minutes="
+                        + slot.length().toMinutes());
+    }
+
+    private List<Entry> forStaff(Page page, LocalDate first, List<Lesson> lessons) {
+        Member reader = pages.member(page);
         Slot week = Slot.ofDays(first, first.plusWeeks(1), page.studio().zone());
-        List<Timetable.OffScheduleTime> offSchedule =
-                page.isOfStudio() ? timetable.offScheduleTimes(pages.member(page), week) : List.of();
-        pages.render(ctx, "timetable.jte", new View(page, first, timetable.week(first), offSchedule));
+        Timetable timetable = pages.useCases().timetable();
+        SharedSchedule shared = timetable.sharedSchedule(week);
+        List<Entry> offSchedule = timetable.offScheduleTimes(reader, week).stream()
+                .map(time -> new Entry(time.resource(), time.slot(), "", page.text("timetable.offSchedule", time.bookings()),
+                        "wait", classLink(page, time.resource(), time.slot())))
+                .toList();
+        Set<String> flagged = offSchedule.stream().map(Entry::link).collect(Collectors.toSet());
+        Stream<Entry> appointments = pages.rosters().appointments(reader, first).stream()
+                .filter(time -> !flagged.contains(classLink(page, time.resource(), time.slot())))
+                .map(time -> forStaff(page, time, shared.teacherAt(time.resource(), time.slot().start())));
+        return Stream.of(offSchedule.stream(), lessons.stream().map(lesson -> forStaff(page, lesson)), appointments)
+                .flatMap(Function.identity())
+                .toList();
+    }
+
+    private static Entry forStaff(Page page, Lesson lesson) {
+        String status = page.join(
+                page.text("timetable.booked", lesson.booked(), lesson.resource().capacity()),
+                lesson.waiting() == 0 ? "" : page.text("waitlist.count", lesson.waiting()),
+                lesson.clashes() ? page.text("timetable.clash") : "");
+        return entry(page, lesson, status, classLink(page, lesson.resource(), lesson.slot()));
+    }
+
+    private static Entry forStaff(Page page, Rosters.Appointment time, String teacher) {
+        Visit visit = time.visit();
+        return new Entry(
+                time.resource(),
+                time.slot(),
+                teacher,
+                visit == null ? page.text("schedule.count", time.booked()) : page.name(visit.member()),
+                "private",
+                visit == null
+                        ? classLink(page, time.resource(), time.slot())
+                        : page.base() + "/bookings/" + visit.booking().id());
+    }
+
+    private static Entry entry(Page page, Lesson lesson, String status, @Nullable String link) {
+        String teacher = lesson.hasSubstitute() ? page.text("timetable.substitute", lesson.teacher()) : lesson.teacher();
+        String tone = lesson.free() == 0 ? "wait" : "";
+        return new Entry(lesson.resource(), lesson.slot(), teacher, status, lesson.bookable() ? tone : "off", link);
+    }
+
+    private static String classLink(Page page, Resource resource, Slot slot) {
+        return page.base() + ClassListPage.path(resource.id(), slot);
     }
 }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.bookpost.domain.directory.DirectoryRepository;
 import dev.bookpost.domain.feed.FeedRepository;
 import dev.bookpost.domain.notice.SubscriptionRepository;
+import dev.bookpost.domain.pass.PassLedger;
 import dev.bookpost.domain.pass.PassRepository;
 import dev.bookpost.domain.report.ReportRepository;
 import dev.bookpost.domain.studio.StudioRepositories;
@@ -22,6 +23,7 @@ public final class FeatureRepositories {
             DirectoryRepository.class, StudioRepositories::directory,
             FeedRepository.class, StudioRepositories::feeds,
             PassRepository.class, StudioRepositories::passes,
+            PassLedger.class, StudioRepositories::passLedger,
             ReportRepository.class, StudioRepositories::reports,
             SubscriptionRepository.class, StudioRepositories::subscriptions,
             SubstitutionRepository.class, StudioRepositories::substitutions,

@@ -3,6 +3,7 @@ package dev.bookpost.persistence.studio;
 import dev.bookpost.domain.directory.DirectoryRepository;
 import dev.bookpost.domain.feed.FeedRepository;
 import dev.bookpost.domain.notice.SubscriptionRepository;
+import dev.bookpost.domain.pass.PassLedger;
 import dev.bookpost.domain.pass.PassRepository;
 import dev.bookpost.domain.report.ReportRepository;
 import dev.bookpost.domain.studio.StudioRepositories;
@@ -30,6 +31,11 @@ record JooqStudioRepositories(DSLContext db) implements StudioRepositories, Term
     @Override
     public PassRepository passes() {
         return new JooqPassRepository(db);
+    }
+
+    @Override
+    public PassLedger passLedger() {
+        return new JooqPassLedger(db);
     }
 
     @Override

@@ -6,38 +6,60 @@ import static java.util.Objects.requireNonNullElse;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.pass.Pass;
-import dev.bookpost.domain.pass.PassRepository;
+import dev.bookpost.domain.pass.PassLedger;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.text.Typed;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Issues, lists and revokes passes. */
+/** Issues, edits, lists and revokes passes. */
 @NullMarked
 public record Passes(Transactions transactions) {
     private static final int MAX_VISITS = 10_000;
+    private static final int FEW_VISITS = 2;
+    private static final int FEW_DAYS = 14;
     /** A pass as staff enter it. Missing dates and resources mean no restriction. */
     public record NewPass(
             int visits,
             @Nullable String validFrom,
             @Nullable String validUntil,
             @Nullable List<UUID> resourceIds) {}
+    /** What staff can edit. The visits are the total, including those already used. */
+    public record Terms(int visits, @Nullable String validFrom, @Nullable String validUntil) {}
+
+    /** A pass with its member. */
+    public record Holding(Pass pass, Member member) {}
+
+    private record CheckedTerms(int visits, @Nullable LocalDate from, @Nullable LocalDate until) {
+        static CheckedTerms of(Terms terms, int used) {
+            Faults faults = new Faults();
+            LocalDate from = faults.read("validFrom", terms.validFrom(), null, "fault.date", Typed::day);
+            LocalDate until = faults.read("validUntil", terms.validUntil(), null, "fault.date", Typed::day);
+            faults.unless(terms.visits() > 0 && terms.visits() <= MAX_VISITS, "visits", "fault.visits")
+                    .unless(terms.visits() >= used, "visits", "fault.visits.used|" + used)
+                    .unless(from == null || until == null || !until.isBefore(from), "validUntil", "fault.end")
+                    .refuse();
+            return new CheckedTerms(terms.visits(), from, until);
+        }
+    }
+
     /** Issues a pass. Repeating a request with the same key returns the same pass. */
     public Pass issue(Member actor, UUID memberId, NewPass request, String key) {
         Access.toRunDesk(actor);
-        Faults faults = new Faults();
-        LocalDate from = faults.read("validFrom", request.validFrom(), null, "fault.date", Typed::day);
-        LocalDate until = faults.read("validUntil", request.validUntil(), null, "fault.date", Typed::day);
-        faults.unless(request.visits() > 0 && request.visits() <= MAX_VISITS, "visits", "fault.visits")
-                .unless(from == null || until == null || !until.isBefore(from), "validUntil", "fault.end")
-                .refuse();
+        CheckedTerms terms = CheckedTerms.of(new Terms(request.visits(), request.validFrom(), request.validUntil()), 0);
         List<UUID> resourceIds = requireNonNullElse(request.resourceIds(), List.of());
         UUID id = UUID.nameUUIDFromBytes((memberId + key + request).getBytes(UTF_8));
         return transactions.call(tx -> {
@@ -46,13 +68,61 @@ public record Passes(Transactions transactions) {
                     .allMatch(resource -> tx.resources().find(resource).isPresent())) {
                 throw new Refusal(Map.of("resourceIds", "fault.unreadable"));
             }
-            PassRepository passes = StudioRepositories.of(tx).passes();
-            passes.add(new Pass(id, memberId, request.visits(), request.visits(), from, until, resourceIds, false));
-            return passes.of(memberId).stream()
-                    .filter(pass -> pass.id().equals(id))
-                    .findFirst()
-                    .orElseThrow();
+            StudioRepositories.of(tx).passes()
+                    .add(new Pass(id, memberId, terms.visits(), terms.visits(), terms.from(), terms.until(), resourceIds, false));
+            return find(tx, memberId, id);
         });
+    }
+
+    /**
+     * Changes the visits and dates of a pass, even one that has expired. Bookings already charged to it stay.
+     *
+     * @param change is given the present terms, which nobody else changes meanwhile
+     */
+    public Pass edit(Member actor, UUID memberId, UUID id, UnaryOperator<Terms> change) {
+        Access.toRunDesk(actor);
+        return transactions.call(tx -> {
+            tx.members().lockExisting(memberId);
+            Pass pass = find(tx, memberId, id);
+            if (pass.revoked()) {
+                throw Refusal.because(Refusal.Code.WRONG_STATE, "fault.pass.revoked");
+            }
+            int used = pass.visits() - pass.remaining();
+            Terms present = new Terms(pass.visits(), Objects.toString(pass.validFrom(), null), Objects.toString(pass.validUntil(), null));
+            CheckedTerms terms = CheckedTerms.of(change.apply(present), used);
+            Pass edited = new Pass(
+                    id, memberId, terms.visits(), terms.visits() - used, terms.from(), terms.until(), pass.resourceIds(), false);
+            StudioRepositories.of(tx).passLedger().update(edited);
+            return edited;
+        });
+    }
+
+    private static Pass find(Transaction tx, UUID memberId, UUID id) {
+        return StudioRepositories.of(tx).passes().of(memberId).stream()
+                .filter(pass -> pass.id().equals(id))
+                .findFirst()
+                .orElseThrow(Refusal::notFound);
+    }
+
+    /** Returns the balances of these passes by id, for staff. */
+    public Map<UUID, PassLedger.Balance> balances(Member reader, Collection<UUID> passIds, Instant now) {
+        Access.toRead(reader);
+        return passIds.isEmpty()
+                ? Map.of()
+                : transactions.call(tx -> StudioRepositories.of(tx).passLedger().balances(passIds, threshold(tx, now)));
+    }
+
+    /** Lists the passes with few visits or days left whose members have not renewed them. */
+    public List<Holding> runningOut(Member reader, Instant now, int offset, int limit) {
+        Access.toRead(reader);
+        return transactions.call(tx -> StudioRepositories.of(tx).passLedger().runningOut(threshold(tx, now), offset, limit).stream()
+                .map(pass -> new Holding(pass, tx.members().get(pass.memberId())))
+                .toList());
+    }
+
+    private static PassLedger.Threshold threshold(Transaction tx, Instant now) {
+        LocalDate today = LocalDate.ofInstant(now, tx.resources().studio().zone());
+        return new PassLedger.Threshold(today, FEW_VISITS, today.plusDays(FEW_DAYS), now.minus(Duration.ofDays(FEW_DAYS)));
     }
 
     public List<Pass> of(Member reader, UUID memberId) {

@@ -4,6 +4,7 @@ import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.directory.DirectoryRepository;
 import dev.bookpost.domain.feed.FeedRepository;
 import dev.bookpost.domain.notice.SubscriptionRepository;
+import dev.bookpost.domain.pass.PassLedger;
 import dev.bookpost.domain.pass.PassRepository;
 import dev.bookpost.domain.report.ReportRepository;
 import dev.bookpost.domain.timetable.SubstitutionRepository;
@@ -27,6 +28,11 @@ record LocatedRepositories(Transaction tx) implements StudioRepositories {
     @Override
     public PassRepository passes() {
         return tx.repository(PassRepository.class);
+    }
+
+    @Override
+    public PassLedger passLedger() {
+        return tx.repository(PassLedger.class);
     }
 
     @Override

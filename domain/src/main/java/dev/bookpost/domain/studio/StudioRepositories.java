@@ -4,6 +4,7 @@ import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.directory.DirectoryRepository;
 import dev.bookpost.domain.feed.FeedRepository;
 import dev.bookpost.domain.notice.SubscriptionRepository;
+import dev.bookpost.domain.pass.PassLedger;
 import dev.bookpost.domain.pass.PassRepository;
 import dev.bookpost.domain.report.ReportRepository;
 import dev.bookpost.domain.timetable.SubstitutionRepository;
@@ -31,6 +32,8 @@ public interface StudioRepositories {
     FeedRepository feeds();
 
     PassRepository passes();
+
+    PassLedger passLedger();
 
     ReportRepository reports();
 

@@ -1,0 +1,103 @@
+package dev.bookpost.http.pages;
+
+import dev.bookpost.application.booking.Agenda;
+import dev.bookpost.application.booking.Bookings.Visit;
+import dev.bookpost.application.waitlist.Waitlists.WaitingMember;
+import dev.bookpost.domain.booking.BookingWindow;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.booking.TimeRules;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** What the Day page says about one period of one resource. */
+@NullMarked
+record DayCell(Page page, Agenda agenda, Agenda.Piece piece, List<WaitingMember> waiting) {
+    private Resource resource() {
+        return agenda.resource();
+    }
+
+    private Slot slot() {
+        return new Slot(piece.from(), piece.to());
+    }
+
+    private Optional<Visit> onlyVisit() {
+        return resource().capacity() == 1 && piece.visits().size() == 1
+                ? Optional.of(piece.visits().getFirst())
+                : Optional.empty();
+    }
+
+    String link() {
+        return page.base()
+                + onlyVisit()
+                        .map(visit -> "/bookings/" + visit.booking().id())
+                        .orElseGet(() -> ClassListPage.path(resource().id(), slot()));
+    }
+
+    String title() {
+        return onlyVisit()
+                .map(visit -> page.name(visit.member()))
+                .orElseGet(() -> page.text("schedule.places", piece.peak(), resource().capacity()));
+    }
+
+    String details() {
+        long inLine = waiting.stream()
+                .filter(row -> row.resource().id().equals(resource().id())
+                        && row.entry().slot().overlaps(slot()))
+                .count();
+        return page.join(
+                isStranded() ? page.text("schedule.stranded") : "",
+                teacher(),
+                inLine == 0 ? "" : page.text("waitlist.count", inLine),
+                isUnconfirmed() ? page.text("schedule.waits") : "",
+                resource().isClass() ? "" : page.text("minutes", slot().length().toMinutes()));
+    }
+
+    /** The column's heading names the regular teacher of anything but a class. */
+    private String teacher() {
+        String teacher = agenda.shared().teacherAt(resource(), piece.from());
+        if (!teacher.equalsIgnoreCase(resource().requirements().teacher())) {
+            return page.text("timetable.substitute", teacher);
+        }
+        return resource().isClass() ? teacher : "";
+    }
+
+    @Nullable
+    String tone() {
+        if (isUnconfirmed() || isStranded()) {
+            return "wait";
+        }
+        return isFull() ? "filled" : null;
+    }
+
+    boolean isFull() {
+        return resource().capacity() > 1 && piece.peak() >= resource().capacity();
+    }
+
+    private boolean isUnconfirmed() {
+        return piece.visits().stream().anyMatch(visit -> visit.booking().state().holdUntil() != null);
+    }
+
+    /** Whether an upcoming booking is in a closure or no longer fits the opening hours. */
+    private boolean isStranded() {
+        return piece.visits().stream()
+                .map(visit -> visit.booking().slot())
+                .distinct()
+                .filter(slot -> slot.start().isAfter(page.now()))
+                .anyMatch(slot -> resource().rules().objectionTo(slot, page.now(), BookingWindow.OVERRIDDEN).isPresent());
+    }
+
+    boolean isOutsideHours() {
+        return agenda.hours().stream().noneMatch(slot()::overlaps);
+    }
+
+    /** A class's own closure cancels its sessions. One of the whole studio is a holiday. */
+    boolean isCancelledClass() {
+        TimeRules own = resource().ownRules();
+        return resource().isClass()
+                && !isOutsideHours()
+                && new ClosureLookup(own.closures(), own.zone()).covering(slot()).isPresent();
+    }
+}

@@ -1,0 +1,39 @@
+package dev.bookpost.http.pages;
+
+import dev.bookpost.application.pass.Passes;
+import dev.bookpost.domain.member.Member;
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** The passes that are running out, so that staff can ask their members to renew. */
+@NullMarked
+record PassListPage(Pages pages) {
+    private static final int PAGE_SIZE = 50;
+
+    record Row(Member member, PassRow pass) {}
+
+    record View(Form form, List<Row> rows, int offset, boolean hasMore) {
+        String link(int pagesLater) {
+            return "?offset=" + Math.max(0, offset + pagesLater * PAGE_SIZE);
+        }
+    }
+
+    void addTo(RoutesConfig routes) {
+        routes.get("/studio/passes", ctx -> pages.render(ctx, "passlist.jte", view(ctx)));
+    }
+
+    private View view(Context ctx) {
+        Page page = pages.page(ctx);
+        Form form = new Form(page, ctx.queryParamMap(), null);
+        int offset = form.count("offset");
+        List<Passes.Holding> found =
+                pages.useCases().passes().runningOut(pages.member(page), page.now(), offset, PAGE_SIZE + 1);
+        List<Row> rows = found.stream()
+                .limit(PAGE_SIZE)
+                .map(holding -> new Row(holding.member(), PassRow.of(pages, page, holding.pass())))
+                .toList();
+        return new View(form, rows, offset, found.size() > PAGE_SIZE);
+    }
+}

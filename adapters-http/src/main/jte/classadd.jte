@@ -1,0 +1,77 @@
+@import gg.jte.Content
+@param ClassListPage.View group
+!{var form = group.form();}
+!{var page = form.page();}
+!{var desk = group.desk();}
+!{var withoutPass = desk.withoutPass();}
+!{var asking = withoutPass.isPresent() || form.fault("again") != null;}
+!{Content lesson = @`
+  <input type="hidden" name="action" value="add">
+  <input type="hidden" name="key" value="${form.key()}">
+  <input type="hidden" name="start" value="${group.startValue()}">
+  <input type="hidden" name="minutes" value="${group.span().length().toMinutes()}">
+  <input type="hidden" name="confirm" value="1">
+  @if(group.isFull())<input type="hidden" name="waitlist" value="1">@endif
+`;}
+!{Content choice = @`
+  ${lesson}
+  <input type="hidden" name="who" value="${form.typed("who")}">
+  @if(form.has("weekly"))<input type="hidden" name="weekly" value="1">@endif
+`;}
+<section class="stack">
+  @if(asking)
+    <form method="post" action="${group.link()}">
+      ${choice}
+      @for(var name : java.util.List.of("member", "walkIn", "name", "email", "phone", "again", "singleVisit"))
+        @if(form.has(name))<input type="hidden" name="${name}" value="${form.typed(name)}">@endif
+      @endfor
+      @if(withoutPass.isPresent())
+        @template.nopass(form = form, member = withoutPass.get())
+      @else
+        @template.again(form = form)
+      @endif
+    </form>
+  @endif
+  <form class="add" method="post" action="${group.link()}">
+    ${lesson}
+    <div class="field">
+      <label for="who">${page.text("group.who")}</label>
+      <input id="who" name="who" type="search" value="${asking ? "" : form.typed("who")}" maxlength="254" autocomplete="off"
+          hx-get="${group.link()}" hx-trigger="input changed delay:250ms" hx-sync="this:replace" hx-select="#matches > *"
+          hx-target="#matches" aria-invalid="${form.fault("who") == null ? null : "true"}" aria-describedby="matches">
+    </div>
+    @if(!group.isFull() || group.isWaitlistOpen())
+      <button class="go">${page.text(group.isFull() ? "waitlist.add" : "group.add")}</button>
+    @endif
+    <button name="weekly" value="1">${page.text("series")}</button>
+  </form>
+  @if(group.isFull() && !group.isWaitlistOpen())<p>${page.text("waitlist.closed")}</p>@endif
+  <div class="stack" id="matches" aria-live="polite">
+    @if(form.fault("who") != null)
+      <p class="err">${form.fault("who")}</p>
+    @elseif(form.has("who") && !asking)
+      !{var matches = desk.matches();}
+      <p>${page.text(matches.isEmpty() ? "group.matches.none" : group.isFull() ? "group.matches.waitlist" : "group.matches")}</p>
+      @if(!matches.isEmpty())
+        <form class="line" method="post" action="${group.link()}">
+          ${choice}
+          @for(var member : matches)
+            <button class="slot match" name="member" value="${member.id().toString()}">${member.name()}<small>${page.join(member.emailText(), member.phone())}</small></button>
+          @endfor
+        </form>
+      @endif
+      <form class="panel stack" method="post" action="${group.link()}">
+        ${choice}
+        <div class="fields">
+          @template.input(form = form, id = "name", label = page.text("name"), value = desk.nameOfNewMember())
+          @template.input(form = form, id = "phone", label = page.text("group.phone.optional"), type = "tel")
+          @template.input(form = form, id = "email", label = page.text("group.email.optional"), type = "email")
+        </div>
+        <div class="line">
+          <button name="walkIn" value="1">${page.text("schedule.walkIn")}</button>
+          @if(group.includesSingleVisit())<span class="soft small">${page.text("pass.single.walkIn")}</span>@endif
+        </div>
+      </form>
+    @endif
+  </div>
+</section>

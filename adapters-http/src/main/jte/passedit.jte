@@ -1,0 +1,21 @@
+@param Form form
+@param PassRow pass
+@param boolean open
+!{var page = form.page();}
+<details open="${open}">
+  <summary class="btn small-btn">${page.text("pass.edit")}</summary>
+  <div class="stack">
+    <form class="stack" method="post" action="?">
+      <input type="hidden" name="pass" value="${pass.id()}">
+      @template.passterms(form = form, suffix = "-" + pass.id(), visits = page.text("pass.visits.total"))
+      <div><button class="go" name="action" value="edit">${page.text("pass.save")}</button></div>
+    </form>
+    <details>
+      <summary class="btn small-btn">${page.text("pass.revoke")}</summary>
+      <form method="post" action="?">
+        <input type="hidden" name="pass" value="${pass.id()}">
+        <button class="small-btn danger" name="action" value="revoke">${page.text("pass.revoke.confirm")}</button>
+      </form>
+    </details>
+  </div>
+</details>

@@ -1,0 +1,96 @@
+package dev.bookpost.application.timetable.internal;
+
+import dev.bookpost.application.booking.Bookings.Visit;
+import dev.bookpost.application.member.Access;
+import dev.bookpost.domain.Page;
+import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.Transactions;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingRepository.Filter;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.member.Member;
+import java.text.Collator;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Reads who is booked, for the staff pages. Each call reads one page or one week. */
+@NullMarked
+public record Rosters(Transactions transactions, Clock clock) {
+    private static final int PAGE_SIZE = 200;
+
+    /**
+     * One page of bookings, with counts over all pages.
+     *
+     * @param booked how many hold a seat
+     * @param ahead how many of those have not ended
+     */
+    public record Roster(List<Visit> visits, @Nullable String next, int booked, int ahead) {}
+
+    /** Returns the bookings that match, by start and name. The filter must have a start. */
+    public Roster read(Member reader, Filter filter, @Nullable String cursor) {
+        Access.toRead(reader);
+        Instant now = clock.instant();
+        Filter ahead = new Filter(filter.status(), filter.resourceId(), filter.memberId(),
+                now.isAfter(filter.from()) ? now : filter.from(), filter.to());
+        return transactions.call(tx -> {
+            Page<Booking> page = tx.bookings().list(filter, new Page.Request(cursor, PAGE_SIZE));
+            return new Roster(
+                    toVisits(tx, page.items()), page.next(), tx.bookings().countLive(filter), tx.bookings().countLive(ahead));
+        });
+    }
+
+    private static List<Visit> toVisits(Transaction tx, List<Booking> bookings) {
+        Map<UUID, Resource> resources = new HashMap<>();
+        Map<UUID, Member> members = new HashMap<>();
+        return bookings.stream()
+                .map(booking -> new Visit(
+                        booking,
+                        resources.computeIfAbsent(booking.resourceId(), tx.resources()::get),
+                        members.computeIfAbsent(booking.memberId(), tx.members()::get)))
+                .sorted(Comparator.comparing((Visit visit) -> visit.booking().slot().start())
+                        .thenComparing(visit -> visit.member().name(), Collator.getInstance(Locale.ROOT)))
+                .toList();
+    }
+
+    /**
+     * A booked time of a resource that is not a class.
+     *
+     * @param visit the booking, if the resource takes one person at a time
+     */
+    public record Appointment(Resource resource, Slot slot, int booked, @Nullable Visit visit) {}
+
+    /** Returns the private lessons and other bookings outside classes in the seven days from the given one. */
+    public List<Appointment> appointments(Member reader, LocalDate first) {
+        Access.toRead(reader);
+        return transactions.call(tx -> {
+            Slot week = Slot.ofDays(first, first.plusWeeks(1), tx.resources().studio().zone());
+            return tx.resources().all().stream()
+                    .filter(resource -> !resource.isClass())
+                    .flatMap(resource -> appointments(tx, resource, week))
+                    .toList();
+        });
+    }
+
+    private static Stream<Appointment> appointments(Transaction tx, Resource resource, Slot week) {
+        Filter filter = new Filter(null, resource.id(), null, week.start(), week.end());
+        if (resource.capacity() > 1) {
+            return tx.bookings().countLiveByTime(filter).entrySet().stream()
+                    .map(time -> new Appointment(resource, time.getKey(), time.getValue(), null));
+        }
+        return tx.bookings().withMembers(filter).entrySet().stream()
+                .filter(booked -> booked.getKey().state().isLive())
+                .map(booked -> new Visit(booked.getKey(), resource, booked.getValue()))
+                .map(visit -> new Appointment(resource, visit.booking().slot(), 1, visit));
+    }
+}
