@@ -57,7 +57,8 @@
         </dl>
       </div>
       @if(!status.isEmpty())
-        <p>${status} ${own ? summary.cost() : request}</p>
+        !{var more = !own ? request : booked.look() == Look.CLOSED ? "" : summary.cost();}
+        <div class="stack tight"><p>${status}</p>@if(!more.isEmpty())<p>${more}</p>@endif</div>
       @endif
       @template.attendance(booked = booked, target = base + "/bookings/" + id)
       @if(booked.canBeApproved())

@@ -137,6 +137,9 @@ public record BookingPages(Pages pages) {
         /** Says what has happened and who did it, to the member or to staff. */
         String statusText(BookingTerms terms) {
             BookingState state = booking.state();
+            if (isOwn() && look == Look.PAST && booking.details().waived() && resource.rules().isClosed(booking.slot())) {
+                return page().text("booking.PAST.CLOSED");
+            }
             Object cause = terms.has(BookingTerms.Mark.CANCELLED_BY_DESK) ? "DESK"
                     : terms.has(BookingTerms.Mark.OFFER_EXPIRED) ? "OFFER"
                     : state.failure() != null ? state.failure() : state.cancelledBy();

@@ -4,6 +4,7 @@ import dev.bookpost.application.booking.BookingEvent;
 import dev.bookpost.application.booking.BookingListener;
 import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.Seats;
+import dev.bookpost.application.booking.internal.BookingFacts;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingDetails;
@@ -15,6 +16,7 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.notice.Notice;
+import dev.bookpost.domain.outbox.NewMail;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.domain.text.Times;
@@ -23,9 +25,11 @@ import dev.bookpost.domain.waitlist.WaitlistRepository;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
@@ -136,9 +140,25 @@ public record WaitlistPromotion(Clock clock) implements BookingListener {
         Instant until =
                 Collections.min(List.of(now.plus(OFFER_TIME), entry.slot().start()));
         Booking offer = seats.take(request, entry.note(), BookingState.pending(until, now), BookingDetails.OFFER);
-        Times times = new Times(new Texts(member.locale()), resource.rules().zone());
-        Notice.Draft.about(Notice.WAITLIST_OFFER, offer, resource)
-                .send(locks.tx().outbox(), member, times.dayAndClock(until));
+        if (member.hasEmail()) {
+            locks.tx().outbox().add(offerEmail(offer, resource, member, until, locks.tx()));
+        }
+    }
+
+    /** The text's one argument is the deadline, so the teacher is named beside the resource. */
+    private static NewMail offerEmail(Booking offer, Resource resource, Member member, Instant until, Transaction tx) {
+        Locale locale = member.locale();
+        ZoneId zone = resource.rules().zone();
+        String teacher = new BookingFacts(tx).teacher(resource, offer.slot());
+        Notice notice = new Notice(
+                resource.studio().letterhead(locale),
+                resource.name().in(locale) + (teacher.isEmpty() ? "" : " · " + teacher),
+                zone,
+                List.of(offer.slot()),
+                new Times(new Texts(locale), zone).dayAndClock(until),
+                "/bookings/" + offer.id(),
+                null);
+        return new NewMail(Notice.WAITLIST_OFFER, offer.id(), null, member.email(), locale, notice, null, offer.slot().end());
     }
 
     private static void end(WaitlistEntry entry, BookingLocks locks) {

@@ -86,6 +86,7 @@ class BookingMessagesTest extends StudioFixture {
         String booking = book(member, room, 15);
         join(waiting, room, 15).expect(201);
         act(member, booking, "cancel").expect(200);
+        assertThat(email(waiting, "waitlist-offer")).contains(teacher);
         STUDIO.db.execute("update booking set hold_until = created_at where offered and resource_id = ?", room);
         STUDIO.transactions.run(STUDIO.useCases.approvals()::expireHolds);
         String page = waiting.page("/bookings/" + bookings(waiting, "id").getFirst());

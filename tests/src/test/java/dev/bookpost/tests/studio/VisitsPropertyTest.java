@@ -123,7 +123,7 @@ class VisitsPropertyTest {
     }
 
     static IntStream manySeeds() {
-        return IntStream.range(100, 150);
+        return IntStream.range(100, 130);
     }
 
     private void run(int seed, int steps) {

@@ -46,7 +46,9 @@ public record BookingEmails(Transaction tx) {
                 TermsRepository.of(tx).mark(booking.id(), Mark.EMAILED_SEPARATELY);
             }
         }
-        sentences.addAll(remarks.cost(List.of(booking)));
+        if (!moved) { // a move takes its visit along, and naming it again would read like a second charge
+            sentences.addAll(remarks.cost(List.of(booking)));
+        }
         send(email, policy, wordsFor(email, policy.terms(), texts), sentences);
     }
 
