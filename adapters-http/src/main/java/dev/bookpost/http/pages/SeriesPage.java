@@ -44,9 +44,9 @@ record SeriesPage(Pages pages, Limits limits) {
         Member actor = pages.member(page);
         Form query = new Form(page, ctx.queryParamMap(), null);
         Resource resource = pages.useCases().resources().get(ResourcePages.id(ctx));
-        Slot slot = resource.rules().slotAt(
-                ctx.queryParamAsClass("start", Instant.class).get(),
-                (int) query.minutes(resource.rules().shortestLength()).toMinutes());
+        Slot slot = resource.rules()
+                .slotAt(ctx.queryParamAsClass("start", Instant.class).get(), (int)
+                        query.minutes(resource.rules().shortestLength()).toMinutes());
         Member member = query.has("member") ? pages.useCases().accounts().get(actor, query.id("member")) : actor;
         return new View(Form.of(query.has("member") ? page.ofStudio() : page, ctx), resource, slot, member, List.of());
     }
@@ -60,7 +60,11 @@ record SeriesPage(Pages pages, Limits limits) {
         var first = new Seats.SeatRequest(actor, memberId, view.resource().id(), view.slot(), window);
         try {
             limits.countBooking(ctx, actor, pages.useCases().approvals().waitsForAddress(actor));
-            Booking date = pages.useCases().series().book(first, form.count("weeks"), form.has("skip")).bookings().getFirst();
+            Booking date = pages.useCases()
+                    .series()
+                    .book(first, form.count("weeks"), form.has("skip"))
+                    .bookings()
+                    .getFirst();
             String done = date.state().holdUntil() == null ? "?done=series" : "?done=seriesRequested";
             pages.go(ctx, (memberId.equals(actor.id()) ? "/bookings" : "/studio/members/" + memberId) + done);
         } catch (SeriesConflicts refused) {

@@ -28,7 +28,9 @@ record JooqTermsRepository(DSLContext db) implements TermsRepository {
         return db.fetchOptional(BOOKING_TERMS, BOOKING_TERMS.BOOKING_ID.eq(bookingId))
                 .map(row -> new BookingTerms(
                         row.getFreeCancelHours(),
-                        Stream.of(Mark.values()).filter(mark -> row.get(column(mark))).collect(Collectors.toSet())))
+                        Stream.of(Mark.values())
+                                .filter(mark -> row.get(column(mark)))
+                                .collect(Collectors.toSet())))
                 .orElse(BookingTerms.NONE);
     }
 
@@ -53,7 +55,10 @@ record JooqTermsRepository(DSLContext db) implements TermsRepository {
 
     @Override
     public void unmark(UUID bookingId, Mark mark) {
-        db.update(BOOKING_TERMS).set(column(mark), false).where(BOOKING_TERMS.BOOKING_ID.eq(bookingId)).execute();
+        db.update(BOOKING_TERMS)
+                .set(column(mark), false)
+                .where(BOOKING_TERMS.BOOKING_ID.eq(bookingId))
+                .execute();
     }
 
     private static Field<Boolean> column(Mark mark) {
@@ -75,7 +80,9 @@ record JooqTermsRepository(DSLContext db) implements TermsRepository {
                         .and(BOOKING.STATUS.in(Status.PENDING.name(), Status.CONFIRMED.name())))
                 .onConflict(BOOKING_TERMS.BOOKING_ID)
                 .doUpdate()
-                .set(BOOKING_TERMS.FREE_CANCEL_HOURS, DSL.least(BOOKING_TERMS.FREE_CANCEL_HOURS, DSL.val(freeCancelHours)))
+                .set(
+                        BOOKING_TERMS.FREE_CANCEL_HOURS,
+                        DSL.least(BOOKING_TERMS.FREE_CANCEL_HOURS, DSL.val(freeCancelHours)))
                 .execute();
     }
 

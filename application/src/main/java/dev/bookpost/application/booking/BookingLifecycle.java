@@ -212,9 +212,10 @@ public final class BookingLifecycle {
     Booking decide(BookingLocks locks, Booking booking, BookingState outcome) {
         Instant now = outcome.fixedAt();
         Resource resource = locks.resource(booking.resourceId());
-        List<Booking> dates = new BookingFacts(locks.tx()).requestOf(booking, resource, now).stream()
-                .filter(date -> date.isOverdue(now) == booking.isOverdue(now))
-                .toList();
+        List<Booking> dates = new BookingFacts(locks.tx())
+                .requestOf(booking, resource, now).stream()
+                        .filter(date -> date.isOverdue(now) == booking.isOverdue(now))
+                        .toList();
         if (dates.size() == 1 || locks.isErased(booking.memberId())) {
             return changeStatus(locks, booking, outcome);
         }
@@ -247,8 +248,15 @@ public final class BookingLifecycle {
             listeners.forEach(listener -> listener.beforeClosing(id, period, locks));
         }
         List<Booking> locked = affected.stream().map(locks::lock).toList();
-        List<Booking> live = locked.stream().filter(booking -> booking.isAhead(clock.instant())).toList();
-        new ClosureRefunds(this).excuse(locks, locked.stream().filter(booking -> !booking.state().isLive()).toList());
+        List<Booking> live = locked.stream()
+                .filter(booking -> booking.isAhead(clock.instant()))
+                .toList();
+        new ClosureRefunds(this)
+                .excuse(
+                        locks,
+                        locked.stream()
+                                .filter(booking -> !booking.state().isLive())
+                                .toList());
         live.forEach(booking -> changeStatus(locks, booking, cancellation.apply(booking)));
         return live.size();
     }

@@ -48,7 +48,9 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
     }
 
     private static boolean needsOwnDecision(Booking booking) {
-        return isPending(booking) && !booking.details().offered() && booking.details().seriesId() == null;
+        return isPending(booking)
+                && !booking.details().offered()
+                && booking.details().seriesId() == null;
     }
 
     @Override
@@ -60,7 +62,10 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
         if (!locks.isMoveSummarized(moved.booking().id())) {
             withdrawApprovalRequest(locks.tx(), moved.before());
             // A pending request was never added to a calendar, so there is no old time to replace.
-            announce(locks, moved, isPending(moved.before()) ? null : moved.before().slot());
+            announce(
+                    locks,
+                    moved,
+                    isPending(moved.before()) ? null : moved.before().slot());
         }
     }
 
@@ -73,7 +78,10 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
         if (isPending(changed.before()) && booking.state().status() == BookingState.Status.CANCELLED) {
             Member member = locks.member(booking.memberId());
             if (member.hasEmail()) {
-                send(BookingMails.requestCancelled(booking, locks.resource(booking.resourceId()), member), changed, locks);
+                send(
+                        BookingMails.requestCancelled(booking, locks.resource(booking.resourceId()), member),
+                        changed,
+                        locks);
             }
         } else {
             announce(locks, changed, null);

@@ -120,8 +120,10 @@ public final class Seats {
     public Optional<Booking> moveQuietly(Booking booking, Slot slot) {
         Instant now = lifecycle.now();
         boolean busy = locks.tx().bookings().findAhead(booking.memberId(), now).stream()
-                .anyMatch(other -> !other.id().equals(booking.id()) && other.slot().overlaps(slot));
-        OptionalInt unit = busy ? OptionalInt.empty() : lifecycle.findUnit(locks, booking.resourceId(), slot, booking.id());
+                .anyMatch(other ->
+                        !other.id().equals(booking.id()) && other.slot().overlaps(slot));
+        OptionalInt unit =
+                busy ? OptionalInt.empty() : lifecycle.findUnit(locks, booking.resourceId(), slot, booking.id());
         if (unit.isEmpty()) {
             return Optional.empty();
         }

@@ -125,7 +125,8 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
             Booking found = Bookings.visible(tx, actor, bookingId);
             BookingLocks locks = approvals.lifecycle().lockFor(tx, List.of(found));
             Resource resource = locks.resource(found.resourceId());
-            Cancellation cancellation = Cancellation.by(tx, actor, found, memberAsked, excused, reason, clock.instant());
+            Cancellation cancellation =
+                    Cancellation.by(tx, actor, found, memberAsked, excused, reason, clock.instant());
             List<Booking> dates = datesFrom(locks, locks.lock(found));
             // Only a date's own email removes its own calendar invitation.
             Set<UUID> separate = TermsRepository.of(tx)

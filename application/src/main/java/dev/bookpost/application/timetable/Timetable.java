@@ -122,7 +122,9 @@ public record Timetable(Transactions transactions, BookingLifecycle lifecycle, C
     /** Returns the first 500 upcoming bookings that no longer fit a resource's opening hours, start times or lengths. */
     public List<Visit> offSchedule(Member reader, Resource resource) {
         Access.toRead(reader);
-        return transactions.call(tx -> OffSchedule.visits(tx, resource, clock.instant()).limit(MAX_OFF_SCHEDULE).toList());
+        return transactions.call(tx -> OffSchedule.visits(tx, resource, clock.instant())
+                .limit(MAX_OFF_SCHEDULE)
+                .toList());
     }
     /** A time that still has bookings although it is closed or no longer in the opening hours. */
     public record OffScheduleTime(Resource resource, Slot slot, int bookings) {}
@@ -132,12 +134,17 @@ public record Timetable(Transactions transactions, BookingLifecycle lifecycle, C
         Access.toRead(reader);
         Instant now = clock.instant();
         return transactions.call(tx -> tx.resources().all().stream()
-                .flatMap(resource -> tx.bookings()
+                .flatMap(resource -> tx
+                        .bookings()
                         .countLiveByTime(new Filter(null, resource.id(), null, period.start(), period.end()))
-                        .entrySet().stream()
+                        .entrySet()
+                        .stream()
                         .map(time -> new OffScheduleTime(resource, time.getKey(), time.getValue())))
                 .filter(time -> time.slot().start().isAfter(now))
-                .filter(time -> time.resource().rules().objectionTo(time.slot(), now, BookingWindow.OVERRIDDEN).isPresent())
+                .filter(time -> time.resource()
+                        .rules()
+                        .objectionTo(time.slot(), now, BookingWindow.OVERRIDDEN)
+                        .isPresent())
                 .sorted(Comparator.comparing(time -> time.slot().start()))
                 .toList());
     }
@@ -172,8 +179,9 @@ public record Timetable(Transactions transactions, BookingLifecycle lifecycle, C
             for (Booking booking : lockResourceAndList(tx, resourceId, slot)) {
                 TeacherChangeEmails.send(locks, booking, teacher);
             }
-            new Reminders(clock).remindAgain(
-                    tx, new Filter(BookingState.Status.CONFIRMED, resourceId, null, slot.start(), slot.end()));
+            new Reminders(clock)
+                    .remindAgain(
+                            tx, new Filter(BookingState.Status.CONFIRMED, resourceId, null, slot.start(), slot.end()));
             lifecycle.availabilityChanged(locks);
         });
     }

@@ -104,7 +104,9 @@ public record WaitlistPromotion(Clock clock) implements BookingListener {
 
     static boolean isCalledOff(Transaction tx, Resource resource, Slot slot, Instant now) {
         return resource.archived()
-                || (resource.rules().objectionTo(slot, now, BookingWindow.OVERRIDDEN).isPresent()
+                || (resource.rules()
+                                .objectionTo(slot, now, BookingWindow.OVERRIDDEN)
+                                .isPresent()
                         && !awaitsMove(tx, resource, slot));
     }
 
@@ -114,7 +116,8 @@ public record WaitlistPromotion(Clock clock) implements BookingListener {
         return resource.isClass()
                 && !resource.rules().isClosed(slot)
                 && tx.bookings().withMembers(overlapping).keySet().stream()
-                        .anyMatch(booking -> booking.state().isLive() && booking.slot().equals(slot));
+                        .anyMatch(booking ->
+                                booking.state().isLive() && booking.slot().equals(slot));
     }
 
     /** Staff who are waiting follow the same rules as members. */
@@ -158,7 +161,15 @@ public record WaitlistPromotion(Clock clock) implements BookingListener {
                 new Times(new Texts(locale), zone).dayAndClock(until),
                 "/bookings/" + offer.id(),
                 null);
-        return new NewMail(Notice.WAITLIST_OFFER, offer.id(), null, member.email(), locale, notice, null, offer.slot().end());
+        return new NewMail(
+                Notice.WAITLIST_OFFER,
+                offer.id(),
+                null,
+                member.email(),
+                locale,
+                notice,
+                null,
+                offer.slot().end());
     }
 
     private static void end(WaitlistEntry entry, BookingLocks locks) {

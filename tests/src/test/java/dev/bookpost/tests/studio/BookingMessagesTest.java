@@ -64,7 +64,9 @@ class BookingMessagesTest extends StudioFixture {
     @Test
     void the_desk_chooses_whether_a_late_caller_is_charged() {
         STUDIO.operator.submit("/bookings/" + book(member, room, 15) + "/cancel", "memberAsked=free");
-        assertThat(email(member, "booking-cancelled")).contains("5 of 5 visits left").doesNotContain("won’t be");
+        assertThat(email(member, "booking-cancelled"))
+                .contains("5 of 5 visits left")
+                .doesNotContain("won’t be");
         String late = book(member, room, 15);
         STUDIO.operator.submit("/bookings/" + late + "/cancel", "memberAsked=1");
         assertThat(List.of(email(member, "booking-cancelled"), member.page("/bookings/" + late)))
@@ -91,7 +93,8 @@ class BookingMessagesTest extends StudioFixture {
         STUDIO.transactions.run(STUDIO.useCases.approvals()::expireHolds);
         String page = waiting.page("/bookings/" + bookings(waiting, "id").getFirst());
         assertThat(List.of(email(waiting, "booking-failed"), page))
-                .allSatisfy(text -> assertThat(text).contains("wasn’t accepted in time").doesNotContain("equest"));
+                .allSatisfy(text ->
+                        assertThat(text).contains("wasn’t accepted in time").doesNotContain("equest"));
     }
 
     @Test
@@ -118,12 +121,16 @@ class BookingMessagesTest extends StudioFixture {
     void archiving_does_not_change_the_occupancy_of_a_month() {
         book(member, room, 40);
         Supplier<List<MonthlyReport>> reports = () -> Stream.of(2, 3)
-                .map(month -> STUDIO.useCases.reports()
+                .map(month -> STUDIO.useCases
+                        .reports()
                         .month(STUDIO.operator.member(), YearMonth.of(2027, month), Locale.ENGLISH))
                 .toList();
         List<MonthlyReport> before = reports.get();
         edit(room, "'archived': true");
-        assertThat(reports.get()).usingRecursiveComparison().ignoringCollectionOrder().isEqualTo(before);
+        assertThat(reports.get())
+                .usingRecursiveComparison()
+                .ignoringCollectionOrder()
+                .isEqualTo(before);
         assertThat(OWNER.get("/api/reports/2027-04").response().body()).doesNotContain(room.toString());
     }
 }

@@ -70,8 +70,13 @@ class ClassMovesTest extends StudioFixture {
         book(guest, group, 40);
         book(guest, group, 41);
         edit(group, "'hours': {'tue': '16:30-18:30'}");
-        assertThat(move("TUESDAY 16:00", "TUESDAY 16:30", "TUESDAY 17:00", "TUESDAY 17:30")).isEqualTo(new Result(4, 2, 0));
-        assertThat(QueuedEmails.of(STUDIO, regular, "class-moved").getFirst().getAttachments().getFirst().readAllData())
+        assertThat(move("TUESDAY 16:00", "TUESDAY 16:30", "TUESDAY 17:00", "TUESDAY 17:30"))
+                .isEqualTo(new Result(4, 2, 0));
+        assertThat(QueuedEmails.of(STUDIO, regular, "class-moved")
+                        .getFirst()
+                        .getAttachments()
+                        .getFirst()
+                        .readAllData())
                 .contains(ids)
                 .contains("SEQUENCE:1", "DTSTART:20270302T173000Z", "URL:https://studio.example/bookings/");
     }

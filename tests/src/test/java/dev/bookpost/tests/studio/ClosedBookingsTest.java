@@ -38,17 +38,21 @@ class ClosedBookingsTest extends StudioFixture {
         assertThat(closed.cancel(owner, room, null, " ")).isZero();
         assertThat(bookings(member, "status")).containsExactly("CANCELLED", "CONFIRMED", "CANCELLED");
         assertThat(balances(member)).containsExactly("2");
-        assertThat(QueuedEmails.of(STUDIO, member, "booking-cancelled").getFirst().getPlainText())
+        assertThat(QueuedEmails.of(STUDIO, member, "booking-cancelled")
+                        .getFirst()
+                        .getPlainText())
                 .contains("we had to cancel", "Repairs", "returned to your pass");
     }
 
     @Test
     void a_period_narrows_them_and_members_have_no_access() {
         Slot thursday = new Slot(TestStudio.at(72), TestStudio.at(96));
-        assertThat(closed.list(owner, null, thursday).first()).anyMatch(visit -> visit.resource().id().equals(room));
+        assertThat(closed.list(owner, null, thursday).first())
+                .anyMatch(visit -> visit.resource().id().equals(room));
         assertThat(closed.cancel(owner, room, thursday, "Snow")).isEqualTo(1);
         assertThat(email(member, "booking-cancelled")).contains("Snow");
         assertThatThrownBy(() -> closed.list(member.member(), room, null)).hasMessage("forbidden");
-        assertThatThrownBy(() -> closed.cancel(member.member(), room, null, null)).hasMessage("forbidden");
+        assertThatThrownBy(() -> closed.cancel(member.member(), room, null, null))
+                .hasMessage("forbidden");
     }
 }

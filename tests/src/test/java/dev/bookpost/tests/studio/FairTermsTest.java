@@ -22,7 +22,8 @@ class FairTermsTest extends StudioFixture {
 
     private void assertCancelsForFree(String booking) {
         assertThat(member.page("/bookings/" + booking + "/cancel")).doesNotContain("late cancellation");
-        assertThat(act(member, booking, "cancel").expect(200).json().has("cancelledLate")).isFalse();
+        assertThat(act(member, booking, "cancel").expect(200).json().has("cancelledLate"))
+                .isFalse();
         assertThat(balances(member)).containsExactly("5");
     }
 
@@ -35,7 +36,8 @@ class FairTermsTest extends StudioFixture {
         assertThat(email(member, "booking-reminder")).contains("Free of charge until Monday 1 March, 18:00");
         assertThat(move(member, booking, 31).json().has("movedLate")).isFalse();
         assertCancelsForFree(booking);
-        assertThat(act(member, book(member, room, 30), "cancel").text("cancelledLate")).isEqualTo("true");
+        assertThat(act(member, book(member, room, 30), "cancel").text("cancelledLate"))
+                .isEqualTo("true");
     }
 
     @Test
@@ -93,7 +95,8 @@ class FairTermsTest extends StudioFixture {
         act(member, booking, "cancel").expect(409);
         act(member, booking, "cancel-following").expect(409);
         move(member, booking, 40).expect(409);
-        OWNER.post("/api/bookings/" + booking + "/cancel", "{'memberAsked': true}").expect(409);
+        OWNER.post("/api/bookings/" + booking + "/cancel", "{'memberAsked': true}")
+                .expect(409);
         assertThat(member.page("/bookings/" + booking)).doesNotContain("/cancel", "Reschedule");
         assertThat(balances(member)).containsExactly("3");
     }
@@ -103,7 +106,9 @@ class FairTermsTest extends StudioFixture {
         String booking = book(member, room, 15);
         edit(room, CLOSED_TODAY);
         assertThat(reminders(member)).isZero();
-        assertThat(member.page("/bookings/" + booking)).contains("closed at this time").doesNotContain("See you then");
+        assertThat(member.page("/bookings/" + booking))
+                .contains("closed at this time")
+                .doesNotContain("See you then");
         assertThat(member.page("/bookings")).contains("Closed").doesNotContain("Confirmed");
         assertCancelsForFree(booking);
     }

@@ -28,9 +28,18 @@ final class QueuedEmails {
 
     static Email compose(Record row) {
         Mail mail = new Mail(
-                row.get("id", UUID.class), row.get("kind", String.class), row.get("reference", UUID.class),
-                row.get("recipient", String.class), Locale.forLanguageTag(row.get("locale", String.class)),
-                row.get("payload", String.class), TestStudio.NOW, null, false, TestStudio.NOW, null, List.of());
+                row.get("id", UUID.class),
+                row.get("kind", String.class),
+                row.get("reference", UUID.class),
+                row.get("recipient", String.class),
+                Locale.forLanguageTag(row.get("locale", String.class)),
+                row.get("payload", String.class),
+                TestStudio.NOW,
+                null,
+                false,
+                TestStudio.NOW,
+                null,
+                List.of());
         try {
             return EmailConverter.mimeMessageToEmail(COMPOSER.compose(mail));
         } catch (IOException | MessagingException e) {

@@ -38,11 +38,14 @@ class SeriesRequestTest extends StudioFixture {
 
     @Test
     void a_rejection_is_one_email_with_the_reason() {
-        OWNER.post("/api/bookings/" + dates.get(2) + "/reject", "{'reason': 'Fully staffed'}").expect(200);
+        OWNER.post("/api/bookings/" + dates.get(2) + "/reject", "{'reason': 'Fully staffed'}")
+                .expect(200);
         assertThat(bookings(member, "status")).containsOnly("FAILED");
         assertThat(emails(member)).containsExactly("series-requested", "series-failed");
         assertThat(email(member, "series-failed")).contains("Fully staffed", "Tuesday 23 March");
-        assertThat(STUDIO.column("select version from email_outbox where kind like 'series-%' and recipient = ? order by seq", member.email()))
+        assertThat(STUDIO.column(
+                        "select version from email_outbox where kind like 'series-%' and recipient = ? order by seq",
+                        member.email()))
                 .as("only the kind that version 0.3 does not know is kept from it")
                 .containsExactly("2", "3");
     }
@@ -59,7 +62,9 @@ class SeriesRequestTest extends StudioFixture {
     @Test
     void a_date_that_the_member_moved_is_a_request_of_its_own() {
         move(member, dates.get(1), 41 + WEEK).expect(200);
-        assertThat(STUDIO.useCases.series().onePerRequest(STUDIO.useCases.bookings().upcoming(member.member())))
+        assertThat(STUDIO.useCases
+                        .series()
+                        .onePerRequest(STUDIO.useCases.bookings().upcoming(member.member())))
                 .extracting(visit -> visit.booking().id().toString())
                 .isEqualTo(dates.subList(0, 2));
         act(staff, dates.getFirst(), "approve").expect(200);

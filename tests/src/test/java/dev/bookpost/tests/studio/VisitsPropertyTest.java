@@ -92,7 +92,8 @@ class VisitsPropertyTest {
 
     private final UseCases useCases = STUDIO.useCases;
     private final Member owner = STUDIO.operator.member();
-    private final List<Member> members = List.of(STUDIO.member("First").member(), STUDIO.member("Second").member());
+    private final List<Member> members =
+            List.of(STUDIO.member("First").member(), STUDIO.member("Second").member());
     private final List<Entry> ledger = new ArrayList<>();
     private final List<Slot> classClosures = new ArrayList<>();
     private final List<Slot> studioClosures = new ArrayList<>();
@@ -134,12 +135,19 @@ class VisitsPropertyTest {
             try {
                 step();
             } catch (Refusal refusal) {
-                assertThat(refusal.code()).isNotIn(Refusal.Code.INVALID_REQUEST, Refusal.Code.FORBIDDEN, Refusal.Code.PASS_REQUIRED);
+                assertThat(refusal.code())
+                        .isNotIn(Refusal.Code.INVALID_REQUEST, Refusal.Code.FORBIDDEN, Refusal.Code.PASS_REQUIRED);
             }
             ledger.stream().filter(entry -> !entry.live).forEach(this::refundIfClosed);
             for (Member member : members) {
-                long used = ledger.stream().filter(entry -> entry.member.equals(member) && entry.usesVisit).count();
-                assertThat(VISITS - useCases.passes().of(owner, member.id()).getFirst().remaining())
+                long used = ledger.stream()
+                        .filter(entry -> entry.member.equals(member) && entry.usesVisit)
+                        .count();
+                assertThat(VISITS
+                                - useCases.passes()
+                                        .of(owner, member.id())
+                                        .getFirst()
+                                        .remaining())
                         .as("visits used after step %d of seed %d", step, seed)
                         .isEqualTo(used);
             }
@@ -190,7 +198,9 @@ class VisitsPropertyTest {
     }
 
     private void moveByMember(Entry entry) {
-        Slot slot = useCases.bookings().reschedule(entry.member, entry.id, session()).slot();
+        Slot slot = useCases.bookings()
+                .reschedule(entry.member, entry.id, session())
+                .slot();
         if (!slot.equals(entry.slot)) {
             assertThat(entry.present).isFalse();
             entry.movedLate = isLate(entry);
@@ -200,7 +210,9 @@ class VisitsPropertyTest {
     }
 
     private void moveByStudio(Entry entry) {
-        noteStudioMove(entry, useCases.bookings().reschedule(owner, entry.id, session()).slot());
+        noteStudioMove(
+                entry,
+                useCases.bookings().reschedule(owner, entry.id, session()).slot());
     }
 
     private static void noteStudioMove(Entry entry, Slot slot) {
@@ -213,7 +225,10 @@ class VisitsPropertyTest {
     }
 
     private void markOrCancelByStudio(Entry any) {
-        Entry next = ledger.stream().filter(this::isAhead).min(Comparator.comparing(entry -> entry.slot.start())).orElseThrow();
+        Entry next = ledger.stream()
+                .filter(this::isAhead)
+                .min(Comparator.comparing(entry -> entry.slot.start()))
+                .orElseThrow();
         if (next.slot.start().isAfter(CLOCK.now.plusSeconds(3_600))) {
             useCases.bookings().cancel(owner, any.id, null);
             noteStudioCancellation(any);
@@ -248,7 +263,8 @@ class VisitsPropertyTest {
                     .forEach(this::refundIfClosed);
         }
         String list = closures.stream()
-                .map(closure -> "{'from': '%1$tF', 'to': '%1$tF'}".formatted(closure.start().atZone(ZoneOffset.UTC)))
+                .map(closure -> "{'from': '%1$tF', 'to': '%1$tF'}"
+                        .formatted(closure.start().atZone(ZoneOffset.UTC)))
                 .collect(Collectors.joining(", "));
         patch(wholeStudio ? "/api/studio" : "/api/resources/" + group, "'closures': [" + list + "]");
     }
@@ -256,8 +272,11 @@ class VisitsPropertyTest {
     private void cancelAsStudio() {
         List<Entry> ahead = ledger.stream().filter(this::isAhead).toList();
         if (random.nextBoolean()) {
-            new ClosedBookings(STUDIO.transactions, useCases.approvals().lifecycle(), CLOCK).cancel(owner, group, null, null);
-            ahead.stream().filter(entry -> isClosed(entry) && !entry.present).forEach(VisitsPropertyTest::noteStudioCancellation);
+            new ClosedBookings(STUDIO.transactions, useCases.approvals().lifecycle(), CLOCK)
+                    .cancel(owner, group, null, null);
+            ahead.stream()
+                    .filter(entry -> isClosed(entry) && !entry.present)
+                    .forEach(VisitsPropertyTest::noteStudioCancellation);
             return;
         }
         Slot slot = session();
@@ -272,12 +291,16 @@ class VisitsPropertyTest {
         shiftMinutes = 30 - shiftMinutes;
         patch("/api/resources/" + group, "'hours': " + hours(shiftMinutes));
         if (random.nextInt(3) > 0) {
-            ClassMoves moves = new ClassMoves(STUDIO.transactions, useCases.approvals().lifecycle(), CLOCK);
+            ClassMoves moves =
+                    new ClassMoves(STUDIO.transactions, useCases.approvals().lifecycle(), CLOCK);
             Map<WeeklyTime, WeeklyTime> suggested = moves.list(owner, group).stream()
                     .collect(Collectors.toMap(ClassMoves.OldTime::from, ClassMoves.OldTime::suggested));
             moves.move(owner, group, suggested);
-            ledger.stream().filter(this::isAhead).forEach(entry ->
-                    noteStudioMove(entry, useCases.bookings().visit(owner, entry.id).booking().slot()));
+            ledger.stream()
+                    .filter(this::isAhead)
+                    .forEach(entry -> noteStudioMove(
+                            entry,
+                            useCases.bookings().visit(owner, entry.id).booking().slot()));
         }
     }
 
@@ -285,7 +308,9 @@ class VisitsPropertyTest {
         for (int ticks = 1 + random.nextInt(12); ticks > 0; ticks--) {
             CLOCK.now = CLOCK.now.plus(TICK);
             useCases.resources().returnClosedVisits();
-            ledger.stream().filter(entry -> entry.slot.start().isBefore(CLOCK.now)).forEach(this::refundIfClosed);
+            ledger.stream()
+                    .filter(entry -> entry.slot.start().isBefore(CLOCK.now))
+                    .forEach(this::refundIfClosed);
         }
     }
 
@@ -308,7 +333,8 @@ class VisitsPropertyTest {
         Instant midnight = CLOCK.now.truncatedTo(ChronoUnit.DAYS);
         return pick(IntStream.range(0, 3)
                 .boxed()
-                .flatMap(day -> SESSIONS.stream().map(hour -> Duration.ofDays(day).plusHours(hour).plusMinutes(shiftMinutes)))
+                .flatMap(day -> SESSIONS.stream()
+                        .map(hour -> Duration.ofDays(day).plusHours(hour).plusMinutes(shiftMinutes)))
                 .map(offset -> Slot.of(midnight.plus(offset), Duration.ofHours(1)))
                 .filter(slot -> slot.start().isAfter(CLOCK.now))
                 .limit(5)

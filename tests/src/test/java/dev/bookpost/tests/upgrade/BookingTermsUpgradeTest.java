@@ -17,13 +17,16 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class BookingTermsUpgradeTest {
-    private static final String UPCOMING = "booking where status = 'CONFIRMED' and starts_at > now() + interval '2 days'";
+    private static final String UPCOMING =
+            "booking where status = 'CONFIRMED' and starts_at > now() + interval '2 days'";
 
     @Test
     void bookings_of_version_0_3_keep_their_deadline_and_closed_ones_lose_their_reminder() {
         Sql database = ReleasedDatabase.FORMAT_3.load();
-        UUID id = UUID.fromString(database.value("select id from " + UPCOMING
-                + " and id in (select reference from email_outbox where kind = 'booking-reminder') order by starts_at"));
+        UUID id = UUID.fromString(
+                database.value(
+                        "select id from " + UPCOMING
+                                + " and id in (select reference from email_outbox where kind = 'booking-reminder') order by starts_at"));
         database.execute("""
                 update studio set closures = (
                     select jsonb_build_array(jsonb_build_object(
@@ -48,7 +51,9 @@ class BookingTermsUpgradeTest {
     private static Instant freeUntil(Transactions transactions, UUID id) {
         return transactions.call(tx -> {
             Booking booking = tx.bookings().find(id).orElseThrow();
-            return new BookingFacts(tx).policy(booking, tx.resources().get(booking.resourceId())).freeUntil();
+            return new BookingFacts(tx)
+                    .policy(booking, tx.resources().get(booking.resourceId()))
+                    .freeUntil();
         });
     }
 }

@@ -39,9 +39,10 @@ public record BookingEmails(Transaction tx) {
             sentences.add(texts.get(whoMoved(policy)));
         }
         if (booking.state().isLive()) {
-            sentences.addAll(policy.resource().rules().isClosed(booking.slot())
-                    ? List.of(texts.get("booking.CLOSED"))
-                    : remarks.teachers(policy.resource(), List.of(booking.slot())));
+            sentences.addAll(
+                    policy.resource().rules().isClosed(booking.slot())
+                            ? List.of(texts.get("booking.CLOSED"))
+                            : remarks.teachers(policy.resource(), List.of(booking.slot())));
             if (booking.details().seriesId() != null) {
                 TermsRepository.of(tx).mark(booking.id(), Mark.EMAILED_SEPARATELY);
             }
@@ -63,7 +64,8 @@ public record BookingEmails(Transaction tx) {
     private static MailWords wordsFor(NewMail email, BookingTerms terms, Texts texts) {
         Contents contents = (Contents) email.contents();
         MailWords words = contents.words();
-        String hello = contents.memberName() == null ? texts.get("mail.hello.nameless") : texts.get("mail.hello", "{name}");
+        String hello =
+                contents.memberName() == null ? texts.get("mail.hello.nameless") : texts.get("mail.hello", "{name}");
         return Stream.of(Mark.CANCELLED_BY_DESK, Mark.OFFER_EXPIRED)
                 .filter(terms::has)
                 .map(mark -> new MailWords(words.subject(), texts.get("mail.text." + mark, hello), words.second()))
@@ -74,16 +76,25 @@ public record BookingEmails(Transaction tx) {
     /** A reminder has no balance, which would be out of date by the time it is sent. */
     public void sendReminder(NewMail email, ChangePolicy policy) {
         Remarks remarks = new Remarks(new BookingFacts(tx), new Texts(email.locale()));
-        List<String> teacher = remarks.teachers(policy.resource(), List.of(policy.booking().slot()));
+        List<String> teacher =
+                remarks.teachers(policy.resource(), List.of(policy.booking().slot()));
         send(email, policy, ((Contents) email.contents()).words(), teacher);
     }
 
     private void send(NewMail email, ChangePolicy policy, MailWords words, List<String> sentences) {
         Contents contents = rewrite(
                 (Contents) email.contents(), withParagraph(words, String.join(" ", sentences)), policy.freeUntil());
-        tx.outbox().add(new NewMail(
-                email.kind(), email.reference(), email.group(), email.recipient(), email.locale(), contents,
-                email.dueAt(), email.expiresAt(), email.bulk()));
+        tx.outbox()
+                .add(new NewMail(
+                        email.kind(),
+                        email.reference(),
+                        email.group(),
+                        email.recipient(),
+                        email.locale(),
+                        contents,
+                        email.dueAt(),
+                        email.expiresAt(),
+                        email.bulk()));
     }
 
     /**
@@ -92,11 +103,19 @@ public record BookingEmails(Transaction tx) {
      */
     public void requestApproval(List<Booking> dates, Resource resource, Member member, EmailAddress to, Locale locale) {
         Booking last = dates.getLast();
-        Contents contents = (Contents) BookingMails.toApprove(dates.getFirst(), resource, member, to, locale).contents();
+        Contents contents = (Contents) BookingMails.toApprove(dates.getFirst(), resource, member, to, locale)
+                .contents();
         MailWords words = withParagraph(contents.words(), describeRequest(dates, resource, new Texts(locale)));
-        tx.outbox().add(new NewMail(
-                BookingMails.TO_APPROVE, last.id(), null, to, locale,
-                rewrite(contents, words, contents.freeCancelUntil()), null, last.state().holdUntil()));
+        tx.outbox()
+                .add(new NewMail(
+                        BookingMails.TO_APPROVE,
+                        last.id(),
+                        null,
+                        to,
+                        locale,
+                        rewrite(contents, words, contents.freeCancelUntil()),
+                        null,
+                        last.state().holdUntil()));
     }
 
     /** Tells staff what one decision covers. Returns an empty string for a single date. */
@@ -105,7 +124,9 @@ public record BookingEmails(Transaction tx) {
         return dates.size() == 1
                 ? ""
                 : texts.get(
-                        "series.request", dates.size(), times.day(dates.getFirst().slot().start()),
+                        "series.request",
+                        dates.size(),
+                        times.day(dates.getFirst().slot().start()),
                         times.day(dates.getLast().slot().start()));
     }
 
@@ -117,8 +138,20 @@ public record BookingEmails(Transaction tx) {
 
     private static Contents rewrite(Contents old, MailWords words, Instant freeCancelUntil) {
         return new Contents(
-                old.studio(), words, old.bookingId(), old.revision(), old.state(), old.memberName(), old.resource(),
-                old.location(), old.zone(), old.memberZone(), old.slot(), old.before(), freeCancelUntil, old.token(),
+                old.studio(),
+                words,
+                old.bookingId(),
+                old.revision(),
+                old.state(),
+                old.memberName(),
+                old.resource(),
+                old.location(),
+                old.zone(),
+                old.memberZone(),
+                old.slot(),
+                old.before(),
+                freeCancelUntil,
+                old.token(),
                 old.neverInCalendar());
     }
 }

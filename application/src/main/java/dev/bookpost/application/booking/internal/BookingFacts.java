@@ -36,7 +36,8 @@ public record BookingFacts(Transaction tx) {
         if (resource.requirements().teacher().isEmpty()) {
             return "";
         }
-        List<Substitution> substitutions = StudioRepositories.of(tx).substitutions().during(slot);
+        List<Substitution> substitutions =
+                StudioRepositories.of(tx).substitutions().during(slot);
         return new SharedSchedule(List.of(), Map.of(), substitutions).teacherAt(resource, slot.start());
     }
 
@@ -70,12 +71,14 @@ public record BookingFacts(Transaction tx) {
         }
         Instant from = Collections.min(List.of(now, booking.slot().start()));
         List<Booking> pending = tx.bookings().findAhead(booking.memberId(), from).stream()
-                .filter(date -> seriesId.equals(date.details().seriesId()) && date.state().status() == Status.PENDING)
+                .filter(date -> seriesId.equals(date.details().seriesId())
+                        && date.state().status() == Status.PENDING)
                 .filter(date -> !resource.rules().isClosed(date.slot()))
                 .toList();
         Set<UUID> separate =
                 TermsRepository.of(tx).marked(pending.stream().map(Booking::id).toList(), Mark.EMAILED_SEPARATELY);
-        List<Booking> together = pending.stream().filter(date -> !separate.contains(date.id())).toList();
+        List<Booking> together =
+                pending.stream().filter(date -> !separate.contains(date.id())).toList();
         return together.stream().anyMatch(date -> date.id().equals(booking.id())) ? together : List.of(booking);
     }
 }

@@ -23,7 +23,12 @@ public record Cancellation(Transaction tx, BookingState state, boolean byDesk, b
 
     /** Staff cancel as the studio unless the member asked them to, or the booking is their own. */
     public static Cancellation by(
-            Transaction tx, Member actor, Booking booking, boolean memberAsked, boolean excused, @Nullable String reason,
+            Transaction tx,
+            Member actor,
+            Booking booking,
+            boolean memberAsked,
+            boolean excused,
+            @Nullable String reason,
             Instant now) {
         boolean own = actor.id().equals(booking.memberId());
         BookingState.Actor by = own || memberAsked ? BookingState.Actor.MEMBER : BookingState.Actor.OPERATOR;

@@ -25,12 +25,18 @@ public final class ClosedTimes {
 
     /** Returns the period from the first to the last of these closures, without the part that has passed. */
     public static Optional<Slot> spanning(List<Closure> closures, ZoneId zone, Instant now) {
-        List<Closure> upcoming = closures.stream().filter(closure -> !closure.hasEnded(zone, now)).toList();
+        List<Closure> upcoming = closures.stream()
+                .filter(closure -> !closure.hasEnded(zone, now))
+                .toList();
         if (upcoming.isEmpty()) {
             return Optional.empty();
         }
-        Instant from = Collections.min(upcoming.stream().map(closure -> closure.from().atZone(zone).toInstant()).toList());
-        Instant to = Collections.max(upcoming.stream().map(closure -> closure.to().atZone(zone).toInstant()).toList());
+        Instant from = Collections.min(upcoming.stream()
+                .map(closure -> closure.from().atZone(zone).toInstant())
+                .toList());
+        Instant to = Collections.max(upcoming.stream()
+                .map(closure -> closure.to().atZone(zone).toInstant())
+                .toList());
         Instant start = Collections.max(List.of(from, now));
         return Optional.of(new Slot(start, Collections.max(List.of(to, start.plusSeconds(1)))));
     }
@@ -42,7 +48,9 @@ public final class ClosedTimes {
         String cursor = null;
         do {
             Page<Booking> page = tx.bookings().list(filter, new Page.Request(cursor, PAGE_SIZE));
-            page.items().stream().filter(booking -> rules.isClosed(booking.slot())).forEach(action);
+            page.items().stream()
+                    .filter(booking -> rules.isClosed(booking.slot()))
+                    .forEach(action);
             cursor = page.next();
         } while (cursor != null);
     }

@@ -43,9 +43,13 @@ public record Remarks(BookingFacts facts, Texts texts) {
         if (late > 0) {
             sentences.add(bookings.size() == 1 ? texts.get("mail.cancelled.late") : texts.get("remark.late", late));
         }
-        List<Booking> onPass = bookings.stream().filter(booking -> booking.details().passId() != null).toList();
+        List<Booking> onPass = bookings.stream()
+                .filter(booking -> booking.details().passId() != null)
+                .toList();
         long lost = count(onPass, Remarks::isCharged);
-        long used = count(onPass, booking -> booking.state().isLive() && !booking.details().waived());
+        long used = count(
+                onPass,
+                booking -> booking.state().isLive() && !booking.details().waived());
         addCount(sentences, "remark.lost", lost);
         addCount(sentences, "remark.used", used);
         addCount(sentences, "remark.returned", onPass.size() - lost - used);

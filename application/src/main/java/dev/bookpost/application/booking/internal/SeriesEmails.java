@@ -30,16 +30,21 @@ public record SeriesEmails(Transaction tx) {
         Texts texts = new Texts(member.locale());
         Remarks remarks = new Remarks(new BookingFacts(tx), texts);
         List<Slot> slots = dates.stream().map(Booking::slot).toList();
-        List<String> sentences =
-                new ArrayList<>(state.isLive() ? remarks.teachers(resource, slots) : List.of(cause(state, byDesk, texts)));
+        List<String> sentences = new ArrayList<>(
+                state.isLive() ? remarks.teachers(resource, slots) : List.of(cause(state, byDesk, texts)));
         sentences.addAll(remarks.cost(dates));
         // A stranger may have typed the member's own reason.
         String reason = state.reason() == null || state.cancelledBy() == BookingState.Actor.MEMBER
                 ? ""
                 : "\n\n" + texts.get("remark.reason", state.reason());
         Notice notice = new Notice(
-                resource.studio().letterhead(member.locale()), resource.name().in(member.locale()),
-                resource.rules().zone(), slots, String.join(" ", sentences) + reason, "/bookings", state.fixedAt());
+                resource.studio().letterhead(member.locale()),
+                resource.name().in(member.locale()),
+                resource.rules().zone(),
+                slots,
+                String.join(" ", sentences) + reason,
+                "/bookings",
+                state.fixedAt());
         String kind = switch (state.status()) {
             case PENDING -> Notice.SERIES_REQUESTED;
             case CONFIRMED -> Notice.SERIES_BOOKED;
@@ -49,8 +54,16 @@ public record SeriesEmails(Transaction tx) {
         Record contents = kind.equals(SummaryNotice.SERIES_FAILED) ? new SummaryNotice(notice, List.of()) : notice;
         // Sharing a group keeps a cancellation from overtaking the confirmation.
         String group = requireNonNull(first.details().seriesId()).toString();
-        tx.outbox().add(new NewMail(
-                kind, first.id(), group, member.email(), member.locale(), contents, null, slots.getLast().end()));
+        tx.outbox()
+                .add(new NewMail(
+                        kind,
+                        first.id(),
+                        group,
+                        member.email(),
+                        member.locale(),
+                        contents,
+                        null,
+                        slots.getLast().end()));
     }
 
     private static String cause(BookingState state, boolean byDesk, Texts texts) {

@@ -49,7 +49,8 @@ public record BookingSummaries(Transactions transactions, Clock clock) {
         if (booking.details().seriesId() == null) {
             return "";
         }
-        List<Booking> dates = transactions.call(tx -> new BookingFacts(tx).requestOf(booking, resource, clock.instant()));
+        List<Booking> dates =
+                transactions.call(tx -> new BookingFacts(tx).requestOf(booking, resource, clock.instant()));
         return BookingEmails.describeRequest(dates, resource, texts);
     }
 

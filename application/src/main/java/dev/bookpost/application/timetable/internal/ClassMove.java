@@ -30,8 +30,10 @@ import org.jspecify.annotations.NullMarked;
 record ClassMove(BookingLocks locks, Resource resource, Map<WeeklyTime, WeeklyTime> moves, Instant now) {
 
     Result run(List<Booking> found) {
-        List<Booking> remaining = new ArrayList<>(
-                found.stream().map(locks::lock).filter(booking -> booking.state().isLive()).toList());
+        List<Booking> remaining = new ArrayList<>(found.stream()
+                .map(locks::lock)
+                .filter(booking -> booking.state().isLive())
+                .toList());
         Map<UUID, ClassMoveEmail> emails = new LinkedHashMap<>();
         moveSubstitutes();
         List<WaitlistEntry> entries = takeOffWaitlists();
@@ -45,7 +47,8 @@ record ClassMove(BookingLocks locks, Resource resource, Map<WeeklyTime, WeeklyTi
                 move(booking).ifPresent(moved -> {
                     remaining.remove(booking);
                     vacated.add(booking.slot());
-                    emails.computeIfAbsent(booking.memberId(), id -> new ClassMoveEmail()).add(booking.slot(), moved);
+                    emails.computeIfAbsent(booking.memberId(), id -> new ClassMoveEmail())
+                            .add(booking.slot(), moved);
                 });
             }
         } while (remaining.size() < before);
@@ -54,7 +57,8 @@ record ClassMove(BookingLocks locks, Resource resource, Map<WeeklyTime, WeeklyTi
             Slot slot = vacated.contains(entry.slot()) ? target(entry.slot()).orElseThrow() : entry.slot();
             waitlists().add(resource.id(), entry.memberId(), slot, entry.note());
             if (!slot.equals(entry.slot())) {
-                emails.computeIfAbsent(entry.memberId(), id -> new ClassMoveEmail()).addWaiting(entry.slot(), slot);
+                emails.computeIfAbsent(entry.memberId(), id -> new ClassMoveEmail())
+                        .addWaiting(entry.slot(), slot);
             }
         }
         emails.forEach((id, email) -> email.send(locks.tx(), resource, locks.member(id), now));
@@ -82,13 +86,15 @@ record ClassMove(BookingLocks locks, Resource resource, Map<WeeklyTime, WeeklyTi
     private void moveSubstitutes() {
         SubstitutionRepository substitutions = StudioRepositories.of(locks.tx()).substitutions();
         List<Substitution> moving = substitutions.during(Slot.of(now, ChronoUnit.CENTURIES.getDuration())).stream()
-                .filter(change -> change.resourceId().equals(resource.id()) && change.slot().start().isAfter(now))
+                .filter(change -> change.resourceId().equals(resource.id())
+                        && change.slot().start().isAfter(now))
                 .filter(change -> target(change.slot()).isPresent())
                 .toList();
         moving.forEach(change -> substitutions.removeOverlapping(resource.id(), change.slot()));
         for (Substitution change : moving) {
             Slot period = resource.rules().withBreak(target(change.slot()).orElseThrow());
-            if (substitutions.during(period).stream().noneMatch(other -> other.resourceId().equals(resource.id()))) {
+            if (substitutions.during(period).stream()
+                    .noneMatch(other -> other.resourceId().equals(resource.id()))) {
                 substitutions.add(new Substitution(resource.id(), period, change.teacher()));
             }
         }
@@ -97,7 +103,8 @@ record ClassMove(BookingLocks locks, Resource resource, Map<WeeklyTime, WeeklyTi
     /** Otherwise a waitlist would close when its last booking leaves. The entries are in order of joining. */
     private List<WaitlistEntry> takeOffWaitlists() {
         List<WaitlistEntry> entries = waitlists().ofResources(List.of(resource.id())).stream()
-                .filter(entry -> !resource.rules().isScheduled(entry.slot()) && target(entry.slot()).isPresent())
+                .filter(entry -> !resource.rules().isScheduled(entry.slot())
+                        && target(entry.slot()).isPresent())
                 .filter(entry -> !locks.isErased(entry.memberId()))
                 .toList();
         entries.forEach(entry -> waitlists().remove(entry.id()));

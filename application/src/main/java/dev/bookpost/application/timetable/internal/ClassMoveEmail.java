@@ -63,22 +63,35 @@ final class ClassMoveEmail {
         }
         Locale locale = member.locale();
         Texts texts = new Texts(locale);
-        List<Slot> slots =
-                Stream.concat(bookings.stream().map(Booking::slot), waitlists.stream()).sorted(BY_START).toList();
+        List<Slot> slots = Stream.concat(bookings.stream().map(Booking::slot), waitlists.stream())
+                .sorted(BY_START)
+                .toList();
         List<String> sentences = describe(new Times(texts, resource.rules().zone()));
         sentences.addAll(new Remarks(facts, texts).teachers(resource, slots));
         Notice notice = new Notice(
-                resource.studio().letterhead(locale), resource.name().in(locale), resource.rules().zone(), slots,
-                String.join(" ", sentences), "/bookings", now);
-        tx.outbox().add(new NewMail(
-                SummaryNotice.CLASS_MOVED, bookings.isEmpty() ? member.id() : bookings.getFirst().id(), null,
-                member.email(), locale, new SummaryNotice(notice, calendar(tx, resource, locale)), null,
-                slots.getLast().end()));
+                resource.studio().letterhead(locale),
+                resource.name().in(locale),
+                resource.rules().zone(),
+                slots,
+                String.join(" ", sentences),
+                "/bookings",
+                now);
+        tx.outbox()
+                .add(new NewMail(
+                        SummaryNotice.CLASS_MOVED,
+                        bookings.isEmpty() ? member.id() : bookings.getFirst().id(),
+                        null,
+                        member.email(),
+                        locale,
+                        new SummaryNotice(notice, calendar(tx, resource, locale)),
+                        null,
+                        slots.getLast().end()));
     }
 
     private List<String> describe(Times times) {
         Texts texts = times.texts();
-        String before = join(oldTimes, slot -> times.format("class-moved.time", slot.start().atZone(times.zone())));
+        String before = join(
+                oldTimes, slot -> times.format("class-moved.time", slot.start().atZone(times.zone())));
         List<String> sentences = new ArrayList<>(List.of(texts.get("class-moved.before", before)));
         if (!bookings.isEmpty()) {
             sentences.add(texts.get("class-moved.booked"));
@@ -105,9 +118,14 @@ final class ClassMoveEmail {
                 .filter(ClassMoveEmail::isConfirmed)
                 .filter(booking -> booking.details().seriesId() == null || separate.contains(booking.id()))
                 .map(booking -> new CalendarEntry(
-                        booking.id(), booking.revision(), booking.state(), booking.slot(),
-                        CalendarEntry.title(resource.name().in(locale), studio.name().in(locale)),
-                        CalendarEntry.place(resource.location().in(locale), studio.address().in(locale)),
+                        booking.id(),
+                        booking.revision(),
+                        booking.state(),
+                        booking.slot(),
+                        CalendarEntry.title(
+                                resource.name().in(locale), studio.name().in(locale)),
+                        CalendarEntry.place(
+                                resource.location().in(locale), studio.address().in(locale)),
                         "/bookings/" + booking.id()))
                 .toList();
     }

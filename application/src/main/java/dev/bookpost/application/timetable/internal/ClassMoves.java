@@ -69,7 +69,12 @@ public record ClassMoves(Transactions transactions, BookingLifecycle lifecycle, 
     }
 
     /** A time that still has bookings, with the class's current times and the nearest of them. */
-    public record OldTime(WeeklyTime from, int bookings, int members, List<WeeklyTime> choices, @Nullable WeeklyTime suggested) {}
+    public record OldTime(
+            WeeklyTime from,
+            int bookings,
+            int members,
+            List<WeeklyTime> choices,
+            @Nullable WeeklyTime suggested) {}
 
     /** How many bookings moved, how many members they belong to, and how many had to stay. */
     public record Result(int moved, int members, int left) {}
@@ -82,9 +87,10 @@ public record ClassMoves(Transactions transactions, BookingLifecycle lifecycle, 
             List<WeeklyTime> choices = weeklyTimes(resource);
             Map<WeeklyTime, List<UUID>> groups =
                     new TreeMap<>(Comparator.comparing(WeeklyTime::day).thenComparing(WeeklyTime::time));
-            leftBehind(tx, resource).forEach(booking -> groups
-                    .computeIfAbsent(WeeklyTime.of(booking.slot(), resource), time -> new ArrayList<>())
-                    .add(booking.memberId()));
+            leftBehind(tx, resource)
+                    .forEach(booking -> groups.computeIfAbsent(
+                                    WeeklyTime.of(booking.slot(), resource), time -> new ArrayList<>())
+                            .add(booking.memberId()));
             return groups.entrySet().stream()
                     .map(group -> new OldTime(
                             group.getKey(),
@@ -112,7 +118,8 @@ public record ClassMoves(Transactions transactions, BookingLifecycle lifecycle, 
             if (bookings.size() > MAX_BOOKINGS) {
                 throw Refusal.because(Code.INVALID_REQUEST, "fault.move.many|" + MAX_BOOKINGS);
             }
-            BookingLocks locks = lifecycle.lockToChange(tx, resourceId, bookings.stream().map(Booking::memberId).toList());
+            BookingLocks locks = lifecycle.lockToChange(
+                    tx, resourceId, bookings.stream().map(Booking::memberId).toList());
             Result result = new ClassMove(locks, resource, moves, clock.instant()).run(bookings);
             lifecycle.availabilityChanged(locks);
             return result;
@@ -138,6 +145,7 @@ public record ClassMoves(Transactions transactions, BookingLifecycle lifecycle, 
     private static Optional<WeeklyTime> nearest(WeeklyTime from, List<WeeklyTime> choices) {
         LocalDateTime old = from.near(LocalDate.EPOCH);
         return choices.stream()
-                .min(Comparator.comparing(choice -> Duration.between(old, choice.near(old.toLocalDate())).abs()));
+                .min(Comparator.comparing(choice ->
+                        Duration.between(old, choice.near(old.toLocalDate())).abs()));
     }
 }

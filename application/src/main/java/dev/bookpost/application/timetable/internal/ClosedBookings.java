@@ -75,15 +75,21 @@ public record ClosedBookings(Transactions transactions, BookingLifecycle lifecyc
     }
 
     private int cancel(Transaction tx, List<Found> batch, @Nullable String reason) {
-        List<Booking> bookings = batch.stream().flatMap(found -> tx.bookings().find(found.id()).stream()).toList();
+        List<Booking> bookings = batch.stream()
+                .flatMap(found -> tx.bookings().find(found.id()).stream())
+                .toList();
         BookingLocks locks = lifecycle.lockFor(tx, bookings);
         int cancelled = 0;
         for (Booking seen : bookings) {
             Booking booking = locks.lock(seen);
             TimeRules rules = locks.resource(booking.resourceId()).rules();
             if (isCancellable(booking) && rules.isClosed(booking.slot())) {
-                String why = reason != null ? reason : reasonFor(rules, booking.slot()).orElse(null);
-                locks.seats().changeStatus(booking, BookingState.cancelled(BookingState.Actor.OPERATOR, why, clock.instant()));
+                String why = reason != null
+                        ? reason
+                        : reasonFor(rules, booking.slot()).orElse(null);
+                locks.seats()
+                        .changeStatus(
+                                booking, BookingState.cancelled(BookingState.Actor.OPERATOR, why, clock.instant()));
                 cancelled++;
             }
         }
@@ -99,7 +105,9 @@ public record ClosedBookings(Transactions transactions, BookingLifecycle lifecyc
 
     private List<Found> find(Transaction tx, @Nullable UUID resourceId, @Nullable Slot period) {
         List<Found> found = new ArrayList<>();
-        for (Resource resource : resourceId == null ? tx.resources().all() : List.of(tx.resources().get(resourceId))) {
+        for (Resource resource : resourceId == null
+                ? tx.resources().all()
+                : List.of(tx.resources().get(resourceId))) {
             TimeRules rules = resource.rules();
             ClosedTimes.spanning(rules.closures(), rules.zone(), clock.instant())
                     .filter(span -> period == null || period.overlaps(span))

@@ -18,14 +18,20 @@ public final class OffSchedule {
     /** The stream is in order of start and reads one time at a time, so consume it inside the transaction. */
     public static Stream<Visit> visits(Transaction tx, Resource resource, Instant now) {
         return tx.bookings().countLiveByTime(new Filter(null, resource.id(), null, now, null)).keySet().stream()
-                .filter(slot -> slot.start().isAfter(now) && !resource.ownRules().isScheduled(slot))
+                .filter(slot ->
+                        slot.start().isAfter(now) && !resource.ownRules().isScheduled(slot))
                 .sorted(Comparator.comparing(Slot::start))
                 .flatMap(slot -> visitsAt(tx, resource, slot));
     }
 
     private static Stream<Visit> visitsAt(Transaction tx, Resource resource, Slot slot) {
-        return tx.bookings().withMembers(new Filter(null, resource.id(), null, slot.start(), slot.end())).entrySet().stream()
-                .filter(row -> row.getKey().state().isLive() && row.getKey().slot().equals(slot))
+        return tx
+                .bookings()
+                .withMembers(new Filter(null, resource.id(), null, slot.start(), slot.end()))
+                .entrySet()
+                .stream()
+                .filter(row ->
+                        row.getKey().state().isLive() && row.getKey().slot().equals(slot))
                 .map(row -> new Visit(row.getKey(), resource, row.getValue()));
     }
 }

@@ -65,7 +65,8 @@ public record ChangePolicy(Booking booking, Resource resource, BookingTerms term
      */
     public static boolean isExcusedByClosure(Booking booking, Resource resource, Instant now) {
         BookingDetails details = booking.details();
-        boolean missed = booking.state().status() == Status.CONFIRMED && booking.isRunning(now) && details.passId() != null;
+        boolean missed =
+                booking.state().status() == Status.CONFIRMED && booking.isRunning(now) && details.passId() != null;
         return (details.cancelledLate() || missed)
                 && !details.waived()
                 && !isAttended(booking)
