@@ -83,6 +83,7 @@ class StudioPagesTest {
         page.open(owner, "/studio/members/import").expecting(400);
         upload("name,email\nAnn,ann\n", texts);
         save("import");
+        page.open(owner, "/studio/members/import");
         upload("이름,이메일,메모\n김하나,hana@mail.example,\n이도윤,member1@hangang.example,\n", texts);
         save("preview");
         String member = database.value("select member_id from waitlist_entry limit 1");
