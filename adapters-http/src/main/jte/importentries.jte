@@ -1,3 +1,4 @@
+@import dev.bookpost.application.directory.internal.ImportPlan
 @param ImportPreview view
 !{var page = view.form().page();}
 !{var answers = view.input().choices().byLine();}
@@ -6,7 +7,8 @@
   @for(var entry : view.shown())
     <li>
       <div class="stack tight">
-        <p><b>${entry.after().name()}</b><br><span class="soft small">${view.describe(entry.after())}</span></p>
+        <b>${entry.after().name()}</b>
+        @if(entry.status() != ImportPlan.Status.SKIPPED)<p class="soft small">${view.describe(entry.after())}</p>@endif
         @if(!entry.before().equals(entry.after()))
           <del class="soft small">${page.join(entry.before().name(), view.describe(entry.before()))}</del>
         @endif
@@ -21,7 +23,7 @@
           </select>
         @endif
       </div>
-      <p class="soft small">${page.text("import." + entry.status())}<br>${page.text("import.line", String.valueOf(entry.line()))}</p>
+      <p class="soft small">${view.status(entry)}<br>${page.text("import.line", String.valueOf(entry.line()))}</p>
     </li>
   @endfor
 </ul>

@@ -24,7 +24,7 @@
           <dl class="stats">
             <div><dt>${page.text("import.CREATED")}</dt><dd>${page.text("number", plan.created().size())}</dd></div>
             <div><dt>${page.text("import.UPDATED")}</dt><dd>${page.text("number", plan.with(ImportPlan.Status.UPDATED).size())}</dd></div>
-            <div><dt>${page.text("import.UNCHANGED")}</dt><dd>${page.text("number", plan.unchanged())}</dd></div>
+            <div><dt>${page.text("import.UNCHANGED")}</dt><dd>${page.text("number", view.untouched())}</dd></div>
             <div><dt>${page.text("import.passes")}</dt><dd>${page.text("number", plan.passes().size())}</dd></div>
           </dl>
           @if(view.toCheck() > 0)<p class="state wait">${page.text("import.check", view.toCheck())}</p>@endif

@@ -75,6 +75,19 @@ record ImportPreview(
         return answers;
     }
 
+    /** Counts the members who get neither a change nor a pass. */
+    long untouched() {
+        return entries()
+                .filter(entry ->
+                        entry.status() == Status.UNCHANGED && entry.passes().isEmpty())
+                .count();
+    }
+
+    String status(ImportPlan.Entry entry) {
+        boolean onlyPass = entry.status() == Status.UNCHANGED && !entry.passes().isEmpty();
+        return form.page().text(onlyPass ? "import.onlyPass" : "import." + entry.status());
+    }
+
     long toCheck() {
         return entries().filter(ImportPreview::needsAttention).count();
     }

@@ -3,6 +3,7 @@ package dev.bookpost.tests.studio;
 import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.Client;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -24,6 +25,7 @@ final class ImportBrowser {
         String body = "--edge\r\nContent-Disposition: form-data; name=\"file\"; filename=\"members.csv\"\r\n\r\n" + csv
                 + "\r\n--edge--\r\n";
         html = Client.send(client.request(PATH)
+                        .timeout(Duration.ofMinutes(2))
                         .header("Content-Type", "multipart/form-data; boundary=edge")
                         .POST(BodyPublishers.ofString(body)))
                 .response()

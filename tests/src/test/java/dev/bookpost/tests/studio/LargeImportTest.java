@@ -50,7 +50,15 @@ class LargeImportTest {
                     visitor.url(),
                     visitor.post("/api/sessions", "{'email': 'owner@mail.example', 'password': 'long enough'}")
                             .text("token"));
-            assertThat(upload(owner, 50_000, "010").expect(200).text("created")).isEqualTo("50000");
+            String hugeRecord = "Name,Note\nAnn" + (",".repeat(1_000) + "\"\n\"").repeat(5_000);
+            assertThat(upload(owner, hugeRecord).expect(400).json().toString()).contains("longer than 65,536");
+            assertThat(new ImportBrowser(owner, csv(50_000, "010"))
+                            .choose("column5=IGNORED")
+                            .text())
+                    .contains("New 50,000", "Passes 0");
+            Client.Answer first = upload(owner, 50_000, "010").expect(200);
+            assertThat(first.text("created")).isEqualTo("50000");
+            assertThat(first.text("passes")).isEqualTo("50000");
             assertThat(upload(owner, 50_000, "010").expect(200).text("unchanged"))
                     .isEqualTo("50000");
             assertThat(upload(owner, 50_000, "011").expect(200).text("updated")).isEqualTo("50000");
@@ -66,10 +74,17 @@ class LargeImportTest {
     }
 
     private static Client.Answer upload(Client owner, int rows, String prefix) {
-        String csv = IntStream.range(0, rows)
-                .mapToObj(n -> "회원 %s,member%s@mail.example,%s-%s,%s".formatted(n, n, prefix, n, "note ".repeat(25)))
-                .collect(Collectors.joining("\n", "이름,이메일,연락처,메모\n", ""));
-        return Client.send(owner.request("/api/members/import")
+        return upload(owner, csv(rows, prefix));
+    }
+
+    private static String csv(int rows, String prefix) {
+        return IntStream.range(0, rows)
+                .mapToObj(n -> "회원 %s,member%s@mail.example,%s-%s,%s,5".formatted(n, n, prefix, n, "note ".repeat(25)))
+                .collect(Collectors.joining("\n", "이름,이메일,연락처,메모,잔여 횟수\n", ""));
+    }
+
+    private static Client.Answer upload(Client owner, String csv) {
+        return Client.send(owner.request("/api/members/import?invite")
                 .timeout(Duration.ofMinutes(2))
                 .header("Content-Type", "text/csv")
                 .POST(BodyPublishers.ofString(csv)));

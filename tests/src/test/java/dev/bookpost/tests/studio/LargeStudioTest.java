@@ -14,6 +14,7 @@ import io.javalin.Javalin;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
@@ -29,6 +30,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,11 +41,11 @@ import org.junit.jupiter.api.io.TempDir;
 class LargeStudioTest {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
-    /** Routes that need a link from an email, a logo, or an installation without an operator. */
+    /** Routes that need a link from an email, a logo, an unsent email, or an installation without an operator. */
     private static final Pattern NEVER_SERVED =
-            Pattern.compile("/(confirm|reset|unsubscribe|setup.*|assets/img/logo.png|inbox/.+|studio/members/find)");
+            Pattern.compile("/(confirm|reset|unsubscribe|assets/img/logo.png|inbox.*|.*\\{id}/preview|setup.*)");
 
-    /** Member 0 is the operator. Member 1 stands for all walk-ins, and has a tenth of the bookings. */
+    /** Member 0 is the operator. Member 1 stands for all walk-ins, and has 10,000 past bookings. */
     private static final String DATA = """
             insert into member (id, email, name, phone, locale, time_zone, email_confirmed, role)
             select md5('member' || i)::uuid, i || '@mail.example', 'Member ' || i, '010-' || i, 'en', 'UTC', true,
@@ -106,10 +109,27 @@ class LargeStudioTest {
                     service = start();
                 }
             }
+            checkStreamsAreComplete();
         } finally {
             service.destroyForcibly().waitFor();
         }
         assertThat(failures).isEmpty();
+    }
+
+    /** A streamed response has its status before anything can go wrong. */
+    private void checkStreamsAreComplete() throws IOException, InterruptedException {
+        assertThat(count("/api/bookings/export", "")).isEqualTo(200_001);
+        assertThat(count("/api/members/export", "")).isEqualTo(20_001);
+        assertThat(count("/calendar.ics?token=STUDIO", "UID:"))
+                .isCloseTo(database.count("booking where ends_at > now() - interval '30 days'"), Offset.offset(40L));
+    }
+
+    private long count(String path, String prefix) throws IOException, InterruptedException {
+        HttpRequest request =
+                new Client("http://127.0.0.1:" + port, "0").request(path).build();
+        try (Stream<String> lines = HTTP.send(request, BodyHandlers.ofLines()).body()) {
+            return lines.filter(line -> line.startsWith(prefix)).count();
+        }
     }
 
     private static List<String> routes() throws IOException {
@@ -135,11 +155,16 @@ class LargeStudioTest {
                         .timeout(Duration.ofMinutes(2))
                         .build();
                 try {
-                    int status = HTTP.send(request, BodyHandlers.discarding()).statusCode();
+                    HttpResponse<Void> response = HTTP.send(request, BodyHandlers.discarding());
+                    int status = response.statusCode();
                     if (status >= 500 || status == 429) {
                         return Optional.of(status + " for " + query);
                     }
-                    served |= status == 200;
+                    served |= status < 400
+                            && !response.headers()
+                                    .firstValue("Location")
+                                    .orElse("")
+                                    .contains("sign-in");
                 } catch (IOException e) {
                     return Optional.of(e + " for " + query);
                 }
@@ -153,6 +178,7 @@ class LargeStudioTest {
         return route.replaceFirst("(?<=/members/)\\{id}", id("member1"))
                 .replaceFirst("(?<=/resources/)\\{id}", id("class0"))
                 .replace("{id}", booking) // also the id of its email
+                .replace("{number}", "1")
                 .replace("{month}", YearMonth.now(ZoneOffset.UTC).toString());
     }
 
