@@ -1,5 +1,7 @@
 package dev.bookpost.application.waitlist;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.bookpost.application.booking.Approvals;
 import dev.bookpost.application.booking.BookingLifecycle;
 import dev.bookpost.application.booking.BookingLocks;
@@ -112,13 +114,20 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
         Access.toReadAbout(reader, filter.memberId());
         return transactions.call(tx -> {
             Map<UUID, Resource> resources = new HashMap<>();
-            Map<UUID, Member> members = new HashMap<>();
-            return StudioRepositories.of(tx).waitlists().list(filter).stream()
+            List<WaitlistEntry> entries = StudioRepositories.of(tx).waitlists().list(filter);
+            if (entries.isEmpty()) {
+                return List.of();
+            }
+            Map<UUID, Member> members = StudioRepositories.of(tx)
+                    .directory()
+                    .byId(entries.stream().map(WaitlistEntry::memberId).collect(Collectors.toSet()));
+            return entries.stream()
+                    .filter(entry -> members.containsKey(entry.memberId())) // erased since the first query
                     .sorted(Comparator.comparing(entry -> entry.slot().start()))
                     .map(entry -> new WaitingMember(
                             entry,
                             resources.computeIfAbsent(entry.resourceId(), tx.resources()::get),
-                            members.computeIfAbsent(entry.memberId(), tx.members()::get)))
+                            requireNonNull(members.get(entry.memberId()))))
                     .toList();
         });
     }
