@@ -12,7 +12,7 @@
   <input type="hidden" name="key" value="${form.key()}">
   <button class="hide" tabindex="-1" aria-hidden="true"></button><%-- Enter presses the first one --%>
   @if(form.has("weekly"))<input type="hidden" name="weekly" value="1">@endif
-  @if(form.has("singleVisit"))<input type="hidden" name="singleVisit" value="1">@endif
+  @if(form.has("singleVisit") && form.fault("again") != null)<input type="hidden" name="singleVisit" value="1">@endif
   @if(day.isJoiningWaitlist())<input type="hidden" name="waitlist" value="1">@endif
   @if(day.withoutPass().isPresent())
     @template.nopass(form = form, member = day.withoutPass().get())

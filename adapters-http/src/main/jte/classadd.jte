@@ -40,16 +40,16 @@
           hx-get="${group.link()}" hx-trigger="input changed delay:250ms" hx-sync="this:replace" hx-select="#matches > *"
           hx-target="#matches" aria-invalid="${form.fault("who") == null ? null : "true"}" aria-describedby="matches">
     </div>
-    @if(!group.isFull() || group.isWaitlistOpen())
+    @if(group.takesNames())
       <button class="go">${page.text(group.isFull() ? "waitlist.add" : "group.add")}</button>
     @endif
     <button name="weekly" value="1">${page.text("series")}</button>
   </form>
-  @if(group.isFull() && !group.isWaitlistOpen())<p>${page.text("waitlist.closed")}</p>@endif
+  @if(!group.takesNames())<p>${page.text("waitlist.closed")}</p>@endif
   <div class="stack" id="matches" aria-live="polite">
     @if(form.fault("who") != null)
       <p class="err">${form.fault("who")}</p>
-    @elseif(form.has("who") && !asking)
+    @elseif(form.has("who") && !asking && (group.takesNames() || form.has("weekly")))
       !{var matches = desk.matches();}
       <p>${page.text(matches.isEmpty() ? "group.matches.none" : group.isFull() ? "group.matches.waitlist" : "group.matches")}</p>
       @if(!matches.isEmpty())

@@ -23,10 +23,11 @@
       @endif
     </div>
     <section class="stack" id="requests">
-      @if(!day.requests().isEmpty())
-        <h2>${day.requestsTitle()}</h2>
+      @if(!day.requests().shown().isEmpty())
+        <h2>${day.requests().title()}</h2>
+        @if(day.requests().hasMore())<p>${page.text("schedule.requests.more")}</p>@endif
         <div class="cards">
-          @for(var request : day.requests())
+          @for(var request : day.requests().shown())
             !{var booking = request.booking();}
             <div class="panel wait stack">
               <div><h3><a id="request-${booking.id().toString()}" href="${base}/bookings/${booking.id().toString()}">${page.name(request.member())}</a></h3><p>${times.near(booking.slot().start(), page.now())}<br>${page.text(request.resource().name())}, ${page.text("minutes", booking.slot().length().toMinutes())}</p>

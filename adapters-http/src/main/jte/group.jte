@@ -36,12 +36,12 @@
             <tr id="booking-${booking.id().toString()}">
               <td>
                 <a href="${page.base()}/bookings/${booking.id().toString()}">${page.name(booked.member())}</a>
-                <small>${page.join(times.near(booking.slot().start(), page.now()),
+                <small>${page.join(booking.slot().equals(group.span()) ? "" : times.near(booking.slot().start(), page.now()),
                     resource == null ? page.text(booked.resource().name()) : "")}</small>
                 <small>${booked.member().phone()}</small>
                 @if(row.balance() != null)
                   <small>${row.balanceText()}</small>
-                  @if(row.balance().runningOut())
+                  @if(row.isRunningOut())
                     <a class="state wait small" href="${page.link(booked.member())}#passes">@template.icon(name = "alert")${page.text("pass.low")}</a>
                   @endif
                 @endif

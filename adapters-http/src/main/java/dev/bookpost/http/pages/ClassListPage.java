@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.bookpost.application.attendance.AttendanceRegister;
 import dev.bookpost.application.booking.Bookings.Visit;
+import dev.bookpost.application.directory.internal.ImportLine.Balance;
 import dev.bookpost.application.timetable.internal.Rosters;
 import dev.bookpost.application.waitlist.Waitlists;
 import dev.bookpost.domain.Refusal;
@@ -13,7 +14,6 @@ import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.BookingWindow;
 import dev.bookpost.domain.booking.Closure;
-import dev.bookpost.domain.booking.Overlaps;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.Studio;
@@ -45,6 +45,10 @@ record ClassListPage(Pages pages) {
 
     /** A booking, and the pass that it is charged to. */
     record Row(Booked booked, PassLedger.@Nullable Balance balance) {
+        boolean isRunningOut() {
+            return balance != null && balance.runningOut() && booked.booking().state().isLive();
+        }
+
         String balanceText() {
             Page page = booked.page();
             if (balance == null) {
@@ -53,7 +57,7 @@ record ClassListPage(Pages pages) {
             Pass pass = balance.pass();
             return page.join(
                     page.text("pass.balance", pass.remaining(), pass.visits()),
-                    pass.validUntil() == null || !balance.runningOut()
+                    pass.validUntil() == null || !isRunningOut()
                             ? ""
                             : page.text("until", booked.times().format("day.month", pass.validUntil())));
         }
@@ -66,6 +70,7 @@ record ClassListPage(Pages pages) {
             Slot span,
             Rosters.Roster roster,
             int closedBookings,
+            boolean isFull,
             List<Row> rows,
             List<Waitlists.WaitingMember> waiting,
             String teacher) {
@@ -128,22 +133,13 @@ record ClassListPage(Pages pages) {
             return isOpenLesson() || (roster.ahead() > closedBookings && form().page().runsDesk());
         }
 
-        boolean isFull() {
-            List<Slot> taken = rows.stream()
-                    .map(Row::booked)
-                    .filter(Booked::isAhead)
-                    .map(booked -> booked.booking().slot())
-                    .toList();
-            return resource != null && new Overlaps(taken).peak(span) >= resource.capacity();
-        }
-
         boolean includesSingleVisit() {
             return resource != null && resource.requirements().pass() && !isFull() && !form().has("weekly");
         }
 
-        boolean isWaitlistOpen() {
-            return resource != null
-                    && resource.rules().objectionTo(span, form().page().now()).isEmpty();
+        /** Whether there is a seat, or else an open waitlist. */
+        boolean takesNames() {
+            return !isFull || (resource != null && resource.rules().objectionTo(span, form().page().now()).isEmpty());
         }
 
         String startValue() {
@@ -175,9 +171,14 @@ record ClassListPage(Pages pages) {
                 span,
                 roster,
                 pages.closedBookings().list(reader, id, span).total(),
+                oneDay && resource != null && isFull(resource, span),
                 rows(form, reader, roster.visits()),
                 oneDay ? useCases.waitlists().list(reader, filter) : List.of(),
                 oneDay && resource != null ? useCases.timetable().teacher(resource, span) : "");
+    }
+
+    private boolean isFull(Resource resource, Slot span) {
+        return !pages.useCases().resources().occupancy(resource.id(), resource.rules().withBreak(span)).fits(span);
     }
 
     private List<Row> rows(Form form, Member reader, List<Visit> visits) {
@@ -212,7 +213,8 @@ record ClassListPage(Pages pages) {
             case "add" -> add(new DeskForm(useCases, actor, form), resource.get(), here);
             case "attendance" -> {
                 Booking booking = recordAttendance(pages, form, form.id("booking"));
-                yield here + "#booking-" + booking.id();
+                String cursor = ctx.queryParam("cursor");
+                yield here + (cursor == null ? "" : "&cursor=" + Pages.encode(cursor)) + "#booking-" + booking.id();
             }
             case "leave" -> {
                 useCases.waitlists().leave(actor, form.id("entry"));

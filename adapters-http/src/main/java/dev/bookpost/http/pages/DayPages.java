@@ -8,12 +8,10 @@ import dev.bookpost.application.waitlist.Waitlists.WaitingMember;
 import dev.bookpost.domain.Page.Request;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
-import dev.bookpost.domain.booking.BookingState.Status;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.SharedSchedule;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.http.pages.BookingPages.Booked;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.time.Duration;
@@ -47,7 +45,7 @@ public record DayPages(Pages pages) {
      * @param waiting the waitlists of this day
      */
     record Day(
-            DeskForm desk, LocalDate date, List<Instant> hours, List<Agenda> agendas, List<Booked> requests,
+            DeskForm desk, LocalDate date, List<Instant> hours, List<Agenda> agendas, OpenRequests requests,
             List<WaitingMember> waiting, List<Member> callers, Optional<Member> chosen, Optional<Member> withoutPass) {
         Form form() {
             return desk.form();
@@ -55,14 +53,6 @@ public record DayPages(Pages pages) {
 
         DayCell cell(Agenda agenda, Agenda.Piece piece) {
             return new DayCell(form().page(), agenda, piece, waiting);
-        }
-
-        String requestsTitle() {
-            Page page = form().page();
-            long approvals = requests.stream().filter(request -> request.look() != Look.OFFERED).count();
-            return page.join(
-                    approvals == 0 ? "" : page.text("schedule.requests", approvals),
-                    approvals == requests.size() ? "" : page.text("waitlist.offers"));
         }
 
         /** Whether the form came back only to ask who should join the waitlist. */
@@ -111,12 +101,7 @@ public record DayPages(Pages pages) {
                 .dropWhile(hour -> busy.stream().noneMatch(Slot.of(hour, HOUR)::overlaps))
                 .takeWhile(hour -> busy.stream().anyMatch(slot -> slot.end().isAfter(hour)))
                 .toList();
-        Filter pending = new Filter(Status.PENDING, null, null, page.now(), null);
-        List<Visit> unanswered = pages.rosters().read(reader, pending, null).visits();
-        List<Booked> requests = pages.useCases().series().onePerRequest(unanswered).stream()
-                .map(visit -> Booked.of(pages, form, visit, List.of()))
-                .filter(booked -> booked.look() == Look.WAITING || booked.look() == Look.OFFERED)
-                .toList();
+        OpenRequests requests = OpenRequests.read(pages, form);
         DeskForm desk = new DeskForm(pages.useCases(), reader, form);
         List<WaitingMember> waiting = pages.useCases().waitlists().list(reader, wholeDay);
         return new Day(desk, date, hours, agendas, requests, waiting, desk.suggestions(), desk.chosen(), desk.withoutPass());

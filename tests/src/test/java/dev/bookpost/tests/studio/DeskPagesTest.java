@@ -51,7 +51,7 @@ class DeskPagesTest extends StudioFixture {
         add("key=" + tag, "walkIn=1", "name=Visitor " + tag);
 
         assertThat(add("key=" + tag, "walkIn=1", "name=Visitor " + tag))
-                .contains("1 of 2 booked", "0 of 1 visits left");
+                .contains("1 of 2 booked", "0 of 1 visit left");
         assertThat(passesOf("Visitor " + tag)).hasSize(1);
     }
 
@@ -82,17 +82,12 @@ class DeskPagesTest extends StudioFixture {
 
     @Test
     void a_long_list_is_paged_and_counted_in_full() {
-        UUID hall = STUDIO.resource("'capacity': 300");
-        STUDIO.db.execute("""
-                insert into booking (id, resource_id, unit, member_id, note, starts_at, ends_at, free_again_at, status,
-                                     request, revision, status_fixed_at, created_at)
-                select gen_random_uuid(), ?, n, ?, '', start, start + '1 hour', start + '1 hour', 'CONFIRMED', 0, 0, now(), now()
-                from generate_series(1, 201) n, cast(? as timestamptz) start
-                """, hall, member.member().id(), TestStudio.at(5_000).toString());
+        UUID hall = STUDIO.resource("'capacity': 201");
+        insertBookings(hall, 5_000, null);
 
         String first = desk.page(classList(hall, 5_000));
 
-        assertThat(first).contains("201 of 300 booked", "Cancel 201 bookings");
+        assertThat(first).contains("201 of 201 booked", "Add to waitlist", "Cancel 201 bookings");
         assertThat(first.split("<tr id=")).hasSize(1 + 200);
         int link = first.indexOf("/studio/bookings", first.indexOf("rel=\"next\""));
         String next = first.substring(link, first.indexOf('"', link)).replace("&amp;", "&");
@@ -173,6 +168,28 @@ class DeskPagesTest extends StudioFixture {
                 .hasSize(3)
                 .filteredOn(id -> desk.page(DAY).contains("approve-" + id))
                 .hasSize(1);
+    }
+
+    @Test
+    void long_weekly_requests_do_not_hide_a_later_request() {
+        UUID hall = STUDIO.resource("'capacity': 201, 'approval': 'manual'");
+        insertBookings(hall, 6_000, UUID.randomUUID());
+
+        String later = book(member, hall, 6_001);
+
+        assertThat(desk.page(DAY)).contains("approve-" + later);
+    }
+
+    /** Inserts one more booking than fits a page. Those of a series are pending. */
+    private void insertBookings(UUID resource, int hour, UUID series) {
+        STUDIO.db.execute("""
+                insert into booking (id, resource_id, unit, member_id, note, starts_at, ends_at, free_again_at, request,
+                                     revision, status_fixed_at, created_at, series_id, status, hold_until)
+                select gen_random_uuid(), ?, n, ?, '', start, start + '1 hour', start + '1 hour', 0, 0, now(), now(), series,
+                       case when series is null then 'CONFIRMED' else 'PENDING' end,
+                       case when series is not null then start end
+                from generate_series(1, 201) n, cast(? as timestamptz) start, cast(? as uuid) series
+                """, resource, member.member().id(), TestStudio.at(hour).toString(), series);
     }
 
     private String save(String... changes) {
