@@ -35,7 +35,8 @@ join generate_series((current_date - 21)::timestamptz, current_date + 6, interva
 insert into booking (id, resource_id, unit, member_id, note, starts_at, ends_at, free_again_at, status, request,
                      revision, status_fixed_at, created_at, attendance)
 select gen_random_uuid(), resource_id, seat, md5('demo' || (first_member + seat) % 60)::uuid,
-       case when seat = 7 then 'Recovering from a knee injury' else '' end,
+       case when seat <> 7 then ''
+            when (first_member + seat) % 3 = 0 then 'Recovering from a knee injury' else '무릎 부상에서 회복 중이에요' end,
        starts_at, starts_at + '50 min', starts_at + '50 min', 'CONFIRMED', 0, 0,
        starts_at - interval '8 days', starts_at - interval '8 days',
        case when starts_at > now() then null when (first_member + seat) % 19 = 0 then 'NO_SHOW' else 'PRESENT' end

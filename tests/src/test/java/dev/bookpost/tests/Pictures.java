@@ -5,6 +5,7 @@ import dev.bookpost.bootstrap.Inbox.CaughtMail;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -156,6 +157,7 @@ class Pictures {
         }
         Eventually.until(() -> page.open("/console").text().contains("rejecting the password"));
         Files.write(FOLDER.resolve("console-failing-1280.png"), page.picture());
-        page.open("/inbox").press("Simulate a failure").press("Accepts all emails").press("Apply").open("/console").press("Retry now");
+        page.open("/inbox").press("Simulate a failure").press("Accepts all emails").press("Apply");
+        Eventually.within(Duration.ofMinutes(2), () -> page.open("/console").text().contains("Sending normally"));
     }
 }

@@ -175,7 +175,7 @@ class DeskPagesTest extends StudioFixture {
         UUID hall = STUDIO.resource("'capacity': 201, 'approval': 'manual'");
         insertBookings(hall, 6_000, UUID.randomUUID());
 
-        String later = book(member, hall, 6_001);
+        String later = book(holder(), hall, 6_001);
 
         assertThat(desk.page(DAY)).contains("approve-" + later);
     }
