@@ -146,7 +146,9 @@ class MovingInTest {
         click(text("feeds"));
         String link = page.pressInRow("Yu-na", text("feeds.create")).value("link");
         clicks++;
-        assertThat(service.get(link.substring(link.indexOf("/calendar.ics"))).response().body())
+        assertThat(service.get(link.substring(link.indexOf("/calendar.ics")))
+                        .response()
+                        .body())
                 .contains("BEGIN:VEVENT", "Reformer");
         finished("feed", 3, text("feeds.open"));
     }

@@ -75,7 +75,8 @@ class StudioPagesTest {
 
     private void staffPages(Client owner, Sql database) throws IOException {
         Texts texts = new Texts(Locale.of(language));
-        for (String name : List.of("day", "week", "month", "members", "passes", "staff", "notifications", "calendars")) {
+        for (String name :
+                List.of("day", "week", "month", "members", "passes", "staff", "notifications", "calendars")) {
             visit(name, owner, "/studio/" + name + "?language=" + language);
         }
         page.press(texts.get("feeds.create"));

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import dev.bookpost.application.attendance.AttendanceRegister;
 import dev.bookpost.application.booking.Bookings.Visit;
-import dev.bookpost.application.directory.internal.ImportLine.Balance;
 import dev.bookpost.application.timetable.internal.Rosters;
 import dev.bookpost.application.waitlist.Waitlists;
 import dev.bookpost.domain.Refusal;
@@ -46,7 +45,9 @@ record ClassListPage(Pages pages) {
     /** A booking, and the pass that it is charged to. */
     record Row(Booked booked, PassLedger.@Nullable Balance balance) {
         boolean isRunningOut() {
-            return balance != null && balance.runningOut() && booked.booking().state().isLive();
+            return balance != null
+                    && balance.runningOut()
+                    && booked.booking().state().isLive();
         }
 
         String balanceText() {
@@ -84,18 +85,24 @@ record ClassListPage(Pages pages) {
 
         String headCount() {
             Page page = form().page();
-            boolean oneClass = resource != null && resource.isClass()
+            boolean oneClass = resource != null
+                    && resource.isClass()
                     && span.length().toMinutes() == resource.rules().shortestLength();
             return page.join(
                     oneClass || isOneTime()
-                            ? page.text("timetable.booked", roster.booked(), requireNonNull(resource).capacity())
+                            ? page.text(
+                                    "timetable.booked",
+                                    roster.booked(),
+                                    requireNonNull(resource).capacity())
                             : page.text("schedule.count", roster.booked()),
                     waiting.isEmpty() ? "" : page.text("waitlist.count", waiting.size()));
         }
 
         private boolean isOneTime() {
-            return resource != null && !rows.isEmpty()
-                    && rows.stream().allMatch(row -> row.booked().booking().slot().equals(span));
+            return resource != null
+                    && !rows.isEmpty()
+                    && rows.stream()
+                            .allMatch(row -> row.booked().booking().slot().equals(span));
         }
 
         /** Returns the closure that this whole period lies in. */
@@ -103,7 +110,9 @@ record ClassListPage(Pages pages) {
             Studio studio = form().page().studio();
             return (resource == null
                             ? new ClosureLookup(studio.closures(), studio.zone())
-                            : new ClosureLookup(resource.rules().closures(), resource.rules().zone()))
+                            : new ClosureLookup(
+                                    resource.rules().closures(),
+                                    resource.rules().zone()))
                     .covering(span);
         }
 
@@ -130,7 +139,8 @@ record ClassListPage(Pages pages) {
         }
 
         boolean canCancel() {
-            return isOpenLesson() || (roster.ahead() > closedBookings && form().page().runsDesk());
+            return isOpenLesson()
+                    || (roster.ahead() > closedBookings && form().page().runsDesk());
         }
 
         boolean includesSingleVisit() {
@@ -139,7 +149,11 @@ record ClassListPage(Pages pages) {
 
         /** Whether there is a seat, or else an open waitlist. */
         boolean takesNames() {
-            return !isFull || (resource != null && resource.rules().objectionTo(span, form().page().now()).isEmpty());
+            return !isFull
+                    || (resource != null
+                            && resource.rules()
+                                    .objectionTo(span, form().page().now())
+                                    .isEmpty());
         }
 
         String startValue() {
@@ -178,7 +192,10 @@ record ClassListPage(Pages pages) {
     }
 
     private boolean isFull(Resource resource, Slot span) {
-        return !pages.useCases().resources().occupancy(resource.id(), resource.rules().withBreak(span)).fits(span);
+        return !pages.useCases()
+                .resources()
+                .occupancy(resource.id(), resource.rules().withBreak(span))
+                .fits(span);
     }
 
     private List<Row> rows(Form form, Member reader, List<Visit> visits) {
@@ -186,11 +203,13 @@ record ClassListPage(Pages pages) {
                 .map(visit -> visit.booking().details().passId())
                 .filter(Objects::nonNull)
                 .toList();
-        Map<UUID, PassLedger.Balance> balances = pages.useCases().passes().balances(reader, passIds, form.page().now());
+        Map<UUID, PassLedger.Balance> balances =
+                pages.useCases().passes().balances(reader, passIds, form.page().now());
         return visits.stream()
                 .map(visit -> {
                     UUID passId = visit.booking().details().passId();
-                    return new Row(Booked.of(pages, form, visit, List.of()), passId == null ? null : balances.get(passId));
+                    return new Row(
+                            Booked.of(pages, form, visit, List.of()), passId == null ? null : balances.get(passId));
                 })
                 .toList();
     }
@@ -225,7 +244,8 @@ record ClassListPage(Pages pages) {
                 yield here + "&done=saved";
             }
             case "cancelClosed" ->
-                here + "&cancelled=" + pages.closedBookings().cancel(actor, resource.getOrNull(), span, form.typed("reason"));
+                here + "&cancelled="
+                        + pages.closedBookings().cancel(actor, resource.getOrNull(), span, form.typed("reason"));
             case "" -> {
                 int cancelled = useCases.bookings().cancelAll(actor, resource.getOrNull(), span, form.typed("reason"));
                 yield here + (cancelled == 0 && form.has("empty") ? "&done=closed" : "&cancelled=" + cancelled);
@@ -239,7 +259,8 @@ record ClassListPage(Pages pages) {
         if (desk.isAboutOnePerson()) {
             return desk.submit(resourceId, booking -> here);
         }
-        String who = Typed.line(form.typed("who"), MAX_QUERY).orElseThrow(() -> new Refusal(Map.of("who", "fault.who.missing")));
+        String who = Typed.line(form.typed("who"), MAX_QUERY)
+                .orElseThrow(() -> new Refusal(Map.of("who", "fault.who.missing")));
         return here + "&who=" + Pages.encode(who) + (form.has("weekly") ? "&weekly=1" : "");
     }
 

@@ -23,7 +23,8 @@ record ClosureFields(Form form) {
     List<Closure> addedAmong(List<Closure> saved) {
         return added().map(ClosureForm::toClosure).stream()
                 .flatMap(typed -> saved.stream()
-                        .filter(closure -> closure.from().equals(typed.from()) && closure.to().equals(typed.to())))
+                        .filter(closure -> closure.from().equals(typed.from())
+                                && closure.to().equals(typed.to())))
                 .toList();
     }
 

@@ -39,7 +39,8 @@ record DayCell(Page page, Agenda agenda, Agenda.Piece piece, List<WaitingMember>
     String title() {
         return onlyVisit()
                 .map(visit -> page.name(visit.member()))
-                .orElseGet(() -> page.text("schedule.places", piece.peak(), resource().capacity()));
+                .orElseGet(() ->
+                        page.text("schedule.places", piece.peak(), resource().capacity()));
     }
 
     String details() {
@@ -86,7 +87,10 @@ record DayCell(Page page, Agenda agenda, Agenda.Piece piece, List<WaitingMember>
                 .map(visit -> visit.booking().slot())
                 .distinct()
                 .filter(slot -> slot.start().isAfter(page.now()))
-                .anyMatch(slot -> resource().rules().objectionTo(slot, page.now(), BookingWindow.OVERRIDDEN).isPresent());
+                .anyMatch(slot -> resource()
+                        .rules()
+                        .objectionTo(slot, page.now(), BookingWindow.OVERRIDDEN)
+                        .isPresent());
     }
 
     boolean isOutsideHours() {
@@ -98,6 +102,8 @@ record DayCell(Page page, Agenda agenda, Agenda.Piece piece, List<WaitingMember>
         TimeRules own = resource().ownRules();
         return resource().isClass()
                 && !isOutsideHours()
-                && new ClosureLookup(own.closures(), own.zone()).covering(slot()).isPresent();
+                && new ClosureLookup(own.closures(), own.zone())
+                        .covering(slot())
+                        .isPresent();
     }
 }

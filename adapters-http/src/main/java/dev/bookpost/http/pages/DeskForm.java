@@ -100,7 +100,9 @@ record DeskForm(UseCases useCases, Member operator, Form form) {
     private Slot slot(Resource resource) {
         Duration length = form.minutes(resource.rules().shortestLength());
         List<Slot> slots = new LocalTimeField("start", form.page().studio().zone())
-                .read(form).stream().map(start -> resource.rules().slotAt(start, (int) length.toMinutes())).toList();
+                .read(form).stream()
+                        .map(start -> resource.rules().slotAt(start, (int) length.toMinutes()))
+                        .toList();
         if (slots.size() > 1) {
             throw new Refusal(Code.INVALID_REQUEST, Map.of("start", "fault.start.twice"), slots);
         }

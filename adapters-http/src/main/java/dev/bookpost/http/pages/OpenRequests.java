@@ -22,9 +22,13 @@ record OpenRequests(Page page, List<Booked> shown, boolean hasMore) {
         do {
             Rosters.Roster roster = pages.rosters().read(pages.member(page), pending, cursor);
             Stream<Visit> answerable = roster.visits().stream()
+                    .filter(visit ->
+                            !visit.resource().rules().isClosed(visit.booking().slot()))
                     .filter(visit -> visit.booking().details().offered()
                             || !pages.useCases().approvals().waitsForAddress(visit.member()));
-            found = pages.useCases().series().onePerRequest(Stream.concat(found.stream(), answerable).toList());
+            found = pages.useCases()
+                    .series()
+                    .onePerRequest(Stream.concat(found.stream(), answerable).toList());
             cursor = roster.next();
         } while (cursor != null && found.size() <= MAX_SHOWN);
         List<Booked> shown = found.stream()
@@ -35,7 +39,8 @@ record OpenRequests(Page page, List<Booked> shown, boolean hasMore) {
     }
 
     String title() {
-        long approvals = shown.stream().filter(request -> request.look() != Look.OFFERED).count();
+        long approvals =
+                shown.stream().filter(request -> request.look() != Look.OFFERED).count();
         return page.join(
                 approvals == 0 ? "" : page.text("schedule.requests", approvals),
                 approvals == shown.size() ? "" : page.text("waitlist.offers"));

@@ -35,7 +35,9 @@ record PassRow(Page page, Pass pass, String resources) {
 
     String terms() {
         Times times = page.times(page.studio().zone());
-        String from = pass.validFrom() == null || !pass.validFrom().isAfter(page.today()) ? "" : page.text("pass.from", times.format("day.year", pass.validFrom()));
+        String from = pass.validFrom() == null || !pass.validFrom().isAfter(page.today())
+                ? ""
+                : page.text("pass.from", times.format("day.year", pass.validFrom()));
         String until = pass.validUntil() == null
                 ? page.text("pass.unlimited")
                 : page.text("until", times.format("day.year", pass.validUntil()));

@@ -25,7 +25,13 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 record TimetablePages(Pages pages) {
     /** One box in a day's column. */
-    record Entry(Resource resource, Slot slot, String teacher, String status, String tone, @Nullable String link) {}
+    record Entry(
+            Resource resource,
+            Slot slot,
+            String teacher,
+            String status,
+            String tone,
+            @Nullable String link) {}
 
     record View(Page page, LocalDate first, List<Entry> entries) {
         List<LocalDate> days() {
@@ -34,7 +40,9 @@ record TimetablePages(Pages pages) {
 
         List<Entry> on(LocalDate day) {
             return entries.stream()
-                    .filter(entry -> LocalDate.ofInstant(entry.slot().start(), page.studio().zone()).equals(day))
+                    .filter(entry -> LocalDate.ofInstant(
+                                    entry.slot().start(), page.studio().zone())
+                            .equals(day))
                     .sorted(Comparator.comparing(entry -> entry.slot().start()))
                     .toList();
         }
@@ -79,13 +87,21 @@ record TimetablePages(Pages pages) {
         Timetable timetable = pages.useCases().timetable();
         SharedSchedule shared = timetable.sharedSchedule(week);
         List<Entry> offSchedule = timetable.offScheduleTimes(reader, week).stream()
-                .map(time -> new Entry(time.resource(), time.slot(), "", page.text("timetable.offSchedule", time.bookings()),
-                        "wait", classLink(page, time.resource(), time.slot())))
+                .map(time -> new Entry(
+                        time.resource(),
+                        time.slot(),
+                        "",
+                        page.text("timetable.offSchedule", time.bookings()),
+                        "wait",
+                        classLink(page, time.resource(), time.slot())))
                 .toList();
         Set<String> flagged = offSchedule.stream().map(Entry::link).collect(Collectors.toSet());
         Stream<Entry> appointments = pages.rosters().appointments(reader, first).stream()
                 .filter(time -> !flagged.contains(classLink(page, time.resource(), time.slot())))
-                .map(time -> forStaff(page, time, shared.teacherAt(time.resource(), time.slot().start())));
+                .map(time -> forStaff(
+                        page,
+                        time,
+                        shared.teacherAt(time.resource(), time.slot().start())));
         return Stream.of(offSchedule.stream(), lessons.stream().map(lesson -> forStaff(page, lesson)), appointments)
                 .flatMap(Function.identity())
                 .toList();
@@ -113,7 +129,8 @@ record TimetablePages(Pages pages) {
     }
 
     private static Entry entry(Page page, Lesson lesson, String status, @Nullable String link) {
-        String teacher = lesson.hasSubstitute() ? page.text("timetable.substitute", lesson.teacher()) : lesson.teacher();
+        String teacher =
+                lesson.hasSubstitute() ? page.text("timetable.substitute", lesson.teacher()) : lesson.teacher();
         String tone = lesson.free() == 0 ? "wait" : "";
         return new Entry(lesson.resource(), lesson.slot(), teacher, status, lesson.bookable() ? tone : "off", link);
     }

@@ -61,7 +61,9 @@ record JooqPassLedger(DSLContext db) implements PassLedger {
         Condition usedRecently = DSL.exists(DSL.selectOne()
                 .from(BOOKING)
                 .where(BOOKING.PASS_ID.eq(MEMBER_PASS.ID), BOOKING.STARTS_AT.gt(threshold.usedAfter())));
-        return MEMBER_PASS.REVOKED.isFalse()
+        return MEMBER_PASS
+                .REVOKED
+                .isFalse()
                 .andNot(endsBefore(MEMBER_PASS, threshold.today()))
                 .andNot(hasPlenty(MEMBER_PASS, threshold))
                 .and(remaining(MEMBER_PASS).gt(0).or(MEMBER_PASS.VISITS.gt(1).and(usedRecently)))
@@ -74,7 +76,9 @@ record JooqPassLedger(DSLContext db) implements PassLedger {
     }
 
     private static Condition hasPlenty(MemberPass pass, Threshold threshold) {
-        return remaining(pass).gt(threshold.visits()).andNot(endsBefore(pass, threshold.lastDay().plusDays(1)));
+        return remaining(pass)
+                .gt(threshold.visits())
+                .andNot(endsBefore(pass, threshold.lastDay().plusDays(1)));
     }
 
     private static Condition endsBefore(MemberPass pass, LocalDate day) {

@@ -38,12 +38,16 @@ public record Passes(Transactions transactions) {
             @Nullable String validUntil,
             @Nullable List<UUID> resourceIds) {}
     /** What staff can edit. The visits are the total, including those already used. */
-    public record Terms(int visits, @Nullable String validFrom, @Nullable String validUntil) {}
+    public record Terms(
+            int visits,
+            @Nullable String validFrom,
+            @Nullable String validUntil) {}
 
     /** A pass with its member. */
     public record Holding(Pass pass, Member member) {}
 
-    private record CheckedTerms(int visits, @Nullable LocalDate from, @Nullable LocalDate until) {
+    private record CheckedTerms(
+            int visits, @Nullable LocalDate from, @Nullable LocalDate until) {
         static CheckedTerms of(Terms terms, int used) {
             Faults faults = new Faults();
             LocalDate from = faults.read("validFrom", terms.validFrom(), null, "fault.date", Typed::day);
@@ -68,8 +72,17 @@ public record Passes(Transactions transactions) {
                     .allMatch(resource -> tx.resources().find(resource).isPresent())) {
                 throw new Refusal(Map.of("resourceIds", "fault.unreadable"));
             }
-            StudioRepositories.of(tx).passes()
-                    .add(new Pass(id, memberId, terms.visits(), terms.visits(), terms.from(), terms.until(), resourceIds, false));
+            StudioRepositories.of(tx)
+                    .passes()
+                    .add(new Pass(
+                            id,
+                            memberId,
+                            terms.visits(),
+                            terms.visits(),
+                            terms.from(),
+                            terms.until(),
+                            resourceIds,
+                            false));
             return find(tx, memberId, id);
         });
     }
@@ -88,10 +101,18 @@ public record Passes(Transactions transactions) {
                 throw Refusal.because(Refusal.Code.WRONG_STATE, "fault.pass.revoked");
             }
             int used = pass.visits() - pass.remaining();
-            Terms present = new Terms(pass.visits(), Objects.toString(pass.validFrom(), null), Objects.toString(pass.validUntil(), null));
+            Terms present = new Terms(
+                    pass.visits(), Objects.toString(pass.validFrom(), null), Objects.toString(pass.validUntil(), null));
             CheckedTerms terms = CheckedTerms.of(change.apply(present), used);
             Pass edited = new Pass(
-                    id, memberId, terms.visits(), terms.visits() - used, terms.from(), terms.until(), pass.resourceIds(), false);
+                    id,
+                    memberId,
+                    terms.visits(),
+                    terms.visits() - used,
+                    terms.from(),
+                    terms.until(),
+                    pass.resourceIds(),
+                    false);
             StudioRepositories.of(tx).passLedger().update(edited);
             return edited;
         });
@@ -115,14 +136,16 @@ public record Passes(Transactions transactions) {
     /** Lists the passes with few visits or days left whose members have not renewed them. */
     public List<Holding> runningOut(Member reader, Instant now, int offset, int limit) {
         Access.toRead(reader);
-        return transactions.call(tx -> StudioRepositories.of(tx).passLedger().runningOut(threshold(tx, now), offset, limit).stream()
-                .map(pass -> new Holding(pass, tx.members().get(pass.memberId())))
-                .toList());
+        return transactions.call(tx ->
+                StudioRepositories.of(tx).passLedger().runningOut(threshold(tx, now), offset, limit).stream()
+                        .map(pass -> new Holding(pass, tx.members().get(pass.memberId())))
+                        .toList());
     }
 
     private static PassLedger.Threshold threshold(Transaction tx, Instant now) {
         LocalDate today = LocalDate.ofInstant(now, tx.resources().studio().zone());
-        return new PassLedger.Threshold(today, FEW_VISITS, today.plusDays(FEW_DAYS), now.minus(Duration.ofDays(FEW_DAYS)));
+        return new PassLedger.Threshold(
+                today, FEW_VISITS, today.plusDays(FEW_DAYS), now.minus(Duration.ofDays(FEW_DAYS)));
     }
 
     public List<Pass> of(Member reader, UUID memberId) {

@@ -23,7 +23,8 @@ class DemoWeekTest {
                 .isNotEmpty()
                 .containsOnly("12");
         assertThat(database.count("email")).isZero();
-        assertThat(database.count("member where (locale = 'ko') <> (name ~ '^[가-힣]+$')")).isZero();
+        assertThat(database.count("member where (locale = 'ko') <> (name ~ '^[가-힣]+$')"))
+                .isZero();
         assertThat(database.count("booking where pass_id is not null")).isPositive();
         assertThat(database.count(
                         "booking join resource r on r.id = resource_id where requires_pass <> (pass_id is not null)"))

@@ -41,7 +41,10 @@ class DeskPagesTest extends StudioFixture {
         issue(member, "'visits': 3");
 
         assertThat(add("who=" + tag))
-                .contains("0 of 2 booked", "Joanna " + tag, "value=\"" + member.member().id())
+                .contains(
+                        "0 of 2 booked",
+                        "Joanna " + tag,
+                        "value=\"" + member.member().id())
                 .doesNotContain("class=\"err\"", "panel bad");
         assertThat(add("member=" + member.member().id())).contains("1 of 2 booked");
     }
@@ -50,8 +53,7 @@ class DeskPagesTest extends StudioFixture {
     void a_walk_in_gets_one_visit_and_one_seat_however_often_the_form_is_sent() {
         add("key=" + tag, "walkIn=1", "name=Visitor " + tag);
 
-        assertThat(add("key=" + tag, "walkIn=1", "name=Visitor " + tag))
-                .contains("1 of 2 booked", "0 of 1 visit left");
+        assertThat(add("key=" + tag, "walkIn=1", "name=Visitor " + tag)).contains("1 of 2 booked", "0 of 1 visit left");
         assertThat(passesOf("Visitor " + tag)).hasSize(1);
     }
 
@@ -121,14 +123,16 @@ class DeskPagesTest extends StudioFixture {
         Person reader = STUDIO.person("Bilingual", Role.VIEWER);
 
         assertThat(reader.page("/studio/resources/new")).containsSubsequence("\"names.en\"", "\"names.ko\"");
-        assertThat(reader.page("/studio/resources/new?language=ko")).containsSubsequence("\"names.ko\"", "\"names.en\"");
+        assertThat(reader.page("/studio/resources/new?language=ko"))
+                .containsSubsequence("\"names.ko\"", "\"names.en\"");
     }
 
     @Test
     void closing_a_booked_day_lists_its_bookings_and_the_offer_to_cancel_them_stays_reachable() {
         issue(member, "'visits': 3");
         book(member, yoga, CLASS);
-        String closed = "/studio/bookings?resource=%s&from=%s&to=%s".formatted(yoga, TestStudio.at(24), TestStudio.at(48));
+        String closed =
+                "/studio/bookings?resource=%s&from=%s&to=%s".formatted(yoga, TestStudio.at(24), TestStudio.at(48));
 
         assertThat(save("hours.tue=09:00-11:00", "from=2027-03-02", "reason=Flood"))
                 .containsSubsequence("This time is closed", "value=\"Flood\"", "Cancel 1 booking", "Joanna " + tag);
@@ -147,7 +151,8 @@ class DeskPagesTest extends StudioFixture {
         book(member, yoga, CLASS + WEEK);
         String settings = "/studio/resources/" + yoga;
 
-        assertThat(save("hours.tue=09:30-10:30")).contains("Tuesday 09:00 · 2 bookings", "selected>Move to Tuesday 09:30");
+        assertThat(save("hours.tue=09:30-10:30"))
+                .contains("Tuesday 09:00 · 2 bookings", "selected>Move to Tuesday 09:30");
         assertThat(desk.page(list)).contains("href=\"" + settings + "\">Move them together");
         assertThat(desk.page(settings)).contains("Move bookings and email members");
         member.client().sendForm(settings + "/moves", "").expect(403);
@@ -182,7 +187,8 @@ class DeskPagesTest extends StudioFixture {
 
     /** Inserts one more booking than fits a page. Those of a series are pending. */
     private void insertBookings(UUID resource, int hour, UUID series) {
-        STUDIO.db.execute("""
+        STUDIO.db.execute(
+                """
                 insert into booking (id, resource_id, unit, member_id, note, starts_at, ends_at, free_again_at, request,
                                      revision, status_fixed_at, created_at, series_id, status, hold_until)
                 select gen_random_uuid(), ?, n, ?, '', start, start + '1 hour', start + '1 hour', 0, 0, now(), now(), series,
@@ -194,8 +200,13 @@ class DeskPagesTest extends StudioFixture {
 
     private String save(String... changes) {
         String path = "/studio/resources/" + yoga;
-        Stream<String> unchanged = Stream.of("seen=" + Browser.valueOf("seen", desk.page(path)),
-                "names.en=Yoga", "capacity=2", "lengths=60", "everyMinutes=60", "requiresPass=true");
+        Stream<String> unchanged = Stream.of(
+                "seen=" + Browser.valueOf("seen", desk.page(path)),
+                "names.en=Yoga",
+                "capacity=2",
+                "lengths=60",
+                "everyMinutes=60",
+                "requiresPass=true");
         return desk.submit(path, Stream.concat(unchanged, Stream.of(changes)).toArray(String[]::new));
     }
 

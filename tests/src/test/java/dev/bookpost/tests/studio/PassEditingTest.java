@@ -27,7 +27,8 @@ class PassEditingTest extends StudioFixture {
                 .containsExactly("4", "2027-02-01");
         book(member, room, 54);
         assertThat(patch(pass, "'visits': 8").text("remaining")).isEqualTo("6");
-        assertThat(patch(pass, "'validUntil': null").expect(200).text("validUntil")).isNull();
+        assertThat(patch(pass, "'validUntil': null").expect(200).text("validUntil"))
+                .isNull();
     }
 
     @Test
@@ -37,12 +38,16 @@ class PassEditingTest extends StudioFixture {
         book(member, room, 31);
 
         assertThat(patch(pass, "'visits': 1").expect(400).response().body()).contains("2 visits are already used");
-        for (String field : List.of("'visits': null", "'visits': 10001", "'validUntil': '2027-01-31'", "'remaining': 9")) {
+        for (String field :
+                List.of("'visits': null", "'visits': 10001", "'validUntil': '2027-01-31'", "'remaining': 9")) {
             patch(pass, field).expect(400);
         }
         patch(UUID.randomUUID().toString(), "'visits': 9").expect(404);
-        OWNER.send("PATCH", path(STUDIO.operator) + "/passes/" + pass, "{'visits': 9}").expect(404);
-        member.client().send("PATCH", path(member) + "/passes/" + pass, "{'visits': 9}").expect(403);
+        OWNER.send("PATCH", path(STUDIO.operator) + "/passes/" + pass, "{'visits': 9}")
+                .expect(404);
+        member.client()
+                .send("PATCH", path(member) + "/passes/" + pass, "{'visits': 9}")
+                .expect(403);
         OWNER.send("DELETE", path(member) + "/passes/" + pass, "").expect(204);
         patch(pass, "'visits': 9").expect(409);
 
@@ -57,7 +62,9 @@ class PassEditingTest extends StudioFixture {
                 .containsOnlyOnce("Enter a number of visits")
                 .containsPattern("id=\"visits-" + pass + "\"[^>]*value=\"0\"[^>]*aria-invalid")
                 .containsPattern("id=\"visits\"[^>]*value=\"10\"");
-        assertThat(edit(pass, "7")).contains("7 of 7 visits left", "1 June 2027").doesNotContain("No longer valid");
+        assertThat(edit(pass, "7"))
+                .contains("7 of 7 visits left", "1 June 2027")
+                .doesNotContain("No longer valid");
     }
 
     @ParameterizedTest
@@ -90,7 +97,11 @@ class PassEditingTest extends StudioFixture {
     }
 
     private boolean isListed() {
-        return OWNER.get("/studio/passes").expect(200).response().body().contains(member.member().name());
+        return OWNER.get("/studio/passes")
+                .expect(200)
+                .response()
+                .body()
+                .contains(member.member().name());
     }
 
     private Client.Answer patch(String pass, String fields) {
@@ -98,7 +109,12 @@ class PassEditingTest extends StudioFixture {
     }
 
     private String edit(String pass, String visits) {
-        return STUDIO.operator.submit("/studio/members/" + member.member().id(),
-                "action=edit", "pass=" + pass, "visits=" + visits, "validFrom=", "validUntil=2027-06-01");
+        return STUDIO.operator.submit(
+                "/studio/members/" + member.member().id(),
+                "action=edit",
+                "pass=" + pass,
+                "visits=" + visits,
+                "validFrom=",
+                "validUntil=2027-06-01");
     }
 }

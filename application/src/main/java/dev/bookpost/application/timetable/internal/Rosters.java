@@ -41,12 +41,19 @@ public record Rosters(Transactions transactions, Clock clock) {
     public Roster read(Member reader, Filter filter, @Nullable String cursor) {
         Access.toRead(reader);
         Instant now = clock.instant();
-        Filter ahead = new Filter(filter.status(), filter.resourceId(), filter.memberId(),
-                now.isAfter(filter.from()) ? now : filter.from(), filter.to());
+        Filter ahead = new Filter(
+                filter.status(),
+                filter.resourceId(),
+                filter.memberId(),
+                now.isAfter(filter.from()) ? now : filter.from(),
+                filter.to());
         return transactions.call(tx -> {
             Page<Booking> page = tx.bookings().list(filter, new Page.Request(cursor, PAGE_SIZE));
             return new Roster(
-                    toVisits(tx, page.items()), page.next(), tx.bookings().countLive(filter), tx.bookings().countLive(ahead));
+                    toVisits(tx, page.items()),
+                    page.next(),
+                    tx.bookings().countLive(filter),
+                    tx.bookings().countLive(ahead));
         });
     }
 
@@ -58,7 +65,8 @@ public record Rosters(Transactions transactions, Clock clock) {
                         booking,
                         resources.computeIfAbsent(booking.resourceId(), tx.resources()::get),
                         members.computeIfAbsent(booking.memberId(), tx.members()::get)))
-                .sorted(Comparator.comparing((Visit visit) -> visit.booking().slot().start())
+                .sorted(Comparator.comparing(
+                                (Visit visit) -> visit.booking().slot().start())
                         .thenComparing(visit -> visit.member().name(), Collator.getInstance(Locale.ROOT)))
                 .toList();
     }
@@ -68,13 +76,18 @@ public record Rosters(Transactions transactions, Clock clock) {
      *
      * @param visit the booking, if the resource takes one person at a time
      */
-    public record Appointment(Resource resource, Slot slot, int booked, @Nullable Visit visit) {}
+    public record Appointment(
+            Resource resource,
+            Slot slot,
+            int booked,
+            @Nullable Visit visit) {}
 
     /** Returns the private lessons and other bookings outside classes in the seven days from the given one. */
     public List<Appointment> appointments(Member reader, LocalDate first) {
         Access.toRead(reader);
         return transactions.call(tx -> {
-            Slot week = Slot.ofDays(first, first.plusWeeks(1), tx.resources().studio().zone());
+            Slot week = Slot.ofDays(
+                    first, first.plusWeeks(1), tx.resources().studio().zone());
             return tx.resources().all().stream()
                     .filter(resource -> !resource.isClass())
                     .flatMap(resource -> appointments(tx, resource, week))
