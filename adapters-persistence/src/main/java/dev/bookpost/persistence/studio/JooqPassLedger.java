@@ -57,7 +57,7 @@ record JooqPassLedger(DSLContext db) implements PassLedger {
     }
 
     private static Condition isRunningOut(Threshold threshold) {
-        MemberPass other = MEMBER_PASS.as("other");
+        MemberPass renewal = MEMBER_PASS.as("renewal");
         Condition usedRecently = DSL.exists(DSL.selectOne()
                 .from(BOOKING)
                 .where(BOOKING.PASS_ID.eq(MEMBER_PASS.ID), BOOKING.STARTS_AT.gt(threshold.usedAfter())));
@@ -68,11 +68,11 @@ record JooqPassLedger(DSLContext db) implements PassLedger {
                 .andNot(hasPlenty(MEMBER_PASS, threshold))
                 .and(remaining(MEMBER_PASS).gt(0).or(MEMBER_PASS.VISITS.gt(1).and(usedRecently)))
                 .andNotExists(DSL.selectOne()
-                        .from(other)
-                        .where(other.MEMBER_ID.eq(MEMBER_PASS.MEMBER_ID))
-                        .andNot(other.REVOKED)
-                        .and(coversAsMuch(other, MEMBER_PASS))
-                        .and(hasPlenty(other, threshold)));
+                        .from(renewal)
+                        .where(renewal.MEMBER_ID.eq(MEMBER_PASS.MEMBER_ID))
+                        .andNot(renewal.REVOKED)
+                        .and(coversAsMuch(renewal, MEMBER_PASS))
+                        .and(hasPlenty(renewal, threshold)));
     }
 
     private static Condition hasPlenty(MemberPass pass, Threshold threshold) {
@@ -90,9 +90,11 @@ record JooqPassLedger(DSLContext db) implements PassLedger {
     }
 
     /** An empty list covers all resources. */
-    private static Condition coversAsMuch(MemberPass pass, MemberPass other) {
-        return DSL.cardinality(pass.RESOURCE_IDS)
+    private static Condition coversAsMuch(MemberPass renewal, MemberPass current) {
+        return DSL.cardinality(renewal.RESOURCE_IDS)
                 .eq(0)
-                .or(DSL.cardinality(other.RESOURCE_IDS).gt(0).and(pass.RESOURCE_IDS.contains(other.RESOURCE_IDS)));
+                .or(DSL.cardinality(current.RESOURCE_IDS)
+                        .gt(0)
+                        .and(renewal.RESOURCE_IDS.contains(current.RESOURCE_IDS)));
     }
 }
