@@ -1,5 +1,6 @@
 package dev.bookpost.tests;
 
+import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.tests.booking.TestStudio;
@@ -63,6 +64,15 @@ class FormPictures {
             String group =
                     "/studio/bookings?resource=%s&from=%s&to=%s".formatted(room, TestStudio.at(10), TestStudio.at(11));
             save("class", language, page.open(studio.visitor, group));
+            UUID yoga = studio.resource(
+                    "'capacity': 8, 'lengths': [60], 'everyMinutes': 60, 'hours': {'mon': '11-13'}, 'teacher': 'Yu-na'");
+            studio.useCases
+                    .bookings()
+                    .cancelAll(studio.operator.member(), yoga, new Slot(TestStudio.at(12), TestStudio.at(13)), "Ill");
+            UUID lesson = studio.resource("'approval': 'manual', 'hours': {'mon': '11-13'}");
+            studio.member("Park Ji-woo")
+                    .submit("/resources/%s/weekly?start=%s".formatted(lesson, TestStudio.at(11)), "weeks=12");
+            save("day-cancelled", language, page.open(studio.visitor, "/studio/day"));
             save("closures", language, page.open(studio.visitor, "/studio/resources"));
         }
     }
