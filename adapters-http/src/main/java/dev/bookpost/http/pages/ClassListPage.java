@@ -184,7 +184,7 @@ record ClassListPage(Pages pages) {
                 resource,
                 span,
                 roster,
-                pages.closedBookings().list(reader, id, span).total(),
+                pages.closedBookings().count(reader, id, span),
                 oneDay && resource != null && isFull(resource, span),
                 rows(form, reader, roster.visits()),
                 oneDay ? useCases.waitlists().list(reader, filter) : List.of(),

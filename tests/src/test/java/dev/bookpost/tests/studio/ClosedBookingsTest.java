@@ -30,10 +30,8 @@ class ClosedBookingsTest extends StudioFixture {
     }
 
     @Test
-    void they_are_listed_and_cancelled_with_the_reason_of_the_closure() {
-        assertThat(closed.list(owner, room, null).first())
-                .extracting(visit -> visit.booking().slot().start())
-                .containsExactly(TestStudio.at(40), TestStudio.at(88));
+    void they_are_counted_and_cancelled_with_the_reason_of_the_closure() {
+        assertThat(closed.count(owner, room, null)).isEqualTo(2);
         assertThat(closed.cancel(owner, room, null, " ")).isEqualTo(2);
         assertThat(closed.cancel(owner, room, null, " ")).isZero();
         assertThat(bookings(member, "status")).containsExactly("CANCELLED", "CONFIRMED", "CANCELLED");
@@ -47,11 +45,11 @@ class ClosedBookingsTest extends StudioFixture {
     @Test
     void a_period_narrows_them_and_members_have_no_access() {
         Slot thursday = new Slot(TestStudio.at(72), TestStudio.at(96));
-        assertThat(closed.list(owner, null, thursday).first())
-                .anyMatch(visit -> visit.resource().id().equals(room));
+        assertThat(closed.count(owner, room, thursday)).isEqualTo(1);
+        assertThat(closed.count(owner, null, thursday)).isPositive();
         assertThat(closed.cancel(owner, room, thursday, "Snow")).isEqualTo(1);
         assertThat(email(member, "booking-cancelled")).contains("Snow");
-        assertThatThrownBy(() -> closed.list(member.member(), room, null)).hasMessage("forbidden");
+        assertThatThrownBy(() -> closed.count(member.member(), room, null)).hasMessage("forbidden");
         assertThatThrownBy(() -> closed.cancel(member.member(), room, null, null))
                 .hasMessage("forbidden");
     }

@@ -39,7 +39,7 @@ class TimetableTest extends StudioFixture {
     @Test
     void a_substitute_is_blocked_for_one_date_and_frees_the_regular_teacher() {
         UUID other = STUDIO.resource("'teacher': 'Substitute'");
-        String booking = book(member, group, 40);
+        book(member, group, 40);
         substitute("Substitute").expect(204);
         substitute("Substitute").expect(204);
         assertThat(emails(member)).containsExactly("booking-confirmed", "teacher-changed");
@@ -51,7 +51,8 @@ class TimetableTest extends StudioFixture {
         String url = OWNER.post("/api/feeds", "{'scope': 'TEACHER', 'teacher': 'Substitute'}")
                 .text("url");
         assertThat(member.page(url.replace("https://studio.example", "")))
-                .contains("UID:" + booking)
+                .containsOnlyOnce("BEGIN:VEVENT")
+                .contains("DTSTART:20270302T160000Z", "1/2")
                 .doesNotContain(own);
     }
 

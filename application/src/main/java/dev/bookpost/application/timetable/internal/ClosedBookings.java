@@ -3,7 +3,6 @@ package dev.bookpost.application.timetable.internal;
 import dev.bookpost.application.booking.BookingLifecycle;
 import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.Bookings;
-import dev.bookpost.application.booking.Bookings.Visit;
 import dev.bookpost.application.booking.internal.ClosedTimes;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Transaction;
@@ -16,12 +15,8 @@ import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
 import java.time.Clock;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -31,29 +26,11 @@ import org.jspecify.annotations.Nullable;
 /** The live bookings in times that the studio or a resource has closed. A null resource or period means any. */
 @NullMarked
 public record ClosedBookings(Transactions transactions, BookingLifecycle lifecycle, Clock clock) {
-    private static final int MAX_LISTED = 200;
     private static final int CANCELLED_PER_TRANSACTION = 100;
 
-    /** The earliest bookings, and how many there are in all. */
-    public record Listing(List<Visit> first, int total) {}
-
-    private record Found(UUID id, Instant start) {}
-
-    public Listing list(Member reader, @Nullable UUID resourceId, @Nullable Slot period) {
+    public int count(Member reader, @Nullable UUID resourceId, @Nullable Slot period) {
         Access.toRead(reader);
-        return transactions.call(tx -> {
-            List<Found> found = find(tx, resourceId, period);
-            Map<UUID, Resource> resources = new HashMap<>();
-            List<Visit> first = found.stream()
-                    .limit(MAX_LISTED)
-                    .flatMap(closed -> tx.bookings().find(closed.id()).stream())
-                    .map(booking -> new Visit(
-                            booking,
-                            resources.computeIfAbsent(booking.resourceId(), tx.resources()::get),
-                            tx.members().get(booking.memberId())))
-                    .toList();
-            return new Listing(first, found.size());
-        });
+        return transactions.call(tx -> find(tx, resourceId, period)).size();
     }
 
     /**
@@ -65,19 +42,18 @@ public record ClosedBookings(Transactions transactions, BookingLifecycle lifecyc
     public int cancel(Member actor, @Nullable UUID resourceId, @Nullable Slot period, @Nullable String reason) {
         Access.toRunDesk(actor);
         String cleanReason = Bookings.cleanReason(reason);
-        List<Found> found = transactions.call(tx -> find(tx, resourceId, period));
+        List<UUID> found = transactions.call(tx -> find(tx, resourceId, period));
         int cancelled = 0;
         for (int from = 0; from < found.size(); from += CANCELLED_PER_TRANSACTION) {
-            List<Found> batch = found.subList(from, Math.min(found.size(), from + CANCELLED_PER_TRANSACTION));
+            List<UUID> batch = found.subList(from, Math.min(found.size(), from + CANCELLED_PER_TRANSACTION));
             cancelled += transactions.call(tx -> cancel(tx, batch, cleanReason));
         }
         return cancelled;
     }
 
-    private int cancel(Transaction tx, List<Found> batch, @Nullable String reason) {
-        List<Booking> bookings = batch.stream()
-                .flatMap(found -> tx.bookings().find(found.id()).stream())
-                .toList();
+    private int cancel(Transaction tx, List<UUID> batch, @Nullable String reason) {
+        List<Booking> bookings =
+                batch.stream().flatMap(id -> tx.bookings().find(id).stream()).toList();
         BookingLocks locks = lifecycle.lockFor(tx, bookings);
         int cancelled = 0;
         for (Booking seen : bookings) {
@@ -103,8 +79,8 @@ public record ClosedBookings(Transactions transactions, BookingLifecycle lifecyc
                 .findFirst();
     }
 
-    private List<Found> find(Transaction tx, @Nullable UUID resourceId, @Nullable Slot period) {
-        List<Found> found = new ArrayList<>();
+    private List<UUID> find(Transaction tx, @Nullable UUID resourceId, @Nullable Slot period) {
+        List<UUID> found = new ArrayList<>();
         for (Resource resource : resourceId == null
                 ? tx.resources().all()
                 : List.of(tx.resources().get(resourceId))) {
@@ -114,11 +90,10 @@ public record ClosedBookings(Transactions transactions, BookingLifecycle lifecyc
                     .map(span -> period == null ? span : period.intersection(span))
                     .ifPresent(span -> ClosedTimes.forEach(tx, resource, span, booking -> {
                         if (isCancellable(booking)) {
-                            found.add(new Found(booking.id(), booking.slot().start()));
+                            found.add(booking.id());
                         }
                     }));
         }
-        found.sort(Comparator.comparing(Found::start));
         return found;
     }
 
