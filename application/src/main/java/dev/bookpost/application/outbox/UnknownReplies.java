@@ -146,7 +146,8 @@ final class UnknownReplies {
             return next;
         }
         double extra = new SplittableRandom(mail.id().getLeastSignificantBits() + sends).nextDouble();
-        return next.waitingFor(next.delay().plusMillis((long) (extra * next.delay().toMillis())));
+        return next.waitingFor(
+                next.delay().plusMillis((long) (extra * next.delay().toMillis())));
     }
 
     private static boolean isOpenToDoubt(Rejected rejected) {
@@ -184,11 +185,7 @@ final class UnknownReplies {
 
     private Verdict onRefused(Mail mail, Rejected rejected) {
         Evidence evidence = note(mail, rejected.reply());
-        if (latestAcceptedSend == sends - 1
-                && !earlierRefusals(mail, rejected.reply()).isEmpty()
-                && ++evidence.contradictions >= CONTRADICTIONS) {
-            evidence.acceptedOnRetryAt = OptionalLong.empty();
-        }
+        noteContradiction(mail, rejected.reply(), evidence);
         long emails =
                 evidence.latestRefusals.stream().map(Send::email).distinct().count();
         // Measured up to the last acceptance, so that it still holds when the same reply means that a quota is used up.
@@ -210,6 +207,14 @@ final class UnknownReplies {
             }
         }
         return withoutBlame(evidence, emails, acceptedOnRetry);
+    }
+
+    private void noteContradiction(Mail mail, Reply reply, Evidence evidence) {
+        if (latestAcceptedSend == sends - 1
+                && !earlierRefusals(mail, reply).isEmpty()
+                && ++evidence.contradictions >= CONTRADICTIONS) {
+            evidence.acceptedOnRetryAt = OptionalLong.empty();
+        }
     }
 
     private static boolean mayBlame(Mail mail, Evidence evidence, long emails) {

@@ -114,8 +114,12 @@ class UnknownRepliesSimulationTest {
         arrival = number -> number * SECOND / 10;
         IntPredicate isAlwaysRefused = number -> number >= 200 && number < 230;
 
-        drain(RULES, 4_000, number -> isAlwaysRefused.test(number) || (number == 10 && transmissions.get(10) == 1)
-                || (number == 190 && transmissions.get(190) == 1));
+        drain(
+                RULES,
+                4_000,
+                number -> isAlwaysRefused.test(number)
+                        || (number == 10 && transmissions.get(10) == 1)
+                        || (number == 190 && transmissions.get(190) == 1));
 
         assertThat(IntStream.range(0, 4_000).filter(isAlwaysRefused)).allSatisfy(number -> {
             assertThat(finished.get(number).progress().reason()).isEqualTo(Reason.ATTEMPTS);
@@ -137,7 +141,8 @@ class UnknownRepliesSimulationTest {
     })
     void a_rate_limit_kills_nothing_in_steady_traffic(
             int emailsPerWindow, int windowSeconds, int emailsPerSecond, int irregularMillis) {
-        arrival = number -> number * SECOND / emailsPerSecond + new Random(number).nextInt(irregularMillis + 1) * 1_000_000L;
+        arrival = number ->
+                number * SECOND / emailsPerSecond + new Random(number).nextInt(irregularMillis + 1) * 1_000_000L;
 
         drain(RULES, 1_000, number -> isOverLimit(emailsPerWindow, windowSeconds));
 
@@ -189,7 +194,8 @@ class UnknownRepliesSimulationTest {
     private void drain(MailRules rules, int emails, IntPredicate refuses) {
         MailProgress fresh = new MailProgress(MailState.PENDING, null, null, Duration.ZERO, 0, null, false);
         IntStream.range(0, emails)
-                .forEach(number -> outbox.add(new Waiting(arrival.applyAsLong(number), number, read(number, fresh, List.of()))));
+                .forEach(number ->
+                        outbox.add(new Waiting(arrival.applyAsLong(number), number, read(number, fresh, List.of()))));
         MailGateway server = mail -> reply(Integer.parseInt(mail.contents()), refuses);
         SendEmailUseCase send =
                 new SendEmailUseCase(server, rules, DispatcherSettings.DEFAULT, new DispatchObserver() {}, () -> now);
