@@ -73,7 +73,7 @@ public record OutboxApi(UseCases useCases) {
         Set<MailState> states = request.query("state", state -> Set.of(MailState.valueOf(state)));
         MailDesk.Filter filter = new MailDesk.Filter(
                 ctx.queryParam("kind"),
-                request.query("recipient", typed -> List.of(EmailAddress.parse(typed).orElseThrow().value())),
+                request.query("recipient", typed -> List.of(EmailAddress.parseAnyHost(typed).orElseThrow().value())),
                 reference(request), request.query("since", Typed::instant));
         ctx.json(useCases.mails().list(member(ctx), states, filter, request.page()).map(StaffMailJson::of));
     }

@@ -33,7 +33,7 @@ public final class WebhookAlertChannel implements AlertChannel {
 
     @Override
     public void post(String message) throws IOException {
-        String body = JSON.writeValueAsString(Map.of("text", "Bookpost: " + message + "\n" + consoleUrl));
+        String body = JSON.writeValueAsString(Map.of("text", ("Bookpost: " + message + "\n" + consoleUrl).strip()));
         int status = send(HttpRequest.newBuilder(url)
                 .timeout(TIMEOUT)
                 .header("Content-Type", "application/json")

@@ -82,6 +82,7 @@ final class AddressErasure {
                 .where(EMAIL_OUTBOX.RECIPIENT.eq(address))
                 .returningResult(EMAIL_OUTBOX.ID)
                 .fetchArray(EMAIL_OUTBOX.ID);
+        SharedContents.deleteUnused(db);
         deleteKeys(deleted);
         removeMentions(EMAIL_OUTBOX);
         removeMentions(EMAIL_HISTORY);

@@ -9,6 +9,7 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,13 +21,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Encrypts secrets with AES-256-GCM. A stored secret is {@code enc:v1:} followed by the nonce and the ciphertext in
- * Base64. The rest of the payload stays readable, so previews need no key.
+ * Base64. The rest of the payload stays readable, so previews need no key. An application's message is encrypted as a whole
+ * instead, in pieces that are separated by spaces, so that a large one needs little extra memory.
  */
 @NullMarked
 public final class AesPayloadCipher implements PayloadCipher {
 
     private static final String PREFIX = "enc:v1:";
     private static final Pattern SECRET = Pattern.compile("([tT]oken\": *\")([^\"\\\\]+)(?=\")");
+    private static final String MESSAGE_START = "{\"message\":";
+    private static final Pattern ENCRYPTED_MESSAGE = Pattern.compile("\\{\"message\": ?\"(?=" + PREFIX + ")");
+    private static final int PIECE_LENGTH = 64 * 1024;
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BITS = 128;
 
@@ -52,13 +57,41 @@ public final class AesPayloadCipher implements PayloadCipher {
         return key == null ? json : replaceSecrets(json, this::encryptSecret);
     }
 
+    /** Takes a payload whose only member is the message, and returns it with the message encrypted. */
+    public String encryptMessage(String payload) {
+        String ascii = LargePayloads.toAsciiJson(payload.getBytes(UTF_8)); // so that no piece ends inside a character
+        int end = ascii.length() - 1;
+        StringJoiner pieces = new StringJoiner(" ", MESSAGE_START + '"', "\"}");
+        for (int start = MESSAGE_START.length(); start < end; start += PIECE_LENGTH) {
+            pieces.add(encryptSecret(ascii.substring(start, Math.min(start + PIECE_LENGTH, end))));
+        }
+        return pieces.toString();
+    }
+
+    private String decryptMessage(String json, int firstPiece) {
+        int end = json.indexOf('"', firstPiece);
+        StringJoiner plain = new StringJoiner("", MESSAGE_START, json.substring(end + 1));
+        int start = firstPiece;
+        while (start < end) {
+            int space = json.indexOf(' ', start, end);
+            int pieceEnd = space < 0 ? end : space;
+            plain.add(decryptSecret(json.substring(start, pieceEnd)));
+            start = pieceEnd + 1;
+        }
+        return plain.toString();
+    }
+
     @Override
     public Optional<String> decrypt(String json) {
         if (!json.contains(PREFIX)) {
             return Optional.of(json);
         }
         try {
-            return Optional.of(replaceSecrets(json, this::decryptSecret));
+            Matcher message = ENCRYPTED_MESSAGE.matcher(json);
+            return Optional.of(
+                    message.lookingAt()
+                            ? decryptMessage(json, message.end())
+                            : replaceSecrets(json, this::decryptSecret));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }

@@ -40,7 +40,7 @@ final class ClaimQueries {
 
     /** Null for a large email. */
     static final Field<JSONB> SMALL_PAYLOAD =
-            DSL.when(BYTES.le(ClaimLimits.SMALL_BYTES), EMAIL_OUTBOX.PAYLOAD).as("small_payload");
+            DSL.when(BYTES.le(ClaimLimits.SMALL_BYTES), SharedContents.PAYLOAD).as("small_payload");
 
     static final Field<Integer> MAX_BYTES = DSL.param("max_bytes", Integer.class);
     static final Field<UUID[]> SKIPPED_IDS = DSL.param("skipped_ids", UUID[].class);
@@ -85,8 +85,12 @@ final class ClaimQueries {
     private static Field<Integer> bytes(Field<Integer> ifUnknown) {
         Condition mayBeLarge = DSL.function("pg_column_compression", String.class, EMAIL_OUTBOX.PAYLOAD)
                 .isNotNull()
-                .or(DSL.function("pg_column_size", Integer.class, EMAIL_OUTBOX.PAYLOAD).gt(DSL.inline(4096)));
-        return DSL.coalesce(EMAIL_OUTBOX.PAYLOAD_BYTES, DSL.when(mayBeLarge, ifUnknown).else_(DSL.inline(0)));
+                .or(DSL.function("pg_column_size", Integer.class, EMAIL_OUTBOX.PAYLOAD)
+                        .gt(DSL.inline(4096)));
+        return DSL.coalesce(
+                        EMAIL_OUTBOX.PAYLOAD_BYTES,
+                        DSL.when(mayBeLarge, ifUnknown).else_(DSL.inline(0)))
+                .plus(SharedContents.BYTES);
     }
 
     private static Condition isReady() {
@@ -104,7 +108,11 @@ final class ClaimQueries {
         return new SqlTemplate(SQL.select(MailRows.COLUMNS)
                 .select(EMAIL_OUTBOX.NEXT_ATTEMPT_AT, EMAIL_OUTBOX.SEQ, READ_AT, SUPPRESSED, BYTES, SMALL_PAYLOAD)
                 .from(EMAIL_OUTBOX)
-                .where(condition, HAS_KNOWN_VERSION, BYTES_AT_MOST.le(MAX_BYTES), EMAIL_OUTBOX.ID.ne(DSL.all(SKIPPED_IDS)))
+                .where(
+                        condition,
+                        HAS_KNOWN_VERSION,
+                        BYTES_AT_MOST.le(MAX_BYTES),
+                        EMAIL_OUTBOX.ID.ne(DSL.all(SKIPPED_IDS)))
                 .andNotExists(DSL.selectOne().from(OUTBOX_CONTROL).where(OUTBOX_CONTROL.PAUSED_SINCE.isNotNull()))
                 .orderBy(orderBy, thenBy)
                 .limit(LIMIT)

@@ -44,8 +44,8 @@ final class DatabaseEncoding {
             }
             connection.rollback(savepoint);
             throw new IllegalArgumentException(
-                    "The email has characters that the database's encoding, " + encoding + ", cannot hold"
-                            + example(e) + ". Remove them, or use a UTF8 database",
+                    "The email has characters that the database's encoding, " + encoding + ", cannot hold" + example(e)
+                            + ". Remove them, or use a UTF8 database",
                     e);
         }
     }
@@ -54,7 +54,8 @@ final class DatabaseEncoding {
     private static String example(SQLException error) {
         Matcher bytes = REPORTED_BYTES.matcher(String.valueOf(error.getMessage()));
         return bytes.find()
-                ? ", such as " + new String(HexFormat.ofDelimiter(" ").withPrefix("0x").parseHex(bytes.group()), UTF_8)
+                ? ", such as "
+                        + new String(HexFormat.ofDelimiter(" ").withPrefix("0x").parseHex(bytes.group()), UTF_8)
                 : "";
     }
 

@@ -53,20 +53,28 @@ record EmailInserts(DSLContext db, PayloadCipher cipher) {
     private static final Column<Instant> REQUESTED_TIME = new Column<>(EMAIL_OUTBOX.DUE_AT, NewMail::dueAt);
     private static final Field<Instant> DUE_AT = DSL.greatest(parameter(EMAIL_OUTBOX.DUE_AT), currentInstant());
     private static final SqlTemplate INSERT = new SqlTemplate(SQL.insertInto(EMAIL_OUTBOX)
-            .set(parameters(columns(new AesPayloadCipher(null)).stream().map(Column::field).toArray(Field<?>[]::new)))
+            .set(parameters(columns(new AesPayloadCipher(null)).stream()
+                    .map(Column::field)
+                    .toArray(Field<?>[]::new)))
             .set(EMAIL_OUTBOX.DUE_AT, DUE_AT)
             .set(EMAIL_OUTBOX.NEXT_ATTEMPT_AT, DUE_AT));
 
     private static List<Column<?>> columns(PayloadCipher cipher) {
         return List.of(
                 new Column<>(EMAIL_OUTBOX.KIND, NewMail::kind),
-                new Column<>(EMAIL_OUTBOX.VERSION, mail ->
-                        mail.contents() instanceof VersionedContents newer ? newer.version() : VersionedContents.BASE_VERSION),
+                new Column<>(
+                        EMAIL_OUTBOX.VERSION,
+                        mail -> mail.contents() instanceof VersionedContents newer
+                                ? newer.version()
+                                : VersionedContents.BASE_VERSION),
                 new Column<>(EMAIL_OUTBOX.REFERENCE, NewMail::reference),
                 new Column<>(EMAIL_OUTBOX.GROUP_KEY, NewMail::group),
                 new Column<>(EMAIL_OUTBOX.RECIPIENT, mail -> mail.recipient().value()),
                 new Column<>(EMAIL_OUTBOX.LOCALE, mail -> mail.locale().toLanguageTag()),
-                new Column<>(EMAIL_OUTBOX.PAYLOAD, mail -> JSONB.valueOf(cipher.encrypt(Json.write(mail.contents()).data()))),
+                new Column<>(
+                        EMAIL_OUTBOX.PAYLOAD,
+                        mail -> JSONB.valueOf(
+                                cipher.encrypt(Json.write(mail.contents()).data()))),
                 new Column<>(EMAIL_OUTBOX.BULK, NewMail::bulk),
                 new Column<>(EMAIL_OUTBOX.EXPIRES_AT, NewMail::expiresAt));
     }
@@ -81,13 +89,19 @@ record EmailInserts(DSLContext db, PayloadCipher cipher) {
     /** Takes one statement for any number of emails, and keeps their order. */
     void insertAll(List<NewMail> mails) {
         List<Column<?>> copied = columns(cipher);
-        List<Column<?>> given = Stream.concat(copied.stream(), Stream.of(REQUESTED_TIME)).toList();
+        List<Column<?>> given =
+                Stream.concat(copied.stream(), Stream.of(REQUESTED_TIME)).toList();
         Table<?> rows = DSL.table(
                 "unnest({0}) with ordinality as given ({1}, place)",
                 DSL.list(given.stream().map(column -> column.asArray(mails)).toList()),
-                DSL.list(given.stream().map(column -> column.field().getUnqualifiedName()).toList()));
+                DSL.list(given.stream()
+                        .map(column -> column.field().getUnqualifiedName())
+                        .toList()));
         Field<Instant> dueAt = DSL.greatest(REQUESTED_TIME.fromArray(), currentInstant());
-        db.insertInto(EMAIL_OUTBOX, Stream.concat(given.stream().map(Column::field), Stream.of(EMAIL_OUTBOX.NEXT_ATTEMPT_AT)).toList())
+        db.insertInto(
+                        EMAIL_OUTBOX,
+                        Stream.concat(given.stream().map(Column::field), Stream.of(EMAIL_OUTBOX.NEXT_ATTEMPT_AT))
+                                .toList())
                 .select(DSL.select(copied.stream().map(Column::fromArray).toList())
                         .select(dueAt, dueAt)
                         .from(rows)

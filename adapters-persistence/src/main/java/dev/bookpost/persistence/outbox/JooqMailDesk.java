@@ -122,8 +122,10 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
 
     @Override
     public Optional<Mail> findUnfinished(UUID id) {
-        return db.fetchOptional(EMAIL_OUTBOX, EMAIL_OUTBOX.ID.eq(id))
-                .map(row -> MailRows.toMail(row::get, row.getDueAt(), false));
+        return db.select(MailRows.COLUMNS).select(SharedContents.PAYLOAD).from(EMAIL_OUTBOX)
+                .where(EMAIL_OUTBOX.ID.eq(id))
+                .fetchOptional(row -> MailRows.toMail(
+                        row::get, row.get(SharedContents.PAYLOAD).data(), row.get(EMAIL_OUTBOX.DUE_AT), false));
     }
 
     @Override
@@ -381,6 +383,7 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
         db.deleteFrom(OUTBOX_ACT).where(OUTBOX_ACT.AT.lt(before)).execute();
         db.deleteFrom(OUTBOX_DISPATCHER).where(OUTBOX_DISPATCHER.SEEN_AT.lt(before)).execute();
         db.deleteFrom(OUTBOX_MAILBOX_FAILURE).where(OUTBOX_MAILBOX_FAILURE.EXPIRES_AT.lt(before)).execute();
+        SharedContents.deleteUnused(db);
         db.deleteFrom(EMAIL_BOUNCE).where(EMAIL_BOUNCE.RECEIVED_AT.lt(before)).execute();
         UUID[] deleted = db.deleteFrom(EMAIL_HISTORY)
                 .where(EMAIL_HISTORY.FINISHED_AT.lt(before))

@@ -2,30 +2,24 @@ package dev.bookpost.persistence.outbox;
 
 import static dev.bookpost.persistence.generated.tables.EmailOutbox.EMAIL_OUTBOX;
 
+import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.BounceRepository;
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.EncodedEmail;
 import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.MailboxStatus;
-import dev.bookpost.domain.outbox.MessageContent;
-import dev.bookpost.domain.outbox.NewMessage;
 import dev.bookpost.domain.outbox.OutboxActivity;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.persistence.Json;
 import dev.bookpost.persistence.jdbc.JdbcTransactions;
 import dev.bookpost.persistence.outbox.internal.JooqMailboxStatus;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Types;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -53,7 +47,7 @@ public final class JooqOutboxStore implements LibraryStore {
     private final JdbcTransactions transactions;
     private final JdbcTransactions dispatcherTransactions;
     private final Settings qualifiedNames;
-    private final String insert;
+    private final MessageInserts inserts;
     private final ClaimCursor cursor = new ClaimCursor();
     private final DatabaseEncoding encoding = new DatabaseEncoding();
 
@@ -67,8 +61,7 @@ public final class JooqOutboxStore implements LibraryStore {
             qualifiedNames.setRenderMapping(new RenderMapping()
                     .withSchemata(new MappedSchema().withInput("").withOutput(schema)));
         }
-        String function = DSL.using(SQLDialect.POSTGRES).render(DSL.quotedName(schema, "outbox_insert"));
-        insert = "select " + function + "(?, ?::jsonb, ?, ?, ?, ?, ?, ?, ?)";
+        inserts = new MessageInserts(schema);
     }
 
     @Override
@@ -131,6 +124,24 @@ public final class JooqOutboxStore implements LibraryStore {
     }
 
     @Override
+    public Page<TrackedMail> list(Set<MailState> states, Page.Request page) {
+        return manage(desk -> desk.list(states, new MailDesk.Filter(null, null, null, null), page));
+    }
+
+    @Override
+    public boolean discard(UUID id) {
+        return manage(desk -> desk.discard(List.of(id), UUID.randomUUID(), APPLICATION)) > 0;
+    }
+
+    @Override
+    public void setPaused(boolean paused) {
+        manage(desk -> {
+            desk.setPaused(paused, APPLICATION);
+            return paused;
+        });
+    }
+
+    @Override
     public boolean liftSuppression(EmailAddress address) {
         return manage(desk -> desk.liftSuppression(address));
     }
@@ -149,31 +160,8 @@ public final class JooqOutboxStore implements LibraryStore {
     }
 
     @Override
-    public UUID add(Connection connection, NewMessage email) throws SQLException {
-        return encoding.write(connection, () -> insert(connection, email));
-    }
-
-    private UUID insert(Connection connection, NewMessage email) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(insert)) {
-            statement.setString(1, email.recipient().value());
-            statement.setString(
-                    2, Json.write(new MessageContent.Payload(email.content())).data());
-            statement.setString(3, email.kind());
-            statement.setString(4, email.reference());
-            statement.setString(5, email.group());
-            statement.setObject(6, inUtc(email.dueAt()), Types.TIMESTAMP_WITH_TIMEZONE);
-            statement.setObject(7, inUtc(email.expiresAt()), Types.TIMESTAMP_WITH_TIMEZONE);
-            statement.setString(8, email.dedupKey());
-            statement.setBoolean(9, email.bulk());
-            try (ResultSet result = statement.executeQuery()) {
-                result.next();
-                return result.getObject(1, UUID.class);
-            }
-        }
-    }
-
-    private static @Nullable OffsetDateTime inUtc(@Nullable Instant time) {
-        return time == null ? null : time.atOffset(ZoneOffset.UTC);
+    public UUID add(Connection connection, EncodedEmail email) throws SQLException {
+        return encoding.write(connection, () -> inserts.insert(connection, email));
     }
 
     @Override

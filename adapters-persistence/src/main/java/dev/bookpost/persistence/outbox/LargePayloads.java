@@ -21,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
 final class LargePayloads {
 
     private static final SqlTemplate LOAD = new SqlTemplate(SqlTemplate.SQL
-            .select(EMAIL_OUTBOX.ID, EMAIL_OUTBOX.PAYLOAD)
+            .select(EMAIL_OUTBOX.ID, SharedContents.PAYLOAD)
             .from(EMAIL_OUTBOX)
             .where(ClaimQueries.IS_IN_BATCH));
 
@@ -62,7 +62,7 @@ final class LargePayloads {
         Map<UUID, byte[]> payloads = new HashMap<>();
         LOAD.on(db)
                 .bind(ClaimQueries.IDS, ids.toArray(UUID[]::new))
-                .fetch(row -> Map.entry(row.get(EMAIL_OUTBOX.ID), row.getUtf8(EMAIL_OUTBOX.PAYLOAD)))
+                .fetch(row -> Map.entry(row.get(EMAIL_OUTBOX.ID), row.getUtf8(SharedContents.PAYLOAD)))
                 .forEach(entry -> payloads.put(entry.getKey(), entry.getValue()));
         return payloads;
     }

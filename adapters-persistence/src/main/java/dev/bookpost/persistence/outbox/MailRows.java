@@ -56,10 +56,6 @@ final class MailRows {
 
     private MailRows() {}
 
-    static Mail toMail(Row row, Instant readAt, boolean suppressed) {
-        return toMail(row, row.get(EMAIL_OUTBOX.PAYLOAD).data(), readAt, suppressed);
-    }
-
     static Mail toMail(Row row, String contents, Instant readAt, boolean suppressed) {
         return new Mail(
                 row.get(EMAIL_OUTBOX.ID),

@@ -141,7 +141,7 @@ public final class BounceParser {
 
     /** A field that holds only an address may use characters that would be punctuation in free text. */
     private static Optional<String> addressIn(String field) {
-        return EmailAddress.parse(field.replaceAll("(?i)^rfc822 ?;|[<>]", ""))
+        return EmailAddress.parseAnyHost(field.replaceAll("(?i)^rfc822 ?;|[<>]", ""))
                 .map(EmailAddress::value)
                 .or(() -> BounceText.addresses(field).stream().findFirst());
     }

@@ -11,9 +11,11 @@ import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.smtp.outbox.internal.HeaderText;
+import dev.bookpost.smtp.outbox.internal.Payloads;
 import jakarta.mail.Message;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
+import jakarta.mail.internet.AddressException;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
 import jakarta.mail.util.SharedByteArrayInputStream;
@@ -37,7 +39,7 @@ public final class MessageComposer implements EmailComposer {
     private static final JsonMapper JSON = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .build();
-    private static final Session SESSION = Session.getInstance(new Properties());
+    private static final Session SESSION = session();
 
     /** Quotes inside JSON strings are escaped, so this can only match the field. */
     private static final Pattern HAS_MIME = Pattern.compile("\"mime\"\\s*:\\s*\"");
@@ -83,6 +85,13 @@ public final class MessageComposer implements EmailComposer {
         this.senderName = senderName;
     }
 
+    private static Session session() {
+        Properties properties = new Properties();
+        // Otherwise Jakarta Mail looks up this machine's name, for a Message-ID that is replaced anyway.
+        properties.setProperty("mail.host", "localhost");
+        return Session.getInstance(properties);
+    }
+
     /** Reads the stored payload of an email. */
     public static MessageContent read(Mail mail) throws IOException {
         return JSON.readValue(payloadOf(mail), MessageContent.Payload.class).message();
@@ -101,7 +110,7 @@ public final class MessageComposer implements EmailComposer {
 
     /** Returns the payload as it is stored. */
     public static String write(MessageContent content) {
-        return JSON.valueToTree(new MessageContent.Payload(content)).toString();
+        return Payloads.write(content);
     }
 
     @Override
@@ -127,7 +136,6 @@ public final class MessageComposer implements EmailComposer {
         Decoded content = decode(mail);
         EmailPopulatingBuilder email = EmailBuilder.startingBlank()
                 .from(senderOf(content))
-                .to(new Recipient(null, mail.recipient(), Message.RecipientType.TO))
                 .withSubject(HeaderText.literal(content.subject()))
                 .withPlainText(content.text())
                 .withHTMLText(content.html())
@@ -141,18 +149,49 @@ public final class MessageComposer implements EmailComposer {
         if (content.replyTo() != null) {
             email.withReplyTo(new Recipient(null, content.replyTo(), null));
         }
-        for (MessageContent.Header header : content.headers()) {
-            boolean isText = !STRUCTURED_HEADER.matcher(header.name()).matches();
-            email.withHeader(header.name(), isText ? HeaderText.literal(header.value()) : header.value());
+        addHeaders(email, content.headers());
+        if (email.getRecipients().stream()
+                .noneMatch(recipient -> Message.RecipientType.TO.equals(recipient.getType()))) {
+            email.to(new Recipient(
+                    null, Payloads.envelopeOf(mail).spellingOf(mail.recipient()), Message.RecipientType.TO));
         }
-        for (DecodedFile file : content.attachments()) {
-            // Base64 keeps line endings as they are, but MIME does not allow it for attached messages.
-            String type = file.contentType().matches("(?i)(message|multipart)/.*")
-                    ? "application/octet-stream"
-                    : file.contentType();
-            email.withAttachment(file.name(), file.content(), type, null, ContentTransferEncoding.BASE_64);
-        }
+        content.attachments().forEach(file -> addFile(email, file, content.html()));
         return email;
+    }
+
+    private static void addHeaders(EmailPopulatingBuilder email, List<MessageContent.Header> headers)
+            throws IOException {
+        for (MessageContent.Header header : headers) {
+            switch (header.name()) {
+                case "To" -> email.to(recipient(header.value(), Message.RecipientType.TO));
+                case "Cc" -> email.cc(recipient(header.value(), Message.RecipientType.CC));
+                default -> {
+                    boolean isText = !STRUCTURED_HEADER.matcher(header.name()).matches();
+                    email.withHeader(header.name(), isText ? HeaderText.literal(header.value()) : header.value());
+                }
+            }
+        }
+    }
+
+    private static Recipient recipient(String encoded, Message.RecipientType type) throws IOException {
+        try {
+            InternetAddress address = new InternetAddress(encoded);
+            return new Recipient(HeaderText.literal(address.getPersonal()), address.getAddress(), type);
+        } catch (AddressException e) {
+            throw new IOException("The " + type + " header is invalid", e);
+        }
+    }
+
+    private static void addFile(EmailPopulatingBuilder email, DecodedFile file, @Nullable String html) {
+        if (MessageContent.isInline(file.name(), html)) {
+            email.withEmbeddedImage(file.name(), file.content(), file.contentType());
+            return;
+        }
+        // Base64 keeps line endings as they are, but MIME does not allow it for attached messages.
+        String type = file.contentType().matches("(?i)(message|multipart)/.*")
+                ? "application/octet-stream"
+                : file.contentType();
+        email.withAttachment(file.name(), file.content(), type, null, ContentTransferEncoding.BASE_64);
     }
 
     private Recipient senderOf(Decoded content) throws IOException {

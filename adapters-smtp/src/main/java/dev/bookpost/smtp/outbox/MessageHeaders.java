@@ -31,8 +31,25 @@ public final class MessageHeaders {
         return "<" + trackingCode(mail).orElseGet(mail.id()::toString) + "@" + domain + ">";
     }
 
+    /**
+     * Saves the changes of a message, and returns whether it has a Message-ID of its own instead of a generated one.
+     *
+     * @param keepsId whether to keep the Message-ID that it has now, which saving would replace
+     */
+    public static boolean saveChanges(MimeMessage message, boolean keepsId) throws MessagingException {
+        String given = message.getMessageID();
+        message.saveChanges();
+        if (keepsId && given != null) {
+            message.setHeader("Message-ID", given);
+            return true;
+        }
+        String first = message.getMessageID();
+        message.saveChanges(); // generates another one, unless a subclass has fixed it
+        return first != null && first.equals(message.getMessageID());
+    }
+
     static EmailAddress from(MimeMessage message) throws MessagingException {
-        return EmailAddress.parse(((InternetAddress) message.getFrom()[0]).getAddress())
+        return EmailAddress.parseAnyHost(((InternetAddress) message.getFrom()[0]).getAddress())
                 .orElseThrow(() -> new MessagingException("The From address is invalid"));
     }
 

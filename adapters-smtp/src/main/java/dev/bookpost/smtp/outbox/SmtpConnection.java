@@ -12,8 +12,6 @@ import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
 import dev.bookpost.smtp.outbox.Relay.Security;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
-import jakarta.mail.internet.InternetAddress;
-import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.security.GeneralSecurityException;
@@ -41,7 +39,9 @@ final class SmtpConnection extends SMTPTransport {
     private static final Pattern NO_SUCH_ADDRESS = Pattern.compile("5\\d\\d[ -]5\\.1\\.(1|2|6|10)\\b.*");
 
     private final Relay relay;
-    private final boolean hasFixedSender;
+    private final EmailAddress configuredSender;
+    private boolean hasFixedSender;
+    private String returnPath;
     private EmailAddress sender;
     private final SmtpSocket socket; // under any encryption
     private MessageStream messageStream;
@@ -62,7 +62,7 @@ final class SmtpConnection extends SMTPTransport {
         super(session, null);
         this.relay = relay;
         this.sender = sender;
-        hasFixedSender = sender != null;
+        configuredSender = sender;
         this.socket = socket;
     }
 
@@ -87,10 +87,10 @@ final class SmtpConnection extends SMTPTransport {
     }
 
     /** Greets the relay first, if that was not done yet. */
-    void send(MimeMessage message, EmailAddress recipient) throws IOException, MessagingException {
-        if (!hasFixedSender) {
-            sender = MessageHeaders.from(message);
-        }
+    void send(AddressedMessage addressed) throws IOException, MessagingException {
+        sender = addressed.sender(configuredSender);
+        returnPath = addressed.ownReturnPath().orElse(null);
+        hasFixedSender = configuredSender != null && returnPath == null;
         if (stage == Stage.CONNECT) {
             connect(relay.security() == Security.TLS
                     ? SocketFetcher.startTLS(socket, relay.host(), session.getProperties(), "mail.smtp")
@@ -100,7 +100,16 @@ final class SmtpConnection extends SMTPTransport {
         stage = Stage.CONNECT; // forgets the last mail, or a failure before MAIL would count as its success
         code = 0;
         reply = "";
-        sendMessage(message, new InternetAddress[] {new InternetAddress(recipient.value())});
+        sendMessage(addressed.message(), addressed.recipients());
+    }
+
+    @Override
+    protected void mailFrom() throws MessagingException {
+        if (returnPath == null) {
+            super.mailFrom();
+        } else {
+            issueCommand("MAIL FROM:" + returnPath, 250);
+        }
     }
 
     /** The mail client alone would do without a password if the relay does not ask for one. */

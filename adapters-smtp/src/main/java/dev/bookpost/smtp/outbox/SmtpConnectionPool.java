@@ -12,7 +12,6 @@ import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
-import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Deque;
@@ -70,7 +69,7 @@ final class SmtpConnectionPool implements AutoCloseable {
         Thread.ofPlatform().daemon().name("relay-watchdog").start(this::watch);
     }
 
-    SendOutcome send(MimeMessage message, EmailAddress recipient, BooleanSupplier mayKeepWaiting) {
+    SendOutcome send(AddressedMessage message, BooleanSupplier mayKeepWaiting) {
         callers.incrementAndGet();
         try {
             if (closed) {
@@ -78,14 +77,14 @@ final class SmtpConnectionPool implements AutoCloseable {
             }
             Send send = new Send(System.nanoTime() + timeout.toNanos(), mayKeepWaiting);
             SmtpConnection kept = idle.pollFirst();
-            SendOutcome outcome = kept == null ? null : sendOn(kept, message, recipient, send);
+            SendOutcome outcome = kept == null ? null : sendOn(kept, message, send);
             if (outcome == null || isTokenRejected(outcome)) {
-                outcome = sendOnNewConnection(message, recipient, send);
+                outcome = sendOnNewConnection(message, send);
             }
             OAuthTokens oauth = options.oauth();
             if (oauth != null && isTokenRejected(outcome)) { // it may have been revoked before it expired
                 oauth.invalidate();
-                outcome = sendOnNewConnection(message, recipient, send);
+                outcome = sendOnNewConnection(message, send);
             }
             return outcome;
         } finally {
@@ -105,7 +104,7 @@ final class SmtpConnectionPool implements AutoCloseable {
                 };
     }
 
-    private SendOutcome sendOnNewConnection(MimeMessage message, EmailAddress recipient, Send send) {
+    private SendOutcome sendOnNewConnection(AddressedMessage message, Send send) {
         Relay account = relay;
         OAuthTokens oauth = options.oauth();
         if (oauth != null) {
@@ -118,23 +117,22 @@ final class SmtpConnectionPool implements AutoCloseable {
         }
         try {
             SmtpConnection connection = new SmtpConnection(session, account, sender, relay.connect(send.deadline()));
-            return requireNonNull(sendOn(connection, message, recipient, send));
+            return requireNonNull(sendOn(connection, message, send));
         } catch (IOException e) {
             return new Unreachable(new Reply(0, "Cannot connect to " + relay + ": " + e.getMessage()));
         }
     }
 
     /** Returns null if the server had closed a reused connection and there is still time to open another. */
-    private @Nullable SendOutcome sendOn(
-            SmtpConnection connection, MimeMessage message, EmailAddress recipient, Send send) {
+    private @Nullable SendOutcome sendOn(SmtpConnection connection, AddressedMessage message, Send send) {
         busy.put(connection, send);
         Exception failure = null;
         try {
-            connection.send(message, recipient);
+            connection.send(message);
         } catch (IOException | MessagingException | RuntimeException e) {
             failure = e;
         }
-        SendOutcome outcome = connection.outcome(recipient, failure);
+        SendOutcome outcome = connection.outcome(message.recipient(), failure);
         boolean needsAnother =
                 outcome instanceof Unreachable && connection.isWornOut() && send.deadline() - System.nanoTime() > 0;
         if (busy.remove(connection, send) && connection.isReusable() && !isTokenRejected(outcome)) {

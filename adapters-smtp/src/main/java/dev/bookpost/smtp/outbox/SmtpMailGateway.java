@@ -8,6 +8,8 @@ import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendOutcome.Unsendable;
+import dev.bookpost.domain.outbox.internal.Envelope;
+import dev.bookpost.smtp.outbox.internal.Payloads;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
 import jakarta.mail.internet.MimeMessage;
@@ -39,6 +41,7 @@ public final class SmtpMailGateway implements MailGateway, AutoCloseable {
     private final SmtpOptions options;
     private final SmtpConnectionPool connections;
     private final Mailer mailer;
+    private final StreamProviderLoader fastStreams = new StreamProviderLoader();
 
     /** A {@link CustomMailer} takes no context and returns nothing, but it runs on the caller's thread. */
     private final ThreadLocal<Transfer> current = new ThreadLocal<>();
@@ -73,6 +76,10 @@ public final class SmtpMailGateway implements MailGateway, AutoCloseable {
 
     @Override
     public SendOutcome send(Mail mail, BooleanSupplier mayKeepWaiting) {
+        return fastStreams.call(() -> composeAndSend(mail, mayKeepWaiting));
+    }
+
+    private SendOutcome composeAndSend(Mail mail, BooleanSupplier mayKeepWaiting) {
         try {
             Transfer transfer = new Transfer(mail, mayKeepWaiting);
             Optional<MimeMessage> prebuilt = composer instanceof EmailComposer emails
@@ -80,10 +87,7 @@ public final class SmtpMailGateway implements MailGateway, AutoCloseable {
                     : Optional.of(composer.compose(mail));
             if (prebuilt.isPresent()) { // a Mailer cannot send a finished message unchanged
                 MimeMessage message = prebuilt.get();
-                message.saveChanges();
-                String id = message.getMessageID();
-                message.saveChanges(); // generates another Message-ID, unless the composer fixed it
-                transfer.hasFixedId = id != null && id.equals(message.getMessageID());
+                transfer.hasFixedId = MessageHeaders.saveChanges(message, transfer.envelope.keepsMessageId());
                 transfer.run(message);
             } else {
                 EmailPopulatingBuilder described = ((EmailComposer) composer).describe(mail);
@@ -118,14 +122,16 @@ public final class SmtpMailGateway implements MailGateway, AutoCloseable {
 
         private final Mail mail;
         private final EmailAddress recipient;
+        private final Envelope envelope;
         private final BooleanSupplier mayKeepWaiting;
         private boolean hasFixedId;
         private EncodedBody body;
         private SendOutcome outcome;
 
-        Transfer(Mail mail, BooleanSupplier mayKeepWaiting) {
+        Transfer(Mail mail, BooleanSupplier mayKeepWaiting) throws IOException {
             this.mail = mail;
             this.recipient = new EmailAddress(mail.recipient());
+            this.envelope = Payloads.envelopeOf(mail);
             this.mayKeepWaiting = mayKeepWaiting;
         }
 
@@ -135,7 +141,7 @@ public final class SmtpMailGateway implements MailGateway, AutoCloseable {
                 message.setHeader("Message-ID", MessageHeaders.messageId(mail, domain));
             }
             MimeMessage complete = MessageHeaders.complete(message, mail, sender, options);
-            outcome = connections.send(complete, recipient, mayKeepWaiting);
+            outcome = connections.send(new AddressedMessage(complete, recipient, envelope), mayKeepWaiting);
         }
     }
 

@@ -321,7 +321,7 @@ public record Mails(Transactions transactions, MailPreview preview, RelayCheck r
 
     public void liftSuppression(Member actor, String address) {
         Access.toChange(actor);
-        EmailAddress.parse(address)
+        EmailAddress.parseAnyHost(address)
                 .filter(parsed -> transactions.call(tx -> tx.mailDesk().liftSuppression(parsed)))
                 .orElseThrow(Refusal::notFound);
     }

@@ -16,8 +16,8 @@ final class MemoryBudget {
     /** Composing an email takes about five times its size, and the application needs the rest of the heap. */
     private static final int HEAP_DIVISOR = 32;
 
-    /** More than the largest email that enqueue accepts, even if JSON escapes every character of its text. */
-    private static final long ALWAYS_LOADABLE = 24L * 1024 * 1024;
+    /** More than the largest email that enqueue accepts, even with all of its text escaped, and encrypted. */
+    private static final long ALWAYS_LOADABLE = 28L * 1024 * 1024;
 
     private static final long NEVER_LOADABLE = 256L * 1024 * 1024;
 

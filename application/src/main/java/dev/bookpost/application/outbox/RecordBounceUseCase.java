@@ -6,6 +6,8 @@ import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.TrackingCode;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
@@ -25,11 +27,19 @@ public final class RecordBounceUseCase {
 
     private final BounceRepository bounces;
     private final Consumer<EmailAddress> onComplaint;
+    private final BiConsumer<UUID, BounceType> onRecorded;
 
     /** Takes what to do about a complaint. After a crash, it can be called again for the same one. */
     public RecordBounceUseCase(BounceRepository bounces, Consumer<EmailAddress> onComplaint) {
+        this(bounces, onComplaint, (id, type) -> {});
+    }
+
+    /** Also takes what to do once a report about an email has been recorded. */
+    public RecordBounceUseCase(
+            BounceRepository bounces, Consumer<EmailAddress> onComplaint, BiConsumer<UUID, BounceType> onRecorded) {
         this.bounces = bounces;
         this.onComplaint = onComplaint;
+        this.onRecorded = onRecorded;
     }
 
     /** Returns whether the report was recorded. Unmatched, forged and repeated reports change nothing. */
@@ -43,7 +53,7 @@ public final class RecordBounceUseCase {
             return Result.NOT_A_BOUNCE;
         }
         Optional<EmailAddress> recipient =
-                Optional.ofNullable(report.recipient()).flatMap(EmailAddress::parse);
+                Optional.ofNullable(report.recipient()).flatMap(EmailAddress::parseAnyHost);
         if (report.type() == BounceType.COMPLAINT && !report.codes().isEmpty() && isHidden(recipient)) {
             recipient = report.codes().stream()
                     .flatMap(code -> bounces.recipientOf(code).stream())
@@ -72,8 +82,11 @@ public final class RecordBounceUseCase {
         if (report.type() == BounceType.COMPLAINT) {
             onComplaint.accept(recipient); // first, because a recorded report is never handled again
         }
-        return bounces.add(match.get().emailId(), report.type(), report.status())
-                ? Result.RECORDED
-                : Result.ALREADY_RECORDED;
+        UUID id = match.get().emailId();
+        if (!bounces.add(id, report.type(), report.status())) {
+            return Result.ALREADY_RECORDED;
+        }
+        onRecorded.accept(id, report.type());
+        return Result.RECORDED;
     }
 }

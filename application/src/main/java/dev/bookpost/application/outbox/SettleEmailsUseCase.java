@@ -67,7 +67,8 @@ public final class SettleEmailsUseCase {
     }
 
     private boolean hasRejected(List<SendResult> results) {
-        return results.stream().anyMatch(result -> rejectedRows.contains(result.mail().id()));
+        return results.stream()
+                .anyMatch(result -> rejectedRows.contains(result.mail().id()));
     }
 
     private List<SendResult> settleTogether(List<SendResult> results) {

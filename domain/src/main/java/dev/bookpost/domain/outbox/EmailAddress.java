@@ -17,7 +17,7 @@ public record EmailAddress(String value) {
     private static final int MAX_LENGTH = 254;
     private static final Pattern CANONICAL = Pattern.compile(
             "(?=[^@]{1,64}@)[a-z0-9!#$%&'*+/=?^_`{|}~-]+(\\.[a-z0-9!#$%&'*+/=?^_`{|}~-]+)*"
-                    + "@([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\\.)+[a-z]([a-z0-9-]{0,61}[a-z0-9])?");
+                    + "@([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\\.)*[a-z]([a-z0-9-]{0,61}[a-z0-9])?");
 
     public EmailAddress {
         // The length first: on long texts this expression exhausts the stack.
@@ -28,6 +28,11 @@ public record EmailAddress(String value) {
 
     /** Brings what a person typed into canonical form; empty if it is no address. */
     public static Optional<EmailAddress> parse(String typed) {
+        return parseAnyHost(typed).filter(address -> address.domain().contains("."));
+    }
+
+    /** Also accepts a host without a dot, such as {@code ops@mailhub}. From the public, that is always a mistake. */
+    public static Optional<EmailAddress> parseAnyHost(String typed) {
         String text = typed.strip();
         int at = text.lastIndexOf('@');
         String local = text.substring(0, Math.max(at, 0));

@@ -1,9 +1,11 @@
 package dev.bookpost.domain.outbox;
 
+import dev.bookpost.domain.Page;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 
@@ -17,7 +19,7 @@ public interface LibraryStore extends OutboxStore {
      * @return its id, or that of the first email with the same deduplication key
      * @throws IllegalArgumentException if the database cannot hold it; the transaction must stay usable
      */
-    UUID add(Connection connection, NewMessage email) throws SQLException;
+    UUID add(Connection connection, EncodedEmail email) throws SQLException;
 
     /** Withdraws the email in the connection's transaction, unless it is in flight or finished. */
     boolean withdraw(Connection connection, UUID id) throws SQLException;
@@ -30,6 +32,15 @@ public interface LibraryStore extends OutboxStore {
 
     /** Makes a dead email due again, unless it has expired, is suppressed or has a later email in its group. */
     boolean requeue(UUID id);
+
+    /** Returns emails in any of the states, newest first, without their contents. */
+    Page<TrackedMail> list(Set<MailState> states, Page.Request page);
+
+    /** Ends the email without sending it, unless it is in flight or finished. */
+    boolean discard(UUID id);
+
+    /** Stops or resumes claims in all processes. */
+    void setPaused(boolean paused);
 
     /** Allows emails to a suppressed address again, and returns whether it was suppressed. */
     boolean liftSuppression(EmailAddress address);

@@ -3,6 +3,7 @@ package dev.bookpost.domain.outbox;
 import static java.util.Objects.requireNonNullElse;
 
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +30,16 @@ public record MessageContent(
         attachments = List.copyOf(requireNonNullElse(attachments, List.of()));
     }
 
-    /** A custom header. */
+    /** Whether the HTML shows the attachment with this name as an inline image, by referring to {@code cid:name}. */
+    public static boolean isInline(String name, @Nullable String html) {
+        return html != null
+                && html.contains("cid:" + name)
+                && Pattern.compile("cid:" + Pattern.quote(name) + "(?=[\"')>\\s])")
+                        .matcher(html)
+                        .find();
+    }
+
+    /** A custom header, or the To or Cc header of an email with names or several recipients. */
     public record Header(String name, String value) {}
 
     /** An attached file, with its content in Base64. */

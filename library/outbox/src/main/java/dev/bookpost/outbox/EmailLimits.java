@@ -41,9 +41,9 @@ final class EmailLimits {
 
     static EmailAddress address(String field, @Nullable String text) {
         return Optional.ofNullable(text)
-                .flatMap(EmailAddress::parse)
-                .orElseThrow(() ->
-                        new IllegalArgumentException(field + " must be one email address, with only ASCII before the @ and no display name"));
+                .flatMap(EmailAddress::parseAnyHost)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        field + " must be one email address, with only ASCII before the @ and no display name"));
     }
 
     static String line(String field, @Nullable String text, int maxLength) {

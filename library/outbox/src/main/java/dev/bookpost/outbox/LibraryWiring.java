@@ -1,5 +1,6 @@
 package dev.bookpost.outbox;
 
+import dev.bookpost.application.outbox.DecryptingGateway;
 import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.application.outbox.RecordBounceUseCase;
 import dev.bookpost.application.outbox.internal.OutboxAdapters;
@@ -8,10 +9,12 @@ import dev.bookpost.application.outbox.internal.Running;
 import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.MailGateway;
+import dev.bookpost.persistence.outbox.AesPayloadCipher;
 import dev.bookpost.smtp.outbox.ImapBounceSource;
 import dev.bookpost.smtp.outbox.MessageComposer;
 import dev.bookpost.smtp.outbox.SmtpMailGateway;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -26,7 +29,10 @@ record LibraryWiring(
         @Nullable MailServer bounceMailbox,
         Consumer<String> onComplaint,
         @Nullable OutboxMetrics metrics,
-        @Nullable AlertChannel alerts) {
+        @Nullable AlertChannel alerts,
+        @Nullable OutboxTracing tracing,
+        List<OutboxListener> listeners,
+        @Nullable AesPayloadCipher cipher) {
 
     /** How emails are sent, and from whom. A gateway takes precedence over the mail server. */
     record Sending(
@@ -34,7 +40,13 @@ record LibraryWiring(
             @Nullable MailServer smtp,
             @Nullable EmailAddress from,
             @Nullable String fromName,
+            @Nullable EmailAddress fallbackFrom,
             @Nullable EmailAddress envelopeFrom) {
+
+        @Nullable
+        EmailAddress defaultFrom() {
+            return from == null ? fallbackFrom : from;
+        }
 
         boolean usesSmtp() {
             return smtp != null && gateway == null;
@@ -52,10 +64,19 @@ record LibraryWiring(
             return running.add(new SmtpMailGateway(
                     smtp.relay(),
                     from,
-                    new MessageComposer(from, fromName),
+                    new MessageComposer(defaultFrom(), fromName),
                     options.dispatching().sendDeadline(),
                     smtp.options().withEnvelopeFrom(envelopeFrom)));
         }
+    }
+
+    /** Returns the gateway that sends stored emails. If it needs closing, it is added to {@code running}. */
+    MailGateway gateway(OutboxOptions options, Running running) {
+        MailGateway decrypting = new DecryptingGateway(
+                sending.open(options, running),
+                cipher == null ? new AesPayloadCipher(null) : cipher,
+                options.rules().retryDelay());
+        return tracing == null ? decrypting : tracing.traced(decrypting);
     }
 
     /** Creates the adapters for one run. Those that need closing are added to {@code running}. */
@@ -65,7 +86,7 @@ record LibraryWiring(
             RecordBounceUseCase recordBounce,
             InstantSource clock,
             Running running) {
-        Supplier<MailGateway> sender = () -> sending.open(options, running);
+        Supplier<MailGateway> sender = () -> gateway(options, running);
         Map<OutboxAdapters.Role, MailGateway> gateways = kafka == null
                 ? Map.of(OutboxAdapters.Role.DISPATCHER, sender.get())
                 : kafka.gateways(sender, options, running);

@@ -37,7 +37,7 @@ public interface MailOutbox extends AutoCloseable {
     /**
      * Stores the email in the connection's open transaction. It does not commit, and never contacts the mail server.
      *
-     * @return the email's id, or the id of the first email with the same deduplication key
+     * @return the id of the email to the first recipient, or the id of the first email with the same deduplication key
      * @throws IllegalArgumentException if the email is invalid or too large; the transaction stays usable
      * @throws IllegalStateException if the connection is in auto-commit mode
      */

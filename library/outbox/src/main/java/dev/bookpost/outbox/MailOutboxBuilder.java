@@ -8,9 +8,14 @@ import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.MailGateway;
+import dev.bookpost.http.outbox.WebhookAlertChannel;
+import dev.bookpost.persistence.outbox.AesPayloadCipher;
 import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import dev.bookpost.smtp.outbox.MessageComposer;
+import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
@@ -24,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class MailOutboxBuilder {
 
     private static final int MAX_CONNECTIONS = 100;
+    private static final int MIN_KEY_LENGTH = 32;
 
     private final @Nullable DataSource dataSource;
     private final @Nullable LibraryStore store;
@@ -39,6 +45,10 @@ public final class MailOutboxBuilder {
     private @Nullable KafkaTransport kafka;
     private @Nullable OutboxMetrics metrics;
     private @Nullable AlertChannel alerts;
+    private @Nullable EmailAddress fallbackFrom;
+    private @Nullable OutboxTracing tracing;
+    private @Nullable AesPayloadCipher cipher;
+    private final List<OutboxListener> listeners = new ArrayList<>();
     private Consumer<String> onComplaint = address -> {};
 
     MailOutboxBuilder(DataSource dataSource) {
@@ -75,6 +85,20 @@ public final class MailOutboxBuilder {
         from(address);
         fromName = EmailLimits.line("name", name, EmailLimits.MAX_KEY);
         return this;
+    }
+
+    /**
+     * Sets the sender of emails that name none, if there is no default sender. Unlike that, it is never the envelope
+     * sender of other emails.
+     */
+    public MailOutboxBuilder fallbackFrom(String address) {
+        fallbackFrom = EmailLimits.address("from", address);
+        return this;
+    }
+
+    /** Whether a mail server or a gateway has been set. */
+    public boolean canSend() {
+        return smtp != null || gateway != null;
     }
 
     /** Sets where bounces go. The default is the default sender, or else the sender of each email. */
@@ -173,6 +197,40 @@ public final class MailOutboxBuilder {
         return this;
     }
 
+    /** Posts the alerts to a Slack-compatible webhook. */
+    public MailOutboxBuilder alertWebhook(URI url) {
+        require(
+                url.getHost() != null && List.of("http", "https").contains(String.valueOf(url.getScheme())),
+                "The alert webhook must be an http or https URL");
+        return alerts(new WebhookAlertChannel(url, ""));
+    }
+
+    /** Adds a listener for emails that were sent, given up or bounced. */
+    public MailOutboxBuilder listener(OutboxListener listener) {
+        listeners.add(Objects.requireNonNull(listener, "listener"));
+        return this;
+    }
+
+    /** Traces each enqueue and send. This needs {@code micrometer-observation}. */
+    public MailOutboxBuilder tracing(OutboxTracing tracing) {
+        this.tracing = tracing;
+        return this;
+    }
+
+    /**
+     * Encrypts the contents of new emails while they are stored. Every process that sends needs the same key, and leaves
+     * emails queued if it does not have theirs.
+     *
+     * @param key random text of at least 32 characters
+     */
+    public MailOutboxBuilder secretKey(String key) {
+        require(
+                key.length() >= MIN_KEY_LENGTH,
+                "The secret key must have at least 32 characters. Generate one with: openssl rand -hex 32");
+        cipher = new AesPayloadCipher(key);
+        return this;
+    }
+
     /** Creates or upgrades the schema and starts sending. The mail server does not have to be available. */
     public PostgresMailOutbox start() {
         PostgresMailOutbox outbox = build();
@@ -183,11 +241,24 @@ public final class MailOutboxBuilder {
     /** Creates or upgrades the schema, but does not send until {@link PostgresMailOutbox#start} is called. */
     public PostgresMailOutbox build() {
         OutboxOptions checked = options.build();
-        LibraryWiring.Sending sending = new LibraryWiring.Sending(gateway, smtp, from, fromName, envelopeFrom);
+        LibraryWiring.Sending sending =
+                new LibraryWiring.Sending(gateway, smtp, from, fromName, fallbackFrom, envelopeFrom);
+        if (smtp != null && sending.usesSmtp()) {
+            smtp.warnAboutUnencryptedLogin();
+        }
         return new PostgresMailOutbox(
                 checked,
                 store == null ? openPostgres(Objects.requireNonNull(dataSource)) : store,
-                new LibraryWiring(sending, kafka, bounceMailbox, onComplaint, metrics, alerts));
+                new LibraryWiring(
+                        sending,
+                        kafka,
+                        bounceMailbox,
+                        onComplaint,
+                        metrics,
+                        alerts,
+                        tracing,
+                        List.copyOf(listeners),
+                        cipher));
     }
 
     private LibraryStore openPostgres(DataSource database) {

@@ -1,12 +1,15 @@
 package dev.bookpost.outbox;
 
+import dev.bookpost.domain.outbox.internal.Loopback;
 import dev.bookpost.smtp.outbox.OAuthTokens;
 import dev.bookpost.smtp.outbox.Relay;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import java.util.Objects;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** The address, encryption and credentials of an SMTP or IMAP server. It is immutable. Certificates are always verified. */
 @NullMarked
@@ -55,6 +58,20 @@ public final class MailServer {
     /** Trusts the certificates of this context instead of the JVM's. */
     public MailServer trusting(SSLContext tls) {
         return new MailServer(relay, options.withTls(tls));
+    }
+
+    /** Creates TLS sockets with this factory, which decides whom to trust and which client certificate to show. */
+    public MailServer socketFactory(SSLSocketFactory factory) {
+        return trusting(new SocketFactoryContext(factory));
+    }
+
+    void warnAboutUnencryptedLogin() {
+        if (relay.user() != null && relay.security() == Relay.Security.NONE && !Loopback.matches(relay.host())) {
+            LoggerFactory.getLogger(MailServer.class)
+                    .warn(
+                            "The login to {} is unencrypted, so others on the network can read the password. Use STARTTLS or TLS",
+                            relay);
+        }
     }
 
     private Relay account(String user, @Nullable String password) {

@@ -2,32 +2,34 @@ package dev.bookpost.outbox;
 
 import static dev.bookpost.outbox.EmailLimits.require;
 
-import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.NewMessage;
-import jakarta.mail.Address;
+import dev.bookpost.domain.outbox.internal.Envelope;
+import dev.bookpost.domain.outbox.internal.Submission;
 import jakarta.mail.MessagingException;
-import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An email to one recipient. It needs a subject, and text or HTML. Each method changes and returns this object, and
+ * An email. It needs a subject, and text or HTML. Each method changes and returns this object, and
  * throws {@link IllegalArgumentException} for invalid input.
  */
 @NullMarked
 public final class OutgoingEmail {
 
-    private final EmailAddress recipient;
+    private final Mailbox recipient;
+    private final List<Mailbox> copyRecipients = new ArrayList<>();
+    private final List<MessageContent.Header> ccHeaders = new ArrayList<>();
     private final List<MessageContent.Header> headers = new ArrayList<>();
     private final List<MessageContent.Attachment> attachments = new ArrayList<>();
     private long attachmentBytes;
@@ -37,7 +39,9 @@ public final class OutgoingEmail {
     private @Nullable String subject;
     private @Nullable String text;
     private @Nullable String html;
-    private @Nullable String mime;
+    private @Nullable CompleteMessage complete;
+    private @Nullable UUID completeKey;
+    private @Nullable String envelopeFrom;
     private @Nullable String reference;
     private @Nullable String group;
     private @Nullable String dedupKey;
@@ -46,53 +50,82 @@ public final class OutgoingEmail {
     private @Nullable Instant expiresAt;
     private boolean bulk;
 
-    private OutgoingEmail(EmailAddress recipient) {
+    private OutgoingEmail(Mailbox recipient) {
         this.recipient = recipient;
     }
 
     /** Begins an email to one bare address, such as {@code ann@example.com}. */
     public static OutgoingEmail to(String recipient) {
-        return new OutgoingEmail(EmailLimits.address("recipient", recipient));
+        return new OutgoingEmail(Mailbox.of("recipient", recipient));
+    }
+
+    /** Begins an email to an address with a display name. */
+    public static OutgoingEmail to(String recipient, String name) {
+        return new OutgoingEmail(Mailbox.of("recipient", recipient).named(name));
     }
 
     /**
      * Returns one email for each To, Cc and Bcc recipient of a complete message of up to 8 MiB. Every copy shows the To
-     * and Cc headers, and none has the Bcc header. Their content cannot be changed afterwards.
+     * and Cc headers, and none has the Bcc header. Their content cannot be changed afterwards. It is stored once
+     * for all copies that are enqueued in the same transaction.
      */
     public static List<OutgoingEmail> copiesOf(MimeMessage message) throws IOException, MessagingException {
-        List<EmailAddress> recipients = addresses("recipient", message.getAllRecipients());
-        require(
-                !recipients.isEmpty() && recipients.size() <= EmailLimits.MAX_RECIPIENTS,
-                "A message must have 1 to 100 recipients");
-        List<EmailAddress> senders = addresses("from", message.getFrom());
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        message.saveChanges();
-        message.writeTo(bytes, new String[] {"Bcc", "Resent-Bcc", "Content-Length"});
-        require(bytes.size() <= EmailLimits.MAX_MIME_BYTES, "A message must be at most 8 MiB");
-        String encoded = Base64.getEncoder().encodeToString(bytes.toByteArray());
-        List<OutgoingEmail> copies = recipients.stream().map(OutgoingEmail::new).toList();
+        CompleteMessage complete = CompleteMessage.of(message);
+        List<OutgoingEmail> copies =
+                complete.recipients().stream().map(OutgoingEmail::new).toList();
+        UUID key = copies.size() > 1 ? UUID.randomUUID() : null;
         for (OutgoingEmail copy : copies) {
-            copy.mime = encoded;
-            copy.from = senders.isEmpty() ? null : senders.getFirst().value();
+            copy.complete = complete;
+            copy.completeKey = key;
+            copy.from = complete.from();
+            Optional.ofNullable(complete.envelopeFrom())
+                    .filter(address -> !address.isEmpty())
+                    .ifPresent(copy::envelopeFrom);
         }
         return copies;
     }
 
-    /** Replaces each group with its members. The common {@code undisclosed-recipients:;} has none. */
-    private static List<EmailAddress> addresses(String field, Address @Nullable [] addresses)
-            throws MessagingException {
-        Set<EmailAddress> mailboxes = new LinkedHashSet<>();
-        for (Address address : addresses == null ? new Address[0] : addresses) {
-            if (!(address instanceof InternetAddress internet)) {
-                throw new IllegalArgumentException(field + " must be an email address");
-            }
-            if (internet.isGroup()) {
-                mailboxes.addAll(addresses(field, internet.getGroup(true)));
-            } else {
-                mailboxes.add(EmailLimits.address(field, internet.getAddress()));
-            }
+    /** Adds a Cc recipient, who gets a separately tracked email. An email can have 100 recipients in all. */
+    public OutgoingEmail cc(String address) {
+        return cc(Mailbox.of("cc", address));
+    }
+
+    /** Adds a Cc recipient with a display name. */
+    public OutgoingEmail cc(String address, String name) {
+        return cc(Mailbox.of("cc", address).named(name));
+    }
+
+    private OutgoingEmail cc(Mailbox mailbox) {
+        addRecipient(mailbox);
+        ccHeaders.add(mailbox.asHeader("Cc"));
+        return this;
+    }
+
+    /** Adds a recipient whom no header shows. */
+    public OutgoingEmail bcc(String address) {
+        addRecipient(Mailbox.of("bcc", address));
+        return this;
+    }
+
+    private void addRecipient(Mailbox mailbox) {
+        requireEditable();
+        require(copyRecipients.size() + 1 < EmailLimits.MAX_RECIPIENTS, "An email can have at most 100 recipients");
+        if (recipients().noneMatch(other -> other.spelling().equals(mailbox.spelling()))) {
+            copyRecipients.add(mailbox);
         }
-        return List.copyOf(mailboxes);
+    }
+
+    private Stream<Mailbox> recipients() {
+        return Stream.concat(Stream.of(recipient), copyRecipients.stream());
+    }
+
+    /** Sets where this email's bounces go. With {@code <>}, there are none. */
+    public OutgoingEmail envelopeFrom(String address) {
+        envelopeFrom = address.equals(Envelope.NO_SENDER)
+                ? address
+                : Mailbox.of("envelopeFrom", address.replaceFirst("^<(.*)>$", "$1"))
+                        .spelling();
+        return this;
     }
 
     /** Replaces the outbox's default sender. */
@@ -146,7 +179,7 @@ public final class OutgoingEmail {
         return this;
     }
 
-    /** Adds one of up to 20 attachments, which can total 5 MiB. */
+    /** Adds one of up to 20 attachments, which can total 5 MiB. It is an inline image if the HTML has {@code cid:fileName}. */
     public OutgoingEmail attach(String fileName, String contentType, byte[] content) {
         requireEditable();
         require(attachments.size() < EmailLimits.MAX_ATTACHMENTS, "An email can have at most 20 attachments");
@@ -205,16 +238,44 @@ public final class OutgoingEmail {
     }
 
     private void requireEditable() {
-        require(mime == null, "The content of a complete message cannot be changed");
+        require(complete == null, "The content of a complete message cannot be changed");
     }
 
-    /** Checks that the email is complete and returns a snapshot. Implementations of {@link MailOutbox} call this. */
+    /** Checks that the email is complete, and returns a snapshot of the email to its first recipient. */
     public NewMessage validated() {
-        require(mime != null || subject != null, "subject is required");
-        require(mime != null || text != null || html != null, "text or html is required");
+        return submissions().getFirst().message();
+    }
+
+    /** Checks that the email is complete, and returns one for each recipient. This is for the outbox, and is not API. */
+    public List<Submission> submissions() {
+        require(complete != null || subject != null, "subject is required");
+        require(complete != null || text != null || html != null, "text or html is required");
         require(dueAt == null || expiresAt == null || expiresAt.isAfter(dueAt), "expiresAt must be after dueAt");
+        String mime = complete == null ? null : complete.base64();
         MessageContent content =
-                new MessageContent(from, fromName, replyTo, subject, text, html, headers, attachments, mime);
-        return new NewMessage(recipient, content, kind, reference, group, dueAt, expiresAt, dedupKey, bulk);
+                new MessageContent(from, fromName, replyTo, subject, text, html, allHeaders(), attachments, mime);
+        UUID contentKey = copyRecipients.isEmpty() ? completeKey : UUID.randomUUID();
+        return recipients()
+                .map(mailbox -> submission(mailbox, content, contentKey))
+                .toList();
+    }
+
+    private List<MessageContent.Header> allHeaders() {
+        List<MessageContent.Header> all = new ArrayList<>();
+        if (recipient.name() != null || !copyRecipients.isEmpty()) {
+            all.add(recipient.asHeader("To"));
+        }
+        all.addAll(ccHeaders);
+        all.addAll(headers);
+        return all;
+    }
+
+    private Submission submission(Mailbox mailbox, MessageContent content, @Nullable UUID contentKey) {
+        // A given key cannot contain a line break, so the key of a copy never equals one.
+        String key = dedupKey == null || mailbox.equals(recipient) ? dedupKey : dedupKey + "\n" + mailbox.spelling();
+        return new Submission(
+                new NewMessage(mailbox.address(), content, kind, reference, group, dueAt, expiresAt, key, bulk),
+                new Envelope(mailbox.ownSpelling(), envelopeFrom, complete != null && complete.hasOwnId(), Map.of()),
+                contentKey);
     }
 }

@@ -1,33 +1,43 @@
 package dev.bookpost.outbox;
 
+import static dev.bookpost.outbox.EmailLimits.require;
+
 import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.application.outbox.RecordBounceUseCase;
 import dev.bookpost.application.outbox.internal.OutboxAdapters;
 import dev.bookpost.application.outbox.internal.OutboxOptions;
 import dev.bookpost.application.outbox.internal.OutboxRuntime;
 import dev.bookpost.application.outbox.internal.Running;
+import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.BounceReport;
-import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.MailDesk;
-import dev.bookpost.domain.outbox.MessageContent;
-import dev.bookpost.domain.outbox.NewMessage;
+import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.References;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.Submission;
 import dev.bookpost.smtp.outbox.BounceParser;
 import java.io.IOException;
 import java.io.InputStream;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** The outbox in PostgreSQL, or in the store that its builder was given. Any number of processes can share one. It adds lifecycle and operations to the interface. */
 @NullMarked
 public final class PostgresMailOutbox implements MailOutbox {
+
+    private static final int MAX_PAGE = 200;
 
     private final InstantSource clock = InstantSource.system();
     private final OutboxOptions options;
@@ -36,6 +46,8 @@ public final class PostgresMailOutbox implements MailOutbox {
     private final OutboxRuntime runtime;
     private final RecordBounceUseCase recordBounce;
     private final DispatchObserver observer;
+    private final Listeners listeners;
+    private final EmailEncoder encoder;
     private final Running running = new Running();
     private volatile boolean started;
 
@@ -44,10 +56,16 @@ public final class PostgresMailOutbox implements MailOutbox {
         this.store = store;
         this.wiring = wiring;
         runtime = new OutboxRuntime(options, store, clock);
+        encoder = new EmailEncoder(wiring.sending(), wiring.cipher());
+        listeners = new Listeners(wiring.listeners(), store);
         recordBounce = new RecordBounceUseCase(
-                store.bounces(), address -> wiring.onComplaint().accept(address.value()));
+                store.bounces(),
+                address -> wiring.onComplaint().accept(address.value()),
+                (id, type) -> listeners.publish(
+                        type == BounceType.COMPLAINT ? OutboxEvent.Type.COMPLAINED : OutboxEvent.Type.BOUNCED, id));
         OutboxMetrics metrics = wiring.metrics();
-        observer = metrics == null ? new DispatchObserver() {} : metrics.observe(runtime, store, clock);
+        observer = listeners.observing(
+                metrics == null ? new DispatchObserver() {} : metrics.observe(runtime, store, clock));
     }
 
     /** Starts sending in the background, unless it is already running. It can be started again after {@link #close}. */
@@ -67,53 +85,26 @@ public final class PostgresMailOutbox implements MailOutbox {
 
     @Override
     public UUID enqueue(Connection connection, OutgoingEmail email) throws SQLException {
-        NewMessage message = withSender(email.validated());
+        List<Submission> submissions = email.submissions();
         if (connection.getAutoCommit()) {
             throw new IllegalStateException(
                     "The connection is in auto-commit mode, so the email would be sent even if your"
                             + " other changes fail. Call setAutoCommit(false), and enqueue on the connection that makes them.");
         }
-        return store.add(connection, message);
+        OutboxTracing tracing = wiring.tracing();
+        return tracing == null
+                ? add(connection, submissions, Map.of())
+                : tracing.enqueue(
+                        submissions.getFirst().message().kind(), trace -> add(connection, submissions, trace));
     }
 
-    /**
-     * Stores the default sender for a custom gateway or another process, which would not know it. Over SMTP it is added
-     * when sending, so that correcting a rejected sender also corrects the queued emails.
-     */
-    private NewMessage withSender(NewMessage message) {
-        MessageContent content = message.content();
-        if (content.from() != null) {
-            return message;
+    private UUID add(Connection connection, List<Submission> submissions, Map<String, String> trace)
+            throws SQLException {
+        List<UUID> ids = new ArrayList<>();
+        for (Submission submission : submissions) {
+            ids.add(store.add(connection, encoder.encode(submission, trace)));
         }
-        LibraryWiring.Sending sending = wiring.sending();
-        EmailAddress from = sending.from();
-        if (from == null) {
-            throw new IllegalArgumentException(
-                    "The email has no sender. Set from(...) on the email, or a default sender on the outbox");
-        }
-        if (sending.usesSmtp()) {
-            return message;
-        }
-        MessageContent withDefault = new MessageContent(
-                from.value(),
-                sending.fromName(),
-                content.replyTo(),
-                content.subject(),
-                content.text(),
-                content.html(),
-                content.headers(),
-                content.attachments(),
-                content.mime());
-        return new NewMessage(
-                message.recipient(),
-                withDefault,
-                message.kind(),
-                message.reference(),
-                message.group(),
-                message.dueAt(),
-                message.expiresAt(),
-                message.dedupKey(),
-                message.bulk());
+        return ids.getFirst();
     }
 
     @Override
@@ -134,6 +125,45 @@ public final class PostgresMailOutbox implements MailOutbox {
     @Override
     public boolean requeue(UUID id) {
         return store.requeue(id);
+    }
+
+    /**
+     * Returns emails in any of the states, newest first, without their contents.
+     *
+     * @param after the {@code next} of the previous page, or null for the first
+     * @param limit from 1 to 200
+     */
+    public Page<TrackedMail> list(Set<MailState> states, @Nullable String after, int limit) {
+        require(limit >= 1 && limit <= MAX_PAGE, "limit must be from 1 to " + MAX_PAGE);
+        return store.list(states, new Page.Request(after, limit));
+    }
+
+    /** Ends a queued or dead email without sending it. Returns false if it is in flight, finished or unknown. */
+    public boolean discard(UUID id) {
+        boolean discarded = store.discard(id);
+        if (discarded) {
+            listeners.publish(OutboxEvent.Type.DISCARDED, id);
+        }
+        return discarded;
+    }
+
+    /** Stops sending in all processes, until {@link #resume}. Emails are still enqueued. */
+    public void pause() {
+        store.setPaused(true);
+    }
+
+    /** Ends a pause. */
+    public void resume() {
+        store.setPaused(false);
+        wakeUp();
+    }
+
+    /**
+     * Waits until the due emails have been sent, for a program that is about to exit. It returns early if sending is
+     * paused or the mail server is unavailable, and logs a warning with the number of emails that are left.
+     */
+    public void drain(Duration timeout) {
+        runtime.drain(started ? timeout : Duration.ZERO);
     }
 
     /** Allows emails to an address that was reported not to exist. Returns false if it was not suppressed. */
@@ -186,7 +216,7 @@ public final class PostgresMailOutbox implements MailOutbox {
     @Override
     public int sendDue() {
         try (Running once = new Running()) {
-            return runtime.sendDue(wiring.sending().open(options, once), observer);
+            return runtime.sendDue(wiring.gateway(options, once), observer);
         }
     }
 
@@ -194,5 +224,6 @@ public final class PostgresMailOutbox implements MailOutbox {
     public synchronized void close() {
         started = false;
         running.close();
+        listeners.flush();
     }
 }

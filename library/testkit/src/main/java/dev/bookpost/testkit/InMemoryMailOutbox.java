@@ -13,6 +13,7 @@ import dev.bookpost.domain.outbox.NewMessage;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.References;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.Submission;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.smtp.outbox.MessageComposer;
@@ -59,7 +60,14 @@ public final class InMemoryMailOutbox implements MailOutbox {
 
     @Override
     public synchronized UUID enqueue(@Nullable Connection connection, OutgoingEmail email) {
-        NewMessage message = email.validated();
+        return email.submissions().stream()
+                .map(Submission::message)
+                .map(this::addOnce)
+                .toList()
+                .getFirst();
+    }
+
+    private UUID addOnce(NewMessage message) {
         String key = message.dedupKey();
         return key == null ? add(message) : byDedupKey.computeIfAbsent(key, unused -> add(message));
     }

@@ -1,11 +1,11 @@
 package dev.bookpost.tests.delivery;
 
 /** Small bounces and complaints that quote the headers of an original message. */
-final class Reports {
+public final class Reports {
 
     private Reports() {}
 
-    static String bounce(String recipient, String action, String status, String originalHeaders) {
+    public static String bounce(String recipient, String action, String status, String originalHeaders) {
         String fields = "Reporting-MTA: dns; mx.example\n\nFinal-Recipient: rfc822; %s\nAction: %s\nStatus: %s";
         return report("delivery-status", fields.formatted(recipient, action, status), originalHeaders);
     }

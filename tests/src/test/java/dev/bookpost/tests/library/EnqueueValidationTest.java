@@ -36,7 +36,14 @@ class EnqueueValidationTest extends HostApplication {
 
     static List<Input> inputs() {
         List<Input> inputs = new ArrayList<>();
-        add(inputs, "recipient", true, " Ann@Mail.Example\n", "o'neil+x%s@a-b.example", "a".repeat(64) + "@x.example");
+        add(
+                inputs,
+                "recipient",
+                true,
+                " Ann@Mail.Example\n",
+                "o'neil+x%s@a-b.example",
+                "a@localhost",
+                "a".repeat(64) + "@x.example");
         add(
                 inputs,
                 "recipient",
@@ -44,7 +51,7 @@ class EnqueueValidationTest extends HostApplication {
                 null,
                 "",
                 "ann",
-                "a@localhost",
+                "a@1",
                 "a..b@x.example",
                 "a@-x.example",
                 "a@x.1",

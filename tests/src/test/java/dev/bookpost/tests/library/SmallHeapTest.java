@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.outbox.PostgresMailOutbox;
 import dev.bookpost.tests.Eventually;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SmallHeapTest {
 
     private static final int MIB = 1024 * 1024;
+    private static final String SECRET_KEY = "0123456789abcdef0123456789abcdef";
     private static final int EMAILS = Integer.getInteger("large.emails", 200);
 
     /** The shapes of the largest emails. */
@@ -44,7 +46,12 @@ class SmallHeapTest {
         KOREAN_TEXT_AND_ATTACHMENT,
         /** JSON stores each control character in six bytes. */
         CONTROL_CHARACTERS_AND_ATTACHMENT,
-        COMPLETE_MESSAGE;
+        COMPLETE_MESSAGE,
+        ENCRYPTED_CONTROL_CHARACTERS_AND_ATTACHMENT;
+
+        MailOutboxBuilder configure(MailOutboxBuilder builder) {
+            return this == ENCRYPTED_CONTROL_CHARACTERS_AND_ATTACHMENT ? builder.secretKey(SECRET_KEY) : builder;
+        }
 
         OutgoingEmail email() throws IOException, MessagingException {
             byte[] file = new byte[5 * MIB];
@@ -69,7 +76,7 @@ class SmallHeapTest {
     void a_backlog_of_the_largest_emails_is_sent_in_154_megabytes(Largest shape, @TempDir Path folder)
             throws IOException, MessagingException, SQLException, GeneralSecurityException {
         Sql database = Sql.sampleDatabase();
-        enqueue(database, shape.email());
+        enqueue(database, shape);
         Path log = folder.resolve("log");
         try (MockProvider provider = new MockProvider()) {
             provider.script = (stage, argument) -> {
@@ -86,6 +93,7 @@ class SmallHeapTest {
                     "--smtp-port=" + provider.relay().port(),
                     "--smtp-security=none",
                     "--mail-from=hello@shop.example",
+                    "--secret-key=" + SECRET_KEY,
                     "--dkim-selector=test",
                     "--dkim-key=" + writeKey(folder));
             serve.command().addAll(1, List.of("-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError"));
@@ -106,16 +114,16 @@ class SmallHeapTest {
         return database.count("email_outbox where not dead") == 0;
     }
 
-    private static void enqueue(Sql database, OutgoingEmail large) throws SQLException {
+    private static void enqueue(Sql database, Largest shape) throws SQLException, IOException, MessagingException {
         try (HikariDataSource pool = TestDatabase.pool(database.url());
-                PostgresMailOutbox outbox = MailOutbox.builder(pool)
+                PostgresMailOutbox outbox = shape.configure(MailOutbox.builder(pool))
                         .schema("public")
                         .skipMigrations()
                         .from("hello@shop.example")
                         .build();
                 Connection connection = pool.getConnection()) {
             connection.setAutoCommit(false);
-            outbox.enqueue(connection, large);
+            outbox.enqueue(connection, shape.email());
             connection.commit();
             database.execute("""
                     insert into email_outbox (kind, version, reference, recipient, locale, payload)

@@ -12,11 +12,16 @@ import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.OutboxStore;
+import dev.bookpost.domain.outbox.RelayState;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
@@ -35,6 +40,9 @@ public final class OutboxRuntime implements AutoCloseable {
     private static final Duration RETENTION_PERIOD = Duration.ofHours(1);
     private static final Duration PARKING_PERIOD = Duration.ofSeconds(2);
     private static final Duration CHECK_PERIOD = Duration.ofSeconds(5);
+
+    private static final Duration DRAIN_POLL = Duration.ofMillis(50);
+    private static final Duration TIME_TO_COUNT = Duration.ofSeconds(2);
 
     /** No commit wakes a consumer. */
     private static final Duration CONSUMER_POLL = Duration.ofMillis(100);
@@ -116,6 +124,43 @@ public final class OutboxRuntime implements AutoCloseable {
     public int sendDue(MailGateway gateway, DispatchObserver metrics) {
         return new SendDueUseCase(store, gateway, options.rules(), options.dispatching(), new GivenUpLog(metrics))
                 .run();
+    }
+
+    /**
+     * Waits until no email is due or in flight, or until waiting longer is pointless. It then logs how many are left.
+     * Reading the store has no time limit of its own, so the wait runs on another thread.
+     */
+    public void drain(Duration timeout) {
+        long end = System.nanoTime() + timeout.toNanos();
+        FutureTask<Integer> left = new FutureTask<>(() -> {
+            wakeUp();
+            while (isSending(store.stats()) && end - System.nanoTime() > 0) {
+                Thread.sleep(DRAIN_POLL);
+            }
+            return store.activitySince(clock.instant()).waiting();
+        });
+        Thread.ofPlatform().daemon().name("outbox-drain").start(left);
+        try {
+            int emails = left.get(timeout.plus(TIME_TO_COUNT).toNanos(), TimeUnit.NANOSECONDS);
+            if (emails > 0) {
+                log.warn(
+                        "{} still queued at shutdown. Any process that sends from this outbox will send them",
+                        emails == 1 ? "1 email is" : emails + " emails are");
+            }
+        } catch (ExecutionException | TimeoutException e) {
+            log.warn("Could not find out whether emails are still queued at shutdown", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            left.cancel(true);
+        }
+    }
+
+    private static boolean isSending(MailDesk.Stats now) {
+        RelayState state = now.relay().state();
+        return now.due() + now.sending() + now.published() > 0
+                && !now.paused()
+                && (state.isUp() || state == RelayState.UNKNOWN);
     }
 
     /** Looks for due emails now instead of at the next poll. */

@@ -1,0 +1,81 @@
+package dev.bookpost.persistence.outbox;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.bookpost.domain.outbox.EncodedEmail;
+import dev.bookpost.domain.outbox.NewMessage;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.UUID;
+import org.jooq.DSLContext;
+import org.jooq.SQLDialect;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Stores an application's emails on its own connection. */
+@NullMarked
+final class MessageInserts {
+
+    private final String store;
+    private final String share;
+
+    /** Names are qualified, because even SET LOCAL would affect the caller's own SQL. */
+    MessageInserts(@Nullable String schema) {
+        DSLContext sql = DSL.using(SQLDialect.POSTGRES);
+        store = "select " + sql.render(DSL.quotedName(schema, "outbox_store"))
+                + "(?, ?::jsonb, ?, ?, ?, ?, ?, ?, ?, ?, ?::uuid)";
+        share = "select " + sql.render(DSL.quotedName(schema, "outbox_share")) + "(?, ?::jsonb)";
+    }
+
+    UUID insert(Connection connection, EncodedEmail email) throws SQLException {
+        UUID contentId = null;
+        UUID key = email.contentKey();
+        if (key != null) {
+            contentId = share(connection, key, null);
+            if (contentId == null) {
+                contentId = share(connection, key, email.contents().get());
+            }
+        }
+        NewMessage message = email.message();
+        try (PreparedStatement statement = connection.prepareStatement(store)) {
+            statement.setString(1, message.recipient().value());
+            statement.setString(2, contentId == null ? email.payload() : email.ownPart());
+            statement.setString(3, message.kind());
+            statement.setString(4, message.reference());
+            statement.setString(5, message.group());
+            statement.setObject(6, inUtc(message.dueAt()), Types.TIMESTAMP_WITH_TIMEZONE);
+            statement.setObject(7, inUtc(message.expiresAt()), Types.TIMESTAMP_WITH_TIMEZONE);
+            statement.setString(8, message.dedupKey());
+            statement.setBoolean(9, message.bulk());
+            statement.setInt(10, email.version());
+            statement.setObject(11, contentId, Types.OTHER);
+            return requireNonNull(idFrom(statement));
+        }
+    }
+
+    private @Nullable UUID share(Connection connection, UUID key, @Nullable String contents) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(share)) {
+            statement.setObject(1, key);
+            statement.setString(2, contents);
+            return idFrom(statement);
+        }
+    }
+
+    private static @Nullable UUID idFrom(PreparedStatement statement) throws SQLException {
+        try (ResultSet result = statement.executeQuery()) {
+            result.next();
+            return result.getObject(1, UUID.class);
+        }
+    }
+
+    private static @Nullable OffsetDateTime inUtc(@Nullable Instant time) {
+        return time == null ? null : time.atOffset(ZoneOffset.UTC);
+    }
+}

@@ -1,0 +1,39 @@
+package dev.bookpost.smtp.outbox;
+
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.internal.Envelope;
+import jakarta.mail.MessagingException;
+import jakarta.mail.internet.AddressException;
+import jakarta.mail.internet.InternetAddress;
+import jakarta.mail.internet.MimeMessage;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** A finished message, and whom it goes to. */
+@NullMarked
+record AddressedMessage(MimeMessage message, EmailAddress recipient, Envelope envelope) {
+
+    InternetAddress[] recipients() throws AddressException {
+        return new InternetAddress[] {new InternetAddress(envelope.spellingOf(recipient.value()))};
+    }
+
+    /** Returns the argument of MAIL FROM, if the email has an envelope sender of its own. */
+    Optional<String> ownReturnPath() {
+        return Envelope.NO_SENDER.equals(envelope.sender())
+                ? Optional.of(Envelope.NO_SENDER)
+                : ownSender().map(address -> "<" + envelope.sender() + ">");
+    }
+
+    /** Returns the address that the mail server takes for the sender, given the one that is configured. */
+    EmailAddress sender(@Nullable EmailAddress configured) throws MessagingException {
+        EmailAddress address = ownSender().orElse(configured);
+        return address == null ? MessageHeaders.from(message) : address;
+    }
+
+    private Optional<EmailAddress> ownSender() {
+        return Optional.ofNullable(envelope.sender())
+                .flatMap(spelled -> EmailAddress.parseAnyHost(spelled)
+                        .filter(address -> address.value().equalsIgnoreCase(spelled)));
+    }
+}

@@ -1,0 +1,63 @@
+package dev.bookpost.smtp.outbox.internal;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MessageContent;
+import dev.bookpost.domain.outbox.internal.Envelope;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
+/** Writes the two parts of an application's payload, and reads the envelope without parsing the message. */
+@NullMarked
+public final class Payloads {
+
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .build();
+
+    /**
+     * PostgreSQL sorts keys by length, so the envelope stays behind the message. Quotes inside strings are escaped, so
+     * this matches only a key.
+     */
+    private static final Pattern ENVELOPE_KEY = Pattern.compile("\"envelope\": ?(?=\\{)");
+
+    /** More than the longest envelope. */
+    private static final int TAIL_LENGTH = 16 * 1024;
+
+    private Payloads() {}
+
+    /** Returns the part that holds the message. */
+    public static String write(MessageContent content) {
+        return toJson(new MessageContent.Payload(content));
+    }
+
+    /** Returns the part that holds the envelope. */
+    public static String write(Envelope envelope) {
+        return envelope.equals(Envelope.EMPTY) ? "{}" : toJson(Map.of("envelope", envelope));
+    }
+
+    private static String toJson(Object value) {
+        try {
+            return JSON.writeValueAsString(value);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns the email's envelope, which is empty unless an application needed one. */
+    public static Envelope envelopeOf(Mail mail) throws IOException {
+        String json = mail.contents();
+        if (!MessageContent.isPayloadOf(mail) || json.indexOf("\"envelope\":", json.length() - TAIL_LENGTH) < 0) {
+            return Envelope.EMPTY;
+        }
+        Matcher key = ENVELOPE_KEY.matcher(json);
+        return key.find(Math.max(0, json.length() - TAIL_LENGTH))
+                ? JSON.readValue(json.substring(key.end()), Envelope.class)
+                : Envelope.EMPTY;
+    }
+}

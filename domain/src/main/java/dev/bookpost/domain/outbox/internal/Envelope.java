@@ -1,0 +1,40 @@
+package dev.bookpost.domain.outbox.internal;
+
+import static java.util.Objects.requireNonNullElse;
+
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one recipient's email needs besides its contents. It is stored in the payload, beside the message.
+ *
+ * @param recipient the address as the application spelled it; null if that is its canonical form
+ * @param sender where bounces go, or {@link #NO_SENDER}; null for the usual address
+ * @param keepsMessageId whether the application chose the Message-ID of its complete message
+ * @param trace the headers that continue a trace
+ */
+@NullMarked
+public record Envelope(
+        @Nullable String recipient, @Nullable String sender, boolean keepsMessageId, Map<String, String> trace) {
+
+    public static final Envelope EMPTY = new Envelope(null, null, false, Map.of());
+
+    /** The sender of an email that must not cause a bounce. */
+    public static final String NO_SENDER = "<>";
+
+    /** A stored envelope can leave out the trace. */
+    public Envelope {
+        trace = Map.copyOf(requireNonNullElse(trace, Map.of()));
+    }
+
+    /** Returns this envelope with another trace. */
+    public Envelope withTrace(Map<String, String> headers) {
+        return new Envelope(recipient, sender, keepsMessageId, headers);
+    }
+
+    /** Returns the address to send to. The stored spelling is ignored if the email has been given another recipient. */
+    public String spellingOf(String canonical) {
+        return recipient != null && recipient.equalsIgnoreCase(canonical) ? recipient : canonical;
+    }
+}

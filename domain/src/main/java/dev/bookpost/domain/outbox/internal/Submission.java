@@ -1,0 +1,15 @@
+package dev.bookpost.domain.outbox.internal;
+
+import dev.bookpost.domain.outbox.NewMessage;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One recipient's validated email.
+ *
+ * @param contentKey the same for all emails that have the same contents; null if no other email has them
+ */
+@NullMarked
+public record Submission(
+        NewMessage message, Envelope envelope, @Nullable UUID contentKey) {}

@@ -1,0 +1,85 @@
+package dev.bookpost.outbox;
+
+import static dev.bookpost.outbox.EmailLimits.require;
+
+import dev.bookpost.smtp.outbox.MessageHeaders;
+import jakarta.mail.Address;
+import jakarta.mail.MessagingException;
+import jakarta.mail.internet.InternetAddress;
+import jakarta.mail.internet.MimeMessage;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.Base64;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.eclipse.angus.mail.smtp.SMTPMessage;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What is stored of a message that an application built with Jakarta Mail.
+ *
+ * @param base64 the message without its Bcc header
+ */
+@NullMarked
+record CompleteMessage(
+        List<Mailbox> recipients,
+        @Nullable String from,
+        @Nullable String envelopeFrom,
+        boolean hasOwnId,
+        String base64) {
+
+    static CompleteMessage of(MimeMessage message) throws IOException, MessagingException {
+        List<Mailbox> recipients = mailboxes("recipient", message.getAllRecipients());
+        require(
+                !recipients.isEmpty() && recipients.size() <= EmailLimits.MAX_RECIPIENTS,
+                "A message must have 1 to 100 recipients");
+        List<Mailbox> senders = mailboxes("from", message.getFrom());
+        boolean hasOwnId = MessageHeaders.saveChanges(message, true);
+        ByteArrayOutputStream bytes = new LimitedBuffer();
+        message.writeTo(bytes, new String[] {"Bcc", "Resent-Bcc", "Content-Length"});
+        return new CompleteMessage(
+                recipients,
+                senders.isEmpty() ? null : senders.getFirst().address().value(),
+                message instanceof SMTPMessage smtp ? smtp.getEnvelopeFrom() : null,
+                hasOwnId,
+                Base64.getEncoder().encodeToString(bytes.toByteArray()));
+    }
+
+    /** Replaces each group with its members. The common {@code undisclosed-recipients:;} has none. */
+    private static List<Mailbox> mailboxes(String field, Address @Nullable [] addresses) throws MessagingException {
+        Set<Mailbox> mailboxes = new LinkedHashSet<>();
+        for (Address address : addresses == null ? new Address[0] : addresses) {
+            if (!(address instanceof InternetAddress internet)) {
+                throw new IllegalArgumentException(field + " must be an email address");
+            }
+            if (internet.isGroup()) {
+                mailboxes.addAll(mailboxes(field, internet.getGroup(true)));
+            } else {
+                mailboxes.add(Mailbox.of(field, internet.getAddress()));
+            }
+        }
+        return List.copyOf(mailboxes);
+    }
+
+    /** Stops at the limit, so that a huge attachment is never held in memory. */
+    private static final class LimitedBuffer extends ByteArrayOutputStream {
+
+        @Override
+        public synchronized void write(int value) {
+            requireRoom(1);
+            super.write(value);
+        }
+
+        @Override
+        public synchronized void write(byte[] bytes, int offset, int length) {
+            requireRoom(length);
+            super.write(bytes, offset, length);
+        }
+
+        private void requireRoom(int length) {
+            require(length <= EmailLimits.MAX_MIME_BYTES - count, "A message must be at most 8 MiB");
+        }
+    }
+}

@@ -1,0 +1,143 @@
+package dev.bookpost.outbox;
+
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MailGateway;
+import dev.bookpost.domain.outbox.OutboxRepository;
+import dev.bookpost.domain.outbox.SendOutcome;
+import dev.bookpost.smtp.outbox.internal.Payloads;
+import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationRegistry;
+import io.micrometer.observation.transport.Kind;
+import io.micrometer.observation.transport.ReceiverContext;
+import io.micrometer.observation.transport.SenderContext;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reports each enqueue and each send to Micrometer Observation. With a tracer, the send continues the trace of the
+ * request that enqueued the email, also in another process. The tags are the email's kind and id, and the outcome.
+ */
+@NullMarked
+public final class OutboxTracing {
+
+    /** Of all headers together. Longer ones, which can only be baggage, are left out. */
+    private static final int MAX_TRACE_LENGTH = 2_000;
+
+    private final ObservationRegistry registry;
+
+    /** Takes the application's registry. */
+    public OutboxTracing(ObservationRegistry registry) {
+        this.registry = registry;
+    }
+
+    /** Stores emails, given the headers that continue the trace, and returns the id of the first. */
+    interface Enqueue {
+        UUID run(Map<String, String> trace) throws SQLException;
+    }
+
+    UUID enqueue(String kind, Enqueue enqueue) throws SQLException {
+        Map<String, String> trace = new LinkedHashMap<>();
+        SenderContext<Map<String, String>> context =
+                new SenderContext<>((carrier, key, value) -> add(trace, key, value), Kind.PRODUCER);
+        context.setCarrier(trace);
+        Observation observation = observation("enqueue", context, kind);
+        return observation.observeChecked(() -> {
+            UUID id = enqueue.run(trace);
+            observation.highCardinalityKeyValue("email.id", id.toString());
+            return id;
+        });
+    }
+
+    private static void add(Map<String, String> trace, String key, String value) {
+        if (trace.toString().length() + key.length() + value.length() <= MAX_TRACE_LENGTH
+                && (key + value).chars().allMatch(character -> character >= ' ' && character <= '~')) {
+            trace.put(key, value);
+        }
+    }
+
+    private Observation observation(String step, Observation.Context context, String kind) {
+        return Observation.createNotStarted("bookpost.email." + step, () -> context, registry)
+                .contextualName("email " + step)
+                .lowCardinalityKeyValue("kind", kind);
+    }
+
+    MailGateway traced(MailGateway gateway) {
+        return new TracedGateway(gateway, this);
+    }
+
+    private SendOutcome send(Mail mail, Supplier<SendOutcome> send) {
+        ReceiverContext<Map<String, String>> context = new ReceiverContext<>(Map::get, Kind.CONSUMER);
+        context.setCarrier(traceOf(mail));
+        Observation observation = observation("send", context, mail.kind())
+                .lowCardinalityKeyValue("outcome", "error")
+                .highCardinalityKeyValue("email.id", mail.id().toString());
+        // A failing handler must not lose the result of a send, or the email would be sent again.
+        AtomicReference<@Nullable SendOutcome> result = new AtomicReference<>();
+        AtomicBoolean started = new AtomicBoolean();
+        try {
+            observation.observe(() -> {
+                started.set(true);
+                SendOutcome outcome = send.get();
+                result.set(outcome);
+                observation.lowCardinalityKeyValue(
+                        "outcome", outcome.getClass().getSimpleName().toLowerCase(Locale.ROOT));
+            });
+        } catch (RuntimeException e) {
+            if (started.get() && result.get() == null) {
+                throw e;
+            }
+            LoggerFactory.getLogger(OutboxTracing.class).warn("Could not trace email {}", mail.id(), e);
+        }
+        SendOutcome outcome = result.get();
+        return outcome == null ? send.get() : outcome;
+    }
+
+    private static Map<String, String> traceOf(Mail mail) {
+        try {
+            return Payloads.envelopeOf(mail).trace();
+        } catch (IOException damaged) { // the gateway reports that
+            return Map.of();
+        }
+    }
+
+    private record TracedGateway(MailGateway next, OutboxTracing tracing) implements MailGateway {
+
+        @Override
+        public SendOutcome send(Mail mail) {
+            return send(mail, () -> false);
+        }
+
+        @Override
+        public SendOutcome send(Mail mail, BooleanSupplier mayKeepWaiting) {
+            return tracing.send(mail, () -> next.send(mail, mayKeepWaiting));
+        }
+
+        @Override
+        public Optional<SendOutcome.Unreachable> problem() {
+            return next.problem();
+        }
+
+        @Override
+        public List<Mail> lockDue(OutboxRepository outbox, int limit) {
+            return next.lockDue(outbox, limit);
+        }
+
+        @Override
+        public Optional<Mail> lockLost(OutboxRepository outbox) {
+            return next.lockLost(outbox);
+        }
+    }
+}
