@@ -9,8 +9,8 @@
 
   <modules>
     <module>outbox</module>
-    <module>testkit</module>
     <module>spring-boot-starter</module>
+    <module>testkit</module>
   </modules>
 
   <build>
@@ -36,6 +36,26 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- For ./bookpost package library. -->
+      <id>publish</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+            <version>1.8.0</version>
+            <configuration><pomElements><name>keep</name><description>keep</description></pomElements></configuration>
+            <executions><execution><phase>package</phase><goals><goal>flatten</goal></goals></execution></executions>
+          </plugin>
+          <plugin>
+            <!-- The class path for Javadoc. -->
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions><execution><phase>package</phase><goals><goal>copy-dependencies</goal></goals></execution></executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <id>examples</id>
       <activation><property><name>!skipExamples</name></property></activation>

@@ -3,30 +3,42 @@ package dev.bookpost.spring;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutboxMetrics;
+import dev.bookpost.outbox.OutboxTracing;
 import dev.bookpost.outbox.PostgresMailOutbox;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.observation.ObservationRegistry;
+import jakarta.mail.MessagingException;
+import java.sql.SQLException;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.SpringBootVersion;
+import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.ssl.SslBundles;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
-import org.springframework.context.annotation.Primary;
 import org.springframework.core.env.Environment;
 import org.springframework.mail.javamail.JavaMailSender;
+import org.springframework.mail.javamail.JavaMailSenderImpl;
 
 /** Sets up the outbox on the application's data source, for Spring Boot 3 and 4. */
 @AutoConfiguration(
-        beforeName = {
+        afterName = {
             "org.springframework.boot.autoconfigure.mail.MailSenderAutoConfiguration",
-            "org.springframework.boot.mail.autoconfigure.MailSenderAutoConfiguration"
+            "org.springframework.boot.mail.autoconfigure.MailSenderAutoConfiguration",
+            "org.springframework.boot.autoconfigure.mail.MailSenderValidatorAutoConfiguration",
+            "org.springframework.boot.mail.autoconfigure.MailSenderValidatorAutoConfiguration"
+        },
+        beforeName = {
+            "org.springframework.boot.actuate.autoconfigure.mail.MailHealthContributorAutoConfiguration",
+            "org.springframework.boot.mail.autoconfigure.MailHealthContributorAutoConfiguration"
         })
 @ConditionalOnProperty(name = "bookpost.outbox.enabled", havingValue = "true", matchIfMissing = true)
 @Import({OutboxHealth.Boot3.class, OutboxHealth.Boot4.class})
@@ -34,43 +46,81 @@ import org.springframework.mail.javamail.JavaMailSender;
 public class MailOutboxAutoConfiguration {
 
     @Bean
+    static MailSenders bookpostMailSenders(ConfigurableListableBeanFactory beans, Environment environment) {
+        BootVersion.check(SpringBootVersion.getVersion());
+        return new MailSenders(beans, OutboxProperties.of(environment));
+    }
+
+    @Bean
+    OutboxConnections bookpostOutboxConnections(DataSource dataSource, Environment environment) {
+        return new OutboxConnections(
+                dataSource, OutboxProperties.of(environment).spareConnections());
+    }
+
+    @Bean
     @ConditionalOnMissingBean(MailOutbox.class)
     PostgresMailOutbox bookpostMailOutbox(
-            DataSource dataSource,
-            Environment environment,
-            ObjectProvider<SslBundles> bundles,
-            ObjectProvider<MailOutboxCustomizer> customizers) {
-        MailOutboxBuilder builder = MailOutbox.builder(TransactionalOutbox.unwrap(dataSource));
-        springMail(environment).applyTo(builder, bundles::getObject);
-        Binder.get(environment)
-                .bindOrCreate("bookpost.outbox", OutboxProperties.class)
-                .applyTo(builder);
-        customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
+            OutboxConnections connections, MailSenders senders, ApplicationContext context) throws SQLException {
+        OutboxProperties properties = OutboxProperties.of(context.getEnvironment());
+        MailServerSetup mail = new MailServerSetup(SpringMailProperties.of(context.getEnvironment()), senders);
+        MailOutboxBuilder builder = MailOutbox.builder(connections.open(properties.dispatch()));
+        mail.setAddresses(builder);
+        properties.applyTo(builder);
+        builder.listener(context::publishEvent);
+        context.getBeanProvider(MailOutboxCustomizer.class)
+                .orderedStream()
+                .forEach(customizer -> customizer.customize(builder));
+        mail.setServerUnlessGiven(builder, context);
         return builder.build();
     }
 
     @Bean
     @ConditionalOnMissingBean
-    TransactionalOutbox bookpostTransactionalOutbox(MailOutbox outbox, DataSource dataSource) {
-        return new TransactionalOutbox(outbox, dataSource);
+    TransactionalOutbox bookpostTransactionalOutbox(
+            MailOutbox outbox, DataSource dataSource, OutboxConnections connections) {
+        return new TransactionalOutbox(outbox, dataSource, connections);
     }
 
     @Bean
     @ConditionalOnBean(PostgresMailOutbox.class)
     @ConditionalOnProperty(name = "bookpost.outbox.dispatch", havingValue = "true", matchIfMissing = true)
-    OutboxLifecycle bookpostOutboxLifecycle(PostgresMailOutbox outbox) {
-        return new OutboxLifecycle(outbox);
+    OutboxLifecycle bookpostOutboxLifecycle(PostgresMailOutbox outbox, Environment environment) {
+        return new OutboxLifecycle(outbox, OutboxProperties.of(environment).shutdownWait());
     }
 
+    /** For an application without Spring Boot's mail support. Like any other sender, it is made to enqueue. */
     @Bean
-    @Primary
+    @ConditionalOnMissingBean
     @ConditionalOnProperty(name = "bookpost.outbox.mail-sender", havingValue = "true")
-    JavaMailSender bookpostMailSender(TransactionalOutbox outbox, Environment environment) {
-        return new OutboxMailSender(outbox, springMail(environment));
+    JavaMailSender bookpostMailSender(Environment environment) throws MessagingException {
+        SpringMailProperties properties = SpringMailProperties.of(environment);
+        JavaMailSenderImpl sender = properties.toSender();
+        if (properties.testConnection()) {
+            sender.testConnection();
+        }
+        return sender;
     }
 
-    private static SpringMailProperties springMail(Environment environment) {
-        return Binder.get(environment).bindOrCreate("spring.mail", SpringMailProperties.class);
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(ObservationRegistry.class)
+    @ConditionalOnProperty(name = "bookpost.outbox.tracing", havingValue = "true", matchIfMissing = true)
+    static class Tracing {
+
+        @Bean
+        MailOutboxCustomizer bookpostOutboxTracing(ObjectProvider<ObservationRegistry> registries) {
+            return builder -> registries.ifUnique(registry -> builder.tracing(new OutboxTracing(registry)));
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
+    static class Actuator {
+
+        @Bean
+        @ConditionalOnAvailableEndpoint
+        MailOutboxEndpoint mailOutboxEndpoint(ObjectProvider<PostgresMailOutbox> outbox) {
+            return new MailOutboxEndpoint(outbox::getObject);
+        }
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -6,6 +6,7 @@ import dev.bookpost.outbox.PostgresMailOutbox;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -13,6 +14,10 @@ import org.springframework.context.annotation.Configuration;
 /** The health of the outbox. A mail server outage only shows in the details, because a restart would not fix it. */
 @NullMarked
 record OutboxHealth(String status, Map<String, Object> details) {
+
+    /** Boot's {@code mail} indicator fails during a mail server outage, which no longer affects the application. */
+    private static final String REPLACES_MAIL_INDICATOR =
+            "${bookpost.outbox.mail-sender:false} and ${management.health.mail.enabled:${management.health.defaults.enabled:true}}";
 
     static OutboxHealth of(MailOutbox outbox) {
         if (!(outbox instanceof PostgresMailOutbox postgres)) {
@@ -49,6 +54,15 @@ record OutboxHealth(String status, Map<String, Object> details) {
     static class Boot3 {
 
         @Bean
+        @ConditionalOnMissingBean(name = {"mailHealthIndicator", "mailHealthContributor"})
+        @ConditionalOnExpression(REPLACES_MAIL_INDICATOR)
+        org.springframework.boot.actuate.health.HealthIndicator mailHealthIndicator(MailOutbox outbox) {
+            return () -> org.springframework.boot.actuate.health.Health.up()
+                    .withDetails(of(outbox).details())
+                    .build();
+        }
+
+        @Bean
         @ConditionalOnMissingBean(name = "mailOutboxHealthIndicator")
         org.springframework.boot.actuate.health.HealthIndicator mailOutboxHealthIndicator(MailOutbox outbox) {
             return () -> {
@@ -63,6 +77,15 @@ record OutboxHealth(String status, Map<String, Object> details) {
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(org.springframework.boot.health.contributor.HealthIndicator.class)
     static class Boot4 {
+
+        @Bean
+        @ConditionalOnMissingBean(name = {"mailHealthIndicator", "mailHealthContributor"})
+        @ConditionalOnExpression(REPLACES_MAIL_INDICATOR)
+        org.springframework.boot.health.contributor.HealthIndicator mailHealthIndicator(MailOutbox outbox) {
+            return () -> org.springframework.boot.health.contributor.Health.up()
+                    .withDetails(of(outbox).details())
+                    .build();
+        }
 
         @Bean
         @ConditionalOnMissingBean(name = "mailOutboxHealthIndicator")

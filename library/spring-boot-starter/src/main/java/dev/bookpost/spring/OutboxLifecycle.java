@@ -1,6 +1,7 @@
 package dev.bookpost.spring;
 
 import dev.bookpost.outbox.PostgresMailOutbox;
+import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.context.SmartLifecycle;
 
@@ -9,9 +10,11 @@ import org.springframework.context.SmartLifecycle;
 final class OutboxLifecycle implements SmartLifecycle {
 
     private final PostgresMailOutbox outbox;
+    private final Duration shutdownWait;
 
-    OutboxLifecycle(PostgresMailOutbox outbox) {
+    OutboxLifecycle(PostgresMailOutbox outbox, Duration shutdownWait) {
         this.outbox = outbox;
+        this.shutdownWait = shutdownWait;
     }
 
     @Override
@@ -21,6 +24,7 @@ final class OutboxLifecycle implements SmartLifecycle {
 
     @Override
     public void stop() {
+        outbox.drain(shutdownWait);
         outbox.close();
     }
 

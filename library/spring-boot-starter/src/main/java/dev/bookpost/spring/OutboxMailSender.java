@@ -1,73 +1,80 @@
 package dev.bookpost.spring;
 
+import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.outbox.OutgoingEmail;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import org.eclipse.angus.mail.smtp.SMTPMessage;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.dao.DataAccessException;
 import org.springframework.mail.MailParseException;
 import org.springframework.mail.MailSendException;
-import org.springframework.mail.SimpleMailMessage;
-import org.springframework.mail.javamail.JavaMailSender;
 import org.springframework.mail.javamail.JavaMailSenderImpl;
-import org.springframework.mail.javamail.MimeMailMessage;
+import org.springframework.util.StringUtils;
 
-/**
- * Enqueues messages instead of sending them. It does not extend {@link JavaMailSenderImpl}, because Spring Boot would
- * then report the application as down during every mail server outage.
- */
+/** Does the work of a wrapped sender's {@code send} methods. Spring converts each message as usual, and this enqueues it. */
 @NullMarked
-final class OutboxMailSender implements JavaMailSender {
+final class OutboxMailSender extends JavaMailSenderImpl {
 
-    private final JavaMailSenderImpl messages = new JavaMailSenderImpl();
-    private final TransactionalOutbox outbox;
+    private final JavaMailSenderImpl original;
+    private final List<Object> settingsAtStart;
+    private final ObjectProvider<TransactionalOutbox> outbox;
 
-    OutboxMailSender(TransactionalOutbox outbox, SpringMailProperties mail) {
+    OutboxMailSender(JavaMailSenderImpl original, ObjectProvider<TransactionalOutbox> outbox) {
+        this.original = original;
         this.outbox = outbox;
-        messages.setDefaultEncoding(mail.defaultEncoding());
-        messages.getJavaMailProperties().putAll(mail.properties());
-        // Otherwise Jakarta Mail looks up this machine's name for a Message-ID that is replaced anyway.
-        messages.getJavaMailProperties().putIfAbsent("mail.host", "localhost");
+        if (original.getHost() != null) {
+            // Otherwise Jakarta Mail looks up this machine's name, for a Message-ID that is replaced anyway.
+            original.getSession().getProperties().putIfAbsent("mail.host", original.getHost());
+        }
+        settingsAtStart = new SenderSettings(original).fingerprint();
+    }
+
+    boolean hasChanged() {
+        return !new SenderSettings(original).fingerprint().equals(settingsAtStart);
     }
 
     @Override
     public MimeMessage createMimeMessage() {
-        return messages.createMimeMessage();
+        return original.createMimeMessage();
     }
 
     @Override
-    public MimeMessage createMimeMessage(InputStream content) {
-        return messages.createMimeMessage(content);
-    }
-
-    @Override
-    public void send(SimpleMailMessage... simpleMessages) {
-        send(Stream.of(simpleMessages).map(this::toMime).toArray(MimeMessage[]::new));
-    }
-
-    private MimeMessage toMime(SimpleMailMessage simple) {
-        MimeMailMessage message = new MimeMailMessage(createMimeMessage());
-        simple.copyTo(message);
-        return message.getMimeMessage();
-    }
-
-    @Override
-    public void send(MimeMessage... mimeMessages) {
+    protected void doSend(MimeMessage[] messages, Object @Nullable [] originalMessages) {
+        if (hasChanged()) {
+            throw new MailSendException(
+                    "The mail sender's server or login has changed since the application started, but"
+                            + " the outbox would still use the old one. Restart the application with the new settings.");
+        }
         try {
             List<OutgoingEmail> emails = new ArrayList<>();
-            for (MimeMessage message : mimeMessages) {
-                emails.addAll(OutgoingEmail.copiesOf(message));
+            for (MimeMessage message : messages) {
+                emails.addAll(copiesOf(message));
             }
-            outbox.enqueueInCurrentOrNewTransaction(emails);
+            outbox.getObject().enqueueInCurrentOrNewTransaction(emails);
         } catch (IOException | MessagingException | IllegalArgumentException e) {
             throw new MailParseException("Could not enqueue the message: " + e.getMessage(), e);
         } catch (DataAccessException e) {
             throw new MailSendException("Could not store the message in the outbox", e);
         }
+    }
+
+    /** The outbox adds a canonical envelope sender when it sends. Any other spelling has to be stored with the email. */
+    private List<OutgoingEmail> copiesOf(MimeMessage message) throws IOException, MessagingException {
+        List<OutgoingEmail> copies = OutgoingEmail.copiesOf(message);
+        if (!(message instanceof SMTPMessage smtp && StringUtils.hasLength(smtp.getEnvelopeFrom()))) {
+            new SenderSettings(original)
+                    .envelopeFrom()
+                    .filter(given -> EmailAddress.parseAnyHost(given)
+                            .filter(address -> address.value().equals(given))
+                            .isEmpty())
+                    .ifPresent(given -> copies.forEach(copy -> copy.envelopeFrom(given)));
+        }
+        return copies;
     }
 }

@@ -32,10 +32,17 @@ public class TransactionalOutbox {
     private final DataSource dataSource;
     private final JdbcTemplate jdbc;
     private final ThreadConnection threadConnection;
+    private final OutboxConnections connections;
+    private final NonAtomicSends nonAtomicSends = new NonAtomicSends();
 
     /** Takes the data source that the application's transaction manager uses. */
     public TransactionalOutbox(MailOutbox outbox, DataSource dataSource) {
+        this(outbox, dataSource, new OutboxConnections(dataSource, 0));
+    }
+
+    TransactionalOutbox(MailOutbox outbox, DataSource dataSource, OutboxConnections connections) {
         this.outbox = outbox;
+        this.connections = connections;
         this.dataSource = unwrap(dataSource);
         jdbc = new JdbcTemplate(this.dataSource);
         threadConnection = new ThreadConnection(this.dataSource);
@@ -54,7 +61,17 @@ public class TransactionalOutbox {
      * @throws IllegalTransactionStateException if there is no transaction on the outbox's data source
      */
     public UUID enqueue(OutgoingEmail email) {
-        return inCurrentTransaction(connection -> outbox.enqueue(connection, email));
+        return inCurrentTransaction(connection -> outbox.enqueue(requireServed(connection), email));
+    }
+
+    private Connection requireServed(Connection connection) throws SQLException {
+        if (!connections.isServed(connection)) {
+            throw new IllegalTransactionStateException(
+                    "This transaction is on another database than the one that the outbox"
+                            + " sends from, so the email would stay queued. Send it after the transaction, or set"
+                            + " bookpost.outbox.dispatch=false and run a dispatcher for each database.");
+        }
+        return connection;
     }
 
     /** Cancels an email in the current transaction. Returns false if it is in flight, finished or unknown. */
@@ -98,13 +115,14 @@ public class TransactionalOutbox {
             emails.forEach(this::enqueue);
             return;
         }
+        nonAtomicSends.note();
         try {
-            // After a commit, the thread still holds its connection. Waiting for a second one can deadlock the pool.
+            // After a commit, the thread still holds its connection.
             Optional<Connection> held = threadConnection.ifIdle();
-            if (held.isPresent()) {
+            if (held.isPresent() && connections.isKnown(held.get())) {
                 enqueueAndCommit(held.get(), emails);
             } else {
-                try (Connection connection = dataSource.getConnection()) {
+                try (Connection connection = connections.getConnection()) {
                     enqueueAndCommit(connection, emails);
                 }
             }

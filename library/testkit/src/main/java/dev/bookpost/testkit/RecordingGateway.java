@@ -9,11 +9,16 @@ import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendOutcome.Delivered;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.smtp.outbox.MessageComposer;
+import jakarta.mail.MessagingException;
+import jakarta.mail.internet.MimeMessage;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 
 /** Records emails instead of sending them, and can simulate failures. */
@@ -21,7 +26,18 @@ import org.jspecify.annotations.NullMarked;
 public final class RecordingGateway implements MailGateway {
 
     /** An email that the gateway accepted. */
-    public record SentEmail(UUID id, String recipient, String kind, MessageContent content) {}
+    public record SentEmail(UUID id, String recipient, String kind, MessageContent content) {
+
+        /** Returns the message, if it was enqueued complete, as everything sent through a {@code JavaMailSender} is. */
+        public MimeMessage message() throws MessagingException {
+            String mime = content.mime();
+            if (mime == null) {
+                throw new IllegalStateException("This email was not enqueued as a complete message. Use content()");
+            }
+            return new MimeMessage(
+                    null, new ByteArrayInputStream(Base64.getDecoder().decode(mime)));
+        }
+    }
 
     private static final SendOutcome ACCEPTED = new Delivered(new Reply(250, "250 OK"), false);
 
@@ -31,6 +47,30 @@ public final class RecordingGateway implements MailGateway {
     /** Returns the accepted emails in order. */
     public List<SentEmail> sent() {
         return List.copyOf(sent);
+    }
+
+    /**
+     * Waits up to ten seconds until at least this many emails have been accepted, and returns all of them.
+     *
+     * @throws AssertionError if there are fewer
+     */
+    public synchronized List<SentEmail> awaitSent(int emails) throws InterruptedException {
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
+        while (sent.size() < emails) {
+            long left = end - System.nanoTime();
+            if (left <= 0) {
+                throw new AssertionError(
+                        "Expected " + emails + " emails, but " + sent.size() + " were sent. An email is sent only"
+                                + " after its transaction commits, and a @Transactional test rolls back");
+            }
+            TimeUnit.NANOSECONDS.timedWait(this, left);
+        }
+        return sent();
+    }
+
+    /** Forgets the accepted emails, for tests that share this gateway. */
+    public void clear() {
+        sent.clear();
     }
 
     /** Rejects further emails with this SMTP reply. A 4xx is retried, and a 5xx makes the email dead. */
@@ -44,11 +84,12 @@ public final class RecordingGateway implements MailGateway {
     }
 
     @Override
-    public SendOutcome send(Mail mail) {
+    public synchronized SendOutcome send(Mail mail) {
         SendOutcome current = outcome;
         if (current instanceof Delivered) {
             try {
                 sent.add(new SentEmail(mail.id(), mail.recipient(), mail.kind(), MessageComposer.read(mail)));
+                notifyAll();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

@@ -86,7 +86,10 @@ class SpringStarterTest extends HostApplication {
             assertThat(copy.sender()).isEqualTo("sales@shop.example");
             assertThat(copy.source()).contains("Cc: cc@mail.example", "Hello").doesNotContain("hidden");
         });
-        assertThat(context.getBean(HealthIndicator.class).health().toString()).contains("UP", "dead=1");
+        assertThat(context.getBean("mailOutboxHealthIndicator", HealthIndicator.class)
+                        .health()
+                        .toString())
+                .contains("UP", "dead=1");
     }
 
     @Test

@@ -1,0 +1,143 @@
+package dev.bookpost.spring;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadFactory;
+import javax.sql.DataSource;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Provides the connections for the outbox's own transactions. They go to the primary database, which is the one that a
+ * thread outside any request or transaction would get, and never wait for the pool while their thread is using it.
+ */
+@NullMarked
+final class OutboxConnections implements AutoCloseable {
+
+    private static final Logger log = LoggerFactory.getLogger(OutboxConnections.class);
+    private static final String IDENTITY =
+            "select current_database() || extract(epoch from pg_postmaster_start_time())";
+    private static final ThreadFactory CLEAN_THREADS =
+            Thread.ofVirtual().inheritInheritableThreadLocals(false).factory();
+
+    private final DataSource application;
+    private final @Nullable SparePools spares;
+    private final Map<DataSource, Set<String>> knownUrls = new ConcurrentHashMap<>();
+    private volatile boolean routes;
+    private volatile boolean sendsFromPrimaryOnly;
+
+    /** Takes how many spare connections may be opened. */
+    OutboxConnections(DataSource application, int spareConnections) {
+        this.application = TransactionalOutbox.unwrap(application);
+        boolean hasHikari = ClassUtils.isPresent(
+                "com.zaxxer.hikari.HikariDataSource", getClass().getClassLoader());
+        if (spareConnections > 0 && !hasHikari) {
+            log.warn(
+                    "Add HikariCP to the class path. Without it, sending from a read-only transaction or with open-in-view"
+                            + " takes a second connection from the application's pool, which can deadlock under load");
+        }
+        spares = spareConnections > 0 && hasHikari ? new SparePools(spareConnections) : null;
+    }
+
+    /**
+     * Prepares for an outbox in this database, and returns its data source.
+     *
+     * @param dispatches whether this application sends the emails; if not, other processes may serve other databases
+     */
+    DataSource open(boolean dispatches) throws SQLException {
+        routes = Wrappers.unwrap(application, AbstractRoutingDataSource.class).isPresent();
+        sendsFromPrimaryOnly = dispatches;
+        if (spares != null) {
+            spares.prepare(primary());
+        }
+        try (Connection connection = getConnection()) { // so that the usual URL never has to be checked
+            urlsOfPrimary().add(connection.getMetaData().getURL());
+        }
+        return new DelegatingDataSource(application) {
+            @Override
+            public Connection getConnection() throws SQLException {
+                return OutboxConnections.this.getConnection();
+            }
+        };
+    }
+
+    Connection getConnection() throws SQLException {
+        // An entity manager that is open for the view is bound too, and keeps its connection between transactions.
+        boolean mayHoldConnection =
+                !TransactionSynchronizationManager.getResourceMap().isEmpty();
+        return spares != null && mayHoldConnection
+                ? spares.getConnection(primary())
+                : primary().getConnection();
+    }
+
+    /** Routing depends on the state of the calling thread, so a new thread is asked. */
+    private DataSource primary() {
+        if (!routes) {
+            return application;
+        }
+        try {
+            return CompletableFuture.supplyAsync(
+                            () -> Wrappers.routedTarget(application),
+                            task -> CLEAN_THREADS.newThread(task).start())
+                    .join();
+        } catch (CompletionException e) {
+            OutboxSetupException failure = new OutboxSetupException(
+                    "The routing DataSource has no target outside a request, so the outbox has no database.",
+                    "Give it a default target.");
+            failure.initCause(e.getCause());
+            throw failure;
+        }
+    }
+
+    /** Whether an email that is enqueued on this connection would be sent. The answer is remembered for each URL. */
+    boolean isServed(Connection connection) throws SQLException {
+        if (!isKnown(connection) && identity(connection).equals(identityOfPrimary())) {
+            urlsOfPrimary().add(connection.getMetaData().getURL());
+        }
+        return isKnown(connection);
+    }
+
+    /** Like {@link #isServed}, but it runs no query, and so is false for a URL that has not been checked. */
+    boolean isKnown(Connection connection) throws SQLException {
+        return !sendsFromPrimaryOnly
+                || urlsOfPrimary().contains(connection.getMetaData().getURL());
+    }
+
+    private Set<String> urlsOfPrimary() {
+        return knownUrls.computeIfAbsent(primary(), unused -> ConcurrentHashMap.newKeySet());
+    }
+
+    private String identityOfPrimary() throws SQLException {
+        try (Connection connection = getConnection()) {
+            return identity(connection);
+        }
+    }
+
+    private static String identity(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet result = statement.executeQuery(IDENTITY)) {
+            result.next();
+            return result.getString(1);
+        }
+    }
+
+    @Override
+    public void close() {
+        if (spares != null) {
+            spares.close();
+        }
+    }
+}

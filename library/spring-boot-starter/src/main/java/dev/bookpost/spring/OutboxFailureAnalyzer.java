@@ -1,0 +1,54 @@
+package dev.bookpost.spring;
+
+import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.outbox.PostgresMailOutbox;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.NoSuchBeanDefinitionException;
+import org.springframework.boot.diagnostics.FailureAnalysis;
+import org.springframework.boot.diagnostics.FailureAnalyzer;
+import org.springframework.core.Ordered;
+import org.springframework.core.env.Environment;
+
+/** Explains a failed start in place of a stack trace. */
+@NullMarked
+final class OutboxFailureAnalyzer implements FailureAnalyzer, Ordered {
+
+    private static final Set<Class<?>> OUTBOX_BEANS =
+            Set.of(TransactionalOutbox.class, MailOutbox.class, PostgresMailOutbox.class);
+
+    private final Environment environment;
+
+    OutboxFailureAnalyzer(Environment environment) {
+        this.environment = environment;
+    }
+
+    @Override
+    public @Nullable FailureAnalysis analyze(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof OutboxSetupException setup) {
+                return new FailureAnalysis(setup.problem(), setup.action(), setup);
+            }
+            if (cause instanceof NoSuchBeanDefinitionException missing && isTurnedOff(missing.getBeanType())) {
+                return new FailureAnalysis(
+                        "A bean needs the outbox, but bookpost.outbox.enabled is false. " + missing.getMessage(),
+                        "Remove that property. To queue emails without sending them, set bookpost.outbox.dispatch=false."
+                                + " In a test, use @RecordEmails from the test kit.",
+                        missing);
+            }
+        }
+        return null;
+    }
+
+    private boolean isTurnedOff(@Nullable Class<?> type) {
+        return type != null
+                && OUTBOX_BEANS.contains(type)
+                && !"true".equalsIgnoreCase(environment.getProperty("bookpost.outbox.enabled", "true"));
+    }
+
+    @Override
+    public int getOrder() {
+        return HIGHEST_PRECEDENCE; // before Boot's general analysis of a missing bean
+    }
+}

@@ -1,0 +1,98 @@
+package dev.bookpost.tests.library;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.spring.MailOutboxAutoConfiguration;
+import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.delivery.MockProvider;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterEach;
+import org.springframework.boot.Banner;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.actuate.autoconfigure.mail.MailHealthContributorAutoConfiguration;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.autoconfigure.mail.MailSenderAutoConfiguration;
+import org.springframework.boot.autoconfigure.mail.MailSenderValidatorAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.mail.SimpleMailMessage;
+import org.springframework.mail.javamail.JavaMailSender;
+
+/** Starts Spring Boot applications with Boot's own mail support and the starter. */
+abstract class SpringHost extends HostApplication {
+
+    @ImportAutoConfiguration({
+        MailSenderAutoConfiguration.class,
+        MailSenderValidatorAutoConfiguration.class,
+        MailHealthContributorAutoConfiguration.class,
+        MailOutboxAutoConfiguration.class
+    })
+    static class Application {}
+
+    private final List<AutoCloseable> opened = new ArrayList<>();
+    ConfigurableApplicationContext context;
+
+    @AfterEach
+    void closeApplications() throws Exception {
+        for (AutoCloseable each : opened.reversed()) {
+            each.close();
+        }
+        opened.clear();
+    }
+
+    <T extends AutoCloseable> T closeLater(T resource) {
+        opened.add(resource);
+        return resource;
+    }
+
+    HikariDataSource pool(String url, int connections) {
+        HikariDataSource dataSource = closeLater(new HikariDataSource());
+        dataSource.setJdbcUrl(url);
+        dataSource.setMaximumPoolSize(connections);
+        dataSource.setConnectionTimeout(5_000);
+        return dataSource;
+    }
+
+    JavaMailSender start(String... properties) {
+        start(pool, beans -> {}, properties);
+        return context.getBean(JavaMailSender.class);
+    }
+
+    void start(DataSource dataSource, Consumer<GenericApplicationContext> beans, String... properties) {
+        SpringApplication application = new SpringApplication(Application.class);
+        application.setWebApplicationType(WebApplicationType.NONE);
+        application.setBannerMode(Banner.Mode.OFF);
+        application.setLogStartupInfo(false);
+        application.setRegisterShutdownHook(false);
+        application.setListeners(List.of()); // they would reset the logging of other tests
+        application.setDefaultProperties(Map.of(
+                "spring.mail.host", "127.0.0.1",
+                "spring.mail.port", provider.relay().port(),
+                "bookpost.outbox.mail-sender", "true"));
+        application.addInitializers((GenericApplicationContext starting) -> {
+            starting.getBeanFactory().registerSingleton("dataSource", dataSource);
+            beans.accept(starting);
+        });
+        context = closeLater(application.run(
+                Stream.of(properties).map(property -> "--" + property).toArray(String[]::new)));
+    }
+
+    static SimpleMailMessage message(String... recipients) {
+        SimpleMailMessage message = new SimpleMailMessage();
+        message.setFrom("Shop <sales@shop.example>");
+        message.setTo(recipients);
+        message.setSubject("Welcome");
+        message.setText("Hello");
+        return message;
+    }
+
+    List<MockProvider.Accepted> awaitAccepted(int emails) {
+        Eventually.until(() -> provider.accepted.size() >= emails);
+        return provider.accepted;
+    }
+}

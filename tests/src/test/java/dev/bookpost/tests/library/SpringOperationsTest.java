@@ -1,0 +1,165 @@
+package dev.bookpost.tests.library;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.outbox.OutboxEvent;
+import dev.bookpost.testkit.RecordEmails;
+import dev.bookpost.testkit.RecordingGateway;
+import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.TestDatabase;
+import dev.bookpost.tests.delivery.MockEndpoint;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
+import org.springframework.boot.actuate.endpoint.InvocationContext;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
+import org.springframework.boot.actuate.endpoint.invoke.convert.ConversionServiceParameterValueMapper;
+import org.springframework.boot.actuate.endpoint.jmx.annotation.JmxEndpointDiscoverer;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.event.EventListener;
+import org.springframework.mail.javamail.JavaMailSender;
+import org.springframework.test.annotation.DirtiesContext;
+import org.springframework.test.context.TestContextManager;
+
+/** What an application sees of its outbox: events, alerts, the Actuator endpoint and the test kit. */
+class SpringOperationsTest extends SpringHost {
+
+    static class Listener {
+        final List<OutboxEvent> events = new CopyOnWriteArrayList<>();
+
+        @EventListener
+        void on(OutboxEvent event) {
+            events.add(event);
+        }
+    }
+
+    @Test
+    void a_dead_email_is_published_as_an_event_and_reported_to_the_webhook() throws IOException {
+        MockEndpoint webhook = closeLater(new MockEndpoint(number -> "ok"));
+        provider.answer("RCPT", "550 5.2.1 Disabled");
+        start(pool, beans -> beans.registerBean(Listener.class));
+        context.getBean(JavaMailSender.class).send(message(ANN));
+        List<OutboxEvent> events = context.getBean(Listener.class).events;
+        Eventually.until(() -> !events.isEmpty());
+        assertThat(events)
+                .singleElement()
+                .extracting(OutboxEvent::type, OutboxEvent::recipient)
+                .containsExactly(OutboxEvent.Type.DEAD, ANN);
+
+        start("bookpost.outbox.alert-webhook-url=" + webhook.url());
+
+        Eventually.until(() -> webhook.requests.toString().contains("Dead emails: 1"));
+    }
+
+    /** Calls the operation that has these parameters, as Actuator does. */
+    private String call(String operation, Map<String, Object> arguments) {
+        return String.valueOf(new JmxEndpointDiscoverer(
+                        context, new ConversionServiceParameterValueMapper(), List.of(), List.of(), List.of())
+                .getEndpoints().stream()
+                        .flatMap(endpoint -> endpoint.getOperations().stream())
+                        .filter(candidate -> candidate.getName().equals(operation))
+                        .findAny()
+                        .orElseThrow()
+                        .invoke(new InvocationContext(SecurityContext.NONE, arguments)));
+    }
+
+    @Test
+    void the_endpoint_exists_only_when_exposed_and_manages_emails_without_showing_them() {
+        start("bookpost.outbox.dispatch=false");
+        assertThat(context.containsBean("mailOutboxEndpoint")).isFalse();
+        start("bookpost.outbox.dispatch=false", "management.endpoints.web.exposure.include=mailoutbox");
+        provider.answer("RCPT", "550 5.1.1 Unknown");
+        String id = commit(welcome(ANN).reference("user:42")).toString();
+
+        call("act", Map.of("action", "pause"));
+        outbox.sendDue();
+        assertThat(call("stats", Map.of())).contains("due=1", "paused=true");
+        call("act", Map.of("action", "resume"));
+        outbox.sendDue();
+        assertThat(call("read", Map.of("what", "emails", "state", "dead")))
+                .contains(id, "user:42", "5.1.1")
+                .doesNotContain("Hello", "Welcome");
+        assertThat(call("act", Map.of("action", "requeue", "id", id))).isEqualTo("{done=false}");
+        assertThat(call("act", Map.of("action", "lift-suppression", "address", ANN)))
+                .isEqualTo("{done=true}");
+        assertThat(call("act", Map.of("action", "requeue", "id", id))).isEqualTo("{done=true}");
+        assertThat(call("act", Map.of("action", "discard", "id", id))).isEqualTo("{done=true}");
+        call("act", Map.of("action", "erase", "address", ANN));
+        assertThat(call("read", Map.of("what", id))).contains("DISCARDED").doesNotContain(ANN);
+
+        for (Map<String, Object> invalid : List.<Map<String, Object>>of(
+                Map.of("what", "nothing"),
+                Map.of("what", "emails", "limit", 0),
+                Map.of("what", "emails", "cursor", "x"),
+                Map.of("what", "emails", "state", "x"))) {
+            assertThatThrownBy(() -> call("read", invalid)).isInstanceOf(InvalidEndpointRequestException.class);
+        }
+    }
+
+    @RecordEmails
+    @SpringBootTest(
+            classes = {Application.class, UsersTest.Database.class},
+            properties = {"bookpost.outbox.mail-sender=true", "spring.main.web-application-type=none"})
+    @DirtiesContext
+    static class UsersTest {
+        @Autowired
+        JavaMailSender sender;
+
+        @Autowired
+        RecordingGateway gateway;
+
+        static class Database {
+            @Bean
+            HikariDataSource dataSource() {
+                return TestDatabase.pool(DATABASE_URL);
+            }
+        }
+    }
+
+    @Test
+    void one_annotation_records_the_emails_of_a_spring_boot_test() throws Exception {
+        TestContextManager spring = new TestContextManager(UsersTest.class);
+        UsersTest test = new UsersTest();
+        spring.prepareTestInstance(test);
+        this.<AutoCloseable>closeLater(spring::afterTestClass);
+
+        test.sender.send(message(ANN));
+
+        assertThat(test.gateway.awaitSent(1).getFirst().message().getSubject()).isEqualTo("Welcome");
+        assertThat(provider.accepted).isEmpty();
+    }
+
+    @Test
+    void the_metadata_for_ides_and_the_manual_name_every_property() throws IOException, ClassNotFoundException {
+        JsonNode metadata = new JsonMapper()
+                .readTree(
+                        Files.readString(
+                                Path.of(
+                                        "../library/spring-boot-starter/src/main/resources/META-INF/spring-configuration-metadata.json")));
+        List<String> bound = Stream.of(
+                        Class.forName("dev.bookpost.spring.OutboxProperties").getRecordComponents())
+                .map(component -> component.getName().replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT))
+                .toList();
+        List<String> names =
+                Stream.concat(bound.stream(), Stream.of("enabled", "tracing")).toList();
+
+        assertThat(metadata.get("properties").findValuesAsText("name"))
+                .containsExactlyInAnyOrderElementsOf(
+                        names.stream().map("bookpost.outbox."::concat).toList());
+        assertThat(Files.readString(Path.of("../docs/spring.md")))
+                .contains(names.stream().map(name -> "`" + name + "`").toList());
+    }
+}

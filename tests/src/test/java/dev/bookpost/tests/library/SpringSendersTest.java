@@ -1,0 +1,192 @@
+package dev.bookpost.tests.library;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.outbox.MailServer;
+import dev.bookpost.spring.TransactionalOutbox;
+import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.delivery.MockProvider;
+import dev.bookpost.tests.http.LogRecorder;
+import jakarta.mail.internet.MimeMessage;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jooq.impl.DSL;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.actuate.health.HealthIndicator;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.mail.MailSendException;
+import org.springframework.mail.javamail.JavaMailSender;
+import org.springframework.mail.javamail.JavaMailSenderImpl;
+import org.springframework.mail.javamail.MimeMailMessage;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** The outbox takes the place of the application's own sender, with its settings, or says at startup why it cannot. */
+class SpringSendersTest extends SpringHost {
+
+    private static JavaMailSenderImpl sender(MockProvider server, String... properties) {
+        JavaMailSenderImpl sender = new JavaMailSenderImpl();
+        sender.setHost("127.0.0.1");
+        sender.setPort(server.relay().port());
+        Stream.of(properties)
+                .map(property -> property.split("=", 2))
+                .forEach(pair -> sender.getJavaMailProperties().put(pair[0], pair[1]));
+        return sender;
+    }
+
+    private static Consumer<GenericApplicationContext> bean(String name, JavaMailSender sender) {
+        return beans -> beans.registerBean(name, JavaMailSender.class, () -> sender);
+    }
+
+    /** Returns what Spring Boot prints for a failed start. */
+    private String failure(Consumer<GenericApplicationContext> beans, String... properties) {
+        try (LogRecorder log = new LogRecorder("ROOT")) {
+            assertThatThrownBy(() -> start(pool, beans, properties)).isInstanceOf(RuntimeException.class);
+            return log.messages().stream()
+                    .filter(line -> line.contains("APPLICATION FAILED TO START"))
+                    .findAny()
+                    .orElseThrow();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, mail.smtp.starttls.required=true",
+        "false, mail.smtp.starttls.required=true",
+        "true, mail.smtp.ssl.enable=true",
+        "true, mail.smtp.socketFactory.class=javax.net.ssl.SSLSocketFactory",
+        "true, mail.transport.protocol=smtps"
+    })
+    void encryption_that_is_required_in_code_protects_the_password(boolean replacesSender, String property) {
+        List<String> stages = new CopyOnWriteArrayList<>();
+        provider.script = (stage, argument) -> {
+            stages.add(stage);
+            return null;
+        };
+        JavaMailSenderImpl own = sender(provider, property);
+        own.setUsername("login@shop.example");
+        own.setPassword("secret");
+        start(
+                pool,
+                bean("own", own),
+                "spring.mail.username=login@shop.example",
+                "spring.mail.password=secret",
+                "bookpost.outbox.dispatch=false",
+                "bookpost.outbox.mail-sender=" + replacesSender);
+        commit(welcome(ANN));
+
+        assertThat(context.getBean(MailOutbox.class).sendDue()).isZero();
+        assertThat(stages).contains("GREETING").doesNotContain("AUTH", "MAIL");
+    }
+
+    @Test
+    void the_applications_sender_keeps_its_name_type_and_server() {
+        MockProvider other = closeLater(new MockProvider());
+        start(pool, bean("own", sender(other)));
+        JavaMailSenderImpl own = context.getBean("own", JavaMailSenderImpl.class);
+
+        new TransactionTemplate(new DataSourceTransactionManager(pool)).executeWithoutResult(status -> {
+            own.send(message("rolled-back@mail.example"));
+            status.setRollbackOnly();
+        });
+        own.send(mime -> message(ANN).copyTo(new MimeMailMessage(mime)));
+
+        Eventually.until(() -> !other.accepted.isEmpty());
+        assertThat(other.recipients()).containsExactly(ANN);
+        assertThat(provider.accepted).isEmpty();
+    }
+
+    @Test
+    void of_two_senders_one_must_be_named_and_the_other_keeps_its_server() {
+        MockProvider other = closeLater(new MockProvider());
+        Supplier<Consumer<GenericApplicationContext>> both =
+                () -> bean("orders", sender(provider)).andThen(bean("news", sender(other)));
+        assertThat(failure(both.get())).contains("orders", "news", "bookpost.outbox.mail-sender-bean");
+        assertThat(failure(both.get(), "bookpost.outbox.mail-sender-bean=typo")).contains("typo", "orders");
+
+        start(pool, both.get(), "bookpost.outbox.mail-sender-bean=orders");
+        context.getBean("news", JavaMailSender.class).send(message("news@mail.example"));
+        context.getBean("orders", JavaMailSender.class).send(message(ANN));
+
+        assertThat(other.recipients()).containsExactly("news@mail.example");
+        assertThat(awaitAccepted(1))
+                .extracting(MockProvider.Accepted::recipient)
+                .containsExactly(ANN);
+        assertThat(db.fetchCount(DSL.table("bookpost.email"))).isOne();
+    }
+
+    @Test
+    void a_sender_whose_behaviour_cannot_be_reproduced_stops_the_start() {
+        JavaMailSenderImpl subclass = new JavaMailSenderImpl() {
+            @Override
+            protected void doSend(MimeMessage[] messages, Object[] originals) {}
+        };
+        JavaMailSender foreign = (JavaMailSender) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {JavaMailSender.class},
+                (proxy, method, arguments) -> method.invoke(subclass, arguments));
+
+        assertThat(failure(bean("own", subclass))).contains("'own'", "doSend");
+        assertThat(failure(bean("own", foreign))).contains("'own'", "JavaMailSenderImpl");
+        assertThat(failure(bean("own", sender(provider, "mail.smtp.proxy.host=127.0.0.1"))))
+                .contains("mail.smtp.proxy.host", "MailOutboxCustomizer");
+    }
+
+    @Test
+    void settings_that_change_after_the_start_are_not_silently_ignored() {
+        JavaMailSenderImpl sender = (JavaMailSenderImpl) start();
+        sender.setPort(closeLater(new MockProvider()).relay().port());
+
+        assertThatThrownBy(() -> sender.send(message(ANN)))
+                .isInstanceOf(MailSendException.class)
+                .hasMessageContaining("changed");
+    }
+
+    @Test
+    void an_unencrypted_login_to_another_host_is_warned_about() {
+        try (LogRecorder log = new LogRecorder("ROOT")) {
+            for (String host : List.of("127.0.0.1", "smtp.example")) {
+                builder()
+                        .smtp(MailServer.unencrypted(host, 25).login("user", "secret"))
+                        .build()
+                        .close();
+            }
+
+            assertThat(log.messages())
+                    .filteredOn(line -> line.contains("unencrypted"))
+                    .singleElement()
+                    .asString()
+                    .contains("smtp.example");
+        }
+    }
+
+    @Test
+    void the_connection_test_and_the_mail_health_indicator_remain() {
+        start();
+        provider.answer("GREETING", "554 No service");
+
+        assertThat(context.getBean("mailHealthIndicator", HealthIndicator.class)
+                        .health()
+                        .getStatus()
+                        .getCode())
+                .isEqualTo("UP");
+        assertThatThrownBy(() -> start("spring.mail.test-connection=true"))
+                .hasStackTraceContaining("Mail server is not available");
+    }
+
+    record Service(TransactionalOutbox outbox) {}
+
+    @Test
+    void injecting_a_disabled_outbox_names_the_property() {
+        assertThat(failure(beans -> beans.registerBean(Service.class), "bookpost.outbox.enabled=false"))
+                .contains("bookpost.outbox.enabled", "RecordEmails");
+    }
+}
