@@ -79,8 +79,22 @@ detect_platform() {
   esac
 }
 
+# package_service FORMAT...
+package_service() {
+  compile "$work/package/build" -pl bootstrap
+  local built=$work/package/build/bootstrap/target packaging=$work/package/build/packaging version tree format
+  version=$(sed -n 's/^version=//p' "$built/maven-archiver/pom.properties")
+  tree=$work/package/bookpost-$version
+  assemble
+  rm -f "$dist"/bookpost[-_]*
+  for format in "$@"; do
+    say "Packaging: $format"
+    "package_$format"
+  done
+}
+
 package() {
-  local system processor native_code format formats=tar
+  local system processor native_code format formats='library tar' service_formats=() dist=$work/dist
   detect_platform
   if [ "$system" = linux ]; then
     ! has dpkg-deb || formats+=' deb'
@@ -92,19 +106,15 @@ package() {
   require_build_tools
   umask 022
   rm -rf "$work/package"
-  compile "$work/package/build" -pl bootstrap
-
-  local dist=$work/dist built=$work/package/build/bootstrap/target packaging=$work/package/build/packaging version tree
-  version=$(sed -n 's/^version=//p' "$built/maven-archiver/pom.properties")
-  tree=$work/package/bookpost-$version
-  assemble
   mkdir -p "$dist"
-  rm -f "$dist"/bookpost[-_]*
-  formats=${*:-$formats}
-  for format in $formats; do
-    say "Packaging: $format"
-    "package_$format"
+  for format in ${*:-$formats}; do
+    if [ "$format" = library ]; then
+      package_library
+    else
+      service_formats+=("$format")
+    fi
   done
+  [ ${#service_formats[@]} -eq 0 ] || package_service "${service_formats[@]}"
   rm -rf "$work/package"
   du -sh "$dist"/*
 }

@@ -1,7 +1,6 @@
 package dev.bookpost.bench;
 
 import dev.bookpost.db.LocalPostgres;
-import dev.bookpost.smtp.MailStreams;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,12 +27,12 @@ public final class Bench {
         scenarios.put("latency", OutboxBench::latency);
         scenarios.put("claims", OutboxBench::claims);
         scenarios.put("enqueue", OutboxBench::enqueue);
+        scenarios.put("library", LibraryBench::run);
         return scenarios;
     }
 
     /** @param arguments scenarios, and {@code --quick}: too little for a verdict, enough to see that all of it runs */
     public static void main(String[] arguments) throws Exception {
-        System.setProperty("jakarta.mail.util.StreamProvider", MailStreams.class.getName()); // as the service does
         Map<String, Scenario> scenarios = scenarios();
         List<String> names = new ArrayList<>(List.of(arguments));
         boolean quick = names.remove("--quick");

@@ -7,7 +7,6 @@ import com.github.kagkarlsson.scheduler.task.helper.Tasks;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.application.outbox.DispatcherSettings;
 import dev.bookpost.domain.outbox.MailGateway;
-import dev.bookpost.smtp.MailStreams;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -27,7 +26,6 @@ final class PeerMain {
 
     /** Takes the database URL and the SMTP port. */
     public static void main(String[] arguments) throws IOException {
-        System.setProperty("jakarta.mail.util.StreamProvider", MailStreams.class.getName()); // as the service does
         MailGateway gateway = Installation.bookingGateway(Integer.parseInt(arguments[1]));
         BufferedReader commands = new BufferedReader(new InputStreamReader(System.in, UTF_8));
         try (HikariDataSource pool = new HikariDataSource()) {

@@ -10,14 +10,14 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class Peers implements AutoCloseable {
 
-    private static final String CREATE_TASKS = """
+    static final String CREATE_TASKS = """
             create table scheduled_tasks (
                 task_name text, task_instance text, task_data bytea, execution_time timestamptz, picked boolean,
                 picked_by text, last_success timestamptz, last_failure timestamptz, consecutive_failures int,
                 last_heartbeat timestamptz, version bigint, priority smallint, primary key (task_name, task_instance));
             create index on scheduled_tasks (execution_time);
             create index on scheduled_tasks (last_heartbeat)""";
-    private static final String ADD_TASKS = """
+    static final String ADD_TASKS = """
             insert into scheduled_tasks (task_name, task_instance, task_data, execution_time, picked, version)
             select 'mail', gen_random_uuid(), ?, now(), false, 1 from generate_series(1, ?)""";
 
