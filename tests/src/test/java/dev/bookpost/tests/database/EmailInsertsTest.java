@@ -31,7 +31,16 @@ class EmailInsertsTest {
         Instant later = Instant.parse("2100-01-01T00:00:00.123456Z");
         EmailAddress ann = new EmailAddress("o'ann@mail.example");
         List<NewMail> mails = List.of(
-                new NewMail("test", UUID.randomUUID(), "NULL", ann, Locale.KOREAN, new Contents("한\"\\{,}"), later, later, true),
+                new NewMail(
+                        "test",
+                        UUID.randomUUID(),
+                        "NULL",
+                        ann,
+                        Locale.KOREAN,
+                        new Contents("한\"\\{,}"),
+                        later,
+                        later,
+                        true),
                 new NewMail("test", UUID.randomUUID(), null, ann, Locale.ENGLISH, new NewerContents(""), null, null));
         try (var db = DSL.using(database.url())) {
             db.transaction(tx -> {
