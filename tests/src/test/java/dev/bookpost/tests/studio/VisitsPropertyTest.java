@@ -110,8 +110,9 @@ class VisitsPropertyTest {
         CLOCK.now = TestStudio.NOW;
     }
 
+    /** Between them, these seeds depend on a raised deadline, a move by staff and a closure. */
     @ParameterizedTest
-    @ValueSource(ints = {1, 2})
+    @ValueSource(ints = {1, 2, 100, 101})
     void a_visit_is_lost_only_by_the_members_own_doing_in_short_runs(int seed) {
         run(seed, 70);
     }
