@@ -42,18 +42,17 @@ public record Importer(Transactions transactions, Clock clock) {
             }
             ImportPlan plan = plan(tx, actor, file, choices);
             List<Member> created = plan.created();
-            refuseIfChanged(directory.addAll(created) != created.size());
+            inBatches(created, batch -> refuseIfChanged(directory.addAll(batch) != batch.size()));
             if (invite) {
                 inBatches(created.stream().filter(Member::hasEmail).toList(), batch -> invite(tx, batch));
             }
             inBatches(plan.passes(), repositories.passes()::addAll);
             // Last, because these members cannot book while they are locked.
             lockUnchanged(tx, plan);
-            directory.updateAll(
-                    plan.with(Status.UPDATED).stream()
-                            .map(ImportPlan.Entry::after)
-                            .toList(),
-                    clock.instant());
+            List<Member> updated = plan.with(Status.UPDATED).stream()
+                    .map(ImportPlan.Entry::after)
+                    .toList();
+            inBatches(updated, batch -> directory.updateAll(batch, clock.instant()));
             return plan;
         });
     }
@@ -99,6 +98,7 @@ public record Importer(Transactions transactions, Clock clock) {
         }
     }
 
+    /** On a busy server, one statement for a whole file can outlast the network timeout. */
     private static <T> void inBatches(List<T> items, Consumer<List<T>> work) {
         for (int from = 0; from < items.size(); from += BATCH) {
             work.accept(items.subList(from, Math.min(items.size(), from + BATCH)));
