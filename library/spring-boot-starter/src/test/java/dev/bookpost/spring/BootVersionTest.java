@@ -9,11 +9,11 @@ import org.junit.jupiter.api.Test;
 class BootVersionTest {
 
     @Test
-    void only_versions_before_3_1_are_refused() {
-        Stream.of("3.1.0", "3.10.0", "4.0.1", "10.0.0", null).forEach(BootVersion::check);
+    void only_versions_before_3_2_are_refused() {
+        Stream.of("3.2.0", "3.10.0", "4.0.1", "10.0.0", null).forEach(BootVersion::check);
 
-        for (String version : List.of("2.7.18", "3.0.13")) {
-            assertThatThrownBy(() -> BootVersion.check(version)).hasMessageContainingAll("3.1 or newer", version);
+        for (String version : List.of("2.7.18", "3.1.12")) {
+            assertThatThrownBy(() -> BootVersion.check(version)).hasMessageContainingAll("3.2 or newer", version);
         }
     }
 }

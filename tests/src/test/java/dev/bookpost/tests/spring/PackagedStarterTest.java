@@ -1,6 +1,7 @@
 package dev.bookpost.tests.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bookpost.tests.database.Sql;
 import dev.bookpost.tests.spring.shop.Messages;
@@ -32,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("full")
 class PackagedStarterTest {
 
-    private static final String OLDEST = "3.1.12";
+    private static final String OLDEST = "3.2.12";
     private static final String NEWEST = "4.2.0";
     private static final Map<String, List<Path>> JARS = new HashMap<>();
 
@@ -79,7 +80,7 @@ class PackagedStarterTest {
     }
 
     @ParameterizedTest
-    @CsvSource({OLDEST + ", false", "3.2.12, true", NEWEST + ", false", NEWEST + ", true"})
+    @CsvSource({OLDEST + ", false", OLDEST + ", true", NEWEST + ", false", NEWEST + ", true"})
     void every_recipient_gets_the_same_message_as_without_the_starter(String boot, boolean ownBeansAndVirtualThreads)
             throws IOException, InterruptedException {
         String[] properties = {
@@ -117,7 +118,7 @@ class PackagedStarterTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"3.2.12", NEWEST})
+    @ValueSource(strings = {OLDEST, NEWEST})
     void two_hundred_requests_at_once_succeed_with_the_default_pool(String boot)
             throws IOException, InterruptedException {
         try (ShopProcess shop = start(boot, true)) {
@@ -141,7 +142,6 @@ class PackagedStarterTest {
             shop.send(shop.post("/send/TRANSACTION/LARGE"), 200).join();
             long bytes = Long.parseLong(database.value("select sum(pg_total_relation_size(oid)) from pg_class"
                     + " where relnamespace = 'bookpost'::regnamespace and relkind = 'r'"));
-            System.out.println("Stored bytes: " + bytes);
             assertThat(bytes).isLessThan(20_000_000);
 
             shop.send(shop.post("/actuator/mailoutbox/resume"), 200).join();
@@ -155,7 +155,7 @@ class PackagedStarterTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"3.2.12", NEWEST})
+    @ValueSource(strings = {OLDEST, NEWEST})
     void another_process_continues_the_trace_and_shows_the_email_in_actuator(String boot)
             throws IOException, InterruptedException {
         String trace = "4bf92f3577b34da6a3ce929d0e0e4736";
@@ -183,6 +183,11 @@ class PackagedStarterTest {
                     .join();
             worker.send(worker.post("/actuator/mailoutbox/requeue"), 400).join();
         }
+    }
+
+    @Test
+    void an_older_spring_boot_is_refused_at_startup() {
+        assertThatThrownBy(() -> start("3.1.12", true)).hasMessageContainingAll("APPLICATION FAILED TO START", "needs Spring Boot 3.2");
     }
 
     @Test
