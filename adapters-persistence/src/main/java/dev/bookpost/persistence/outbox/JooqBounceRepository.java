@@ -75,7 +75,7 @@ public final class JooqBounceRepository implements BounceRepository {
                         .and(EMAIL_OUTBOX.TRACKING_ID.eq(code.secret())))
                 .limit(1)
                 .fetchOptional(EMAIL_HISTORY.RECIPIENT)
-                .flatMap(EmailAddress::parse);
+                .flatMap(EmailAddress::parseAnyHost);
     }
 
     @Override

@@ -46,7 +46,7 @@ final class MessageInserts {
         NewMessage message = email.message();
         try (PreparedStatement statement = connection.prepareStatement(store)) {
             statement.setString(1, message.recipient().value());
-            statement.setString(2, contentId == null ? email.payload() : email.ownPart());
+            statement.setString(2, contentId == null ? email.payload() : email.envelopeJson());
             statement.setString(3, message.kind());
             statement.setString(4, message.reference());
             statement.setString(5, message.group());

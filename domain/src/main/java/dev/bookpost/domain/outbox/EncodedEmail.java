@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param message supplies everything but the payload
  * @param version a process may claim the email only if this is at most its {@link NewMail#VERSION}
  * @param contents a JSON object. It is encoded on demand, because a store may already have it under the content key
- * @param ownPart a JSON object with what concerns only this recipient
+ * @param envelopeJson a JSON object with what concerns only this recipient
  * @param contentKey emails with the same key have the same contents, which a store should keep only once; null if no
  *     other email has them
  */
@@ -20,12 +20,14 @@ public record EncodedEmail(
         NewMessage message,
         int version,
         Supplier<String> contents,
-        String ownPart,
+        String envelopeJson,
         @Nullable UUID contentKey) {
 
     /** Returns what a claim must return as the email's contents: one object with the members of both parts, in order. */
     public String payload() {
         String shared = contents.get();
-        return ownPart.equals("{}") ? shared : shared.substring(0, shared.length() - 1) + "," + ownPart.substring(1);
+        return envelopeJson.equals("{}")
+                ? shared
+                : shared.substring(0, shared.length() - 1) + "," + envelopeJson.substring(1);
     }
 }

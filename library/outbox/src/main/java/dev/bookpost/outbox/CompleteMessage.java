@@ -2,6 +2,7 @@ package dev.bookpost.outbox;
 
 import static dev.bookpost.outbox.EmailLimits.require;
 
+import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.smtp.outbox.MessageHeaders;
 import jakarta.mail.Address;
 import jakarta.mail.MessagingException;
@@ -9,8 +10,9 @@ import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Base64;
-import java.util.LinkedHashSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.eclipse.angus.mail.smtp.SMTPMessage;
@@ -49,7 +51,7 @@ record CompleteMessage(
 
     /** Replaces each group with its members. The common {@code undisclosed-recipients:;} has none. */
     private static List<Mailbox> mailboxes(String field, Address @Nullable [] addresses) throws MessagingException {
-        Set<Mailbox> mailboxes = new LinkedHashSet<>();
+        List<Mailbox> mailboxes = new ArrayList<>();
         for (Address address : addresses == null ? new Address[0] : addresses) {
             if (!(address instanceof InternetAddress internet)) {
                 throw new IllegalArgumentException(field + " must be an email address");
@@ -60,7 +62,8 @@ record CompleteMessage(
                 mailboxes.add(Mailbox.of(field, internet.getAddress()));
             }
         }
-        return List.copyOf(mailboxes);
+        Set<EmailAddress> seen = new HashSet<>();
+        return mailboxes.stream().filter(mailbox -> seen.add(mailbox.address())).toList();
     }
 
     /** Stops at the limit, so that a huge attachment is never held in memory. */

@@ -97,7 +97,7 @@ public final class MailOutboxBuilder {
     }
 
     /** Whether a mail server or a gateway has been set. */
-    public boolean canSend() {
+    public boolean hasServerOrGateway() {
         return smtp != null || gateway != null;
     }
 

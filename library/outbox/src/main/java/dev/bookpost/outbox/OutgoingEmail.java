@@ -110,7 +110,7 @@ public final class OutgoingEmail {
     private void addRecipient(Mailbox mailbox) {
         requireEditable();
         require(copyRecipients.size() + 1 < EmailLimits.MAX_RECIPIENTS, "An email can have at most 100 recipients");
-        if (recipients().noneMatch(other -> other.spelling().equals(mailbox.spelling()))) {
+        if (recipients().noneMatch(other -> other.address().equals(mailbox.address()))) {
             copyRecipients.add(mailbox);
         }
     }
@@ -272,7 +272,9 @@ public final class OutgoingEmail {
 
     private Submission submission(Mailbox mailbox, MessageContent content, @Nullable UUID contentKey) {
         // A given key cannot contain a line break, so the key of a copy never equals one.
-        String key = dedupKey == null || mailbox.equals(recipient) ? dedupKey : dedupKey + "\n" + mailbox.spelling();
+        String key = dedupKey == null || mailbox.equals(recipient)
+                ? dedupKey
+                : dedupKey + "\n" + mailbox.address().value();
         return new Submission(
                 new NewMessage(mailbox.address(), content, kind, reference, group, dueAt, expiresAt, key, bulk),
                 new Envelope(mailbox.ownSpelling(), envelopeFrom, complete != null && complete.hasOwnId(), Map.of()),

@@ -24,6 +24,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.mail.javamail.JavaMailSender;
 import org.springframework.mail.javamail.JavaMailSenderImpl;
@@ -51,7 +52,9 @@ public class MailOutboxAutoConfiguration {
         return new MailSenders(beans, OutboxProperties.of(environment));
     }
 
+    /** Lazy, because an application that declares both outbox beans may have no primary data source. */
     @Bean
+    @Lazy
     OutboxConnections bookpostOutboxConnections(DataSource dataSource, Environment environment) {
         return new OutboxConnections(
                 dataSource, OutboxProperties.of(environment).spareConnections());
@@ -78,6 +81,9 @@ public class MailOutboxAutoConfiguration {
     @ConditionalOnMissingBean
     TransactionalOutbox bookpostTransactionalOutbox(
             MailOutbox outbox, DataSource dataSource, OutboxConnections connections) {
+        if (outbox instanceof PostgresMailOutbox) {
+            connections.prepareSpares();
+        }
         return new TransactionalOutbox(outbox, dataSource, connections);
     }
 

@@ -1,10 +1,12 @@
 package dev.bookpost.spring;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -15,12 +17,15 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.BeanCreationException;
+import org.springframework.beans.factory.BeanCurrentlyInCreationException;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.mail.javamail.JavaMailSender;
 import org.springframework.mail.javamail.JavaMailSenderImpl;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Finds the application's mail sender whose settings the outbox takes over, and makes that sender enqueue. */
 @NullMarked
@@ -38,15 +43,19 @@ final class MailSenders implements BeanPostProcessor, SmartInitializingSingleton
     /** A mock that a test registers is not initialized by Spring, and is left as it is. */
     private final Set<String> initialized = ConcurrentHashMap.newKeySet();
 
+    /** Looked up late, because the outbox needs the sender's settings first. */
+    private final SingletonSupplier<TransactionalOutbox> outbox;
+
     MailSenders(ConfigurableListableBeanFactory beans, OutboxProperties properties) {
         this.beans = beans;
+        outbox = SingletonSupplier.of(() -> beans.getBean(TransactionalOutbox.class));
         replacesSender = properties.mailSender();
         chosenName = properties.mailSenderBean();
     }
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
-        if (!replacesSender || !(bean instanceof JavaMailSender) || name.startsWith("scopedTarget.")) {
+        if (!replacesSender || !(bean instanceof JavaMailSender) || !isSingleton(name) || isMock(bean)) {
             return bean;
         }
         initialized.add(name);
@@ -54,7 +63,7 @@ final class MailSenders implements BeanPostProcessor, SmartInitializingSingleton
             return bean;
         }
         requireStandardBehaviour(sender, name);
-        OutboxMailSender queueing = new OutboxMailSender(sender, beans.getBeanProvider(TransactionalOutbox.class));
+        OutboxMailSender queueing = new OutboxMailSender(sender, outbox);
         wrapped.put(name, queueing);
         ProxyFactory proxy = new ProxyFactory(sender);
         proxy.setProxyTargetClass(true); // it can still be injected as a JavaMailSenderImpl
@@ -62,6 +71,15 @@ final class MailSenders implements BeanPostProcessor, SmartInitializingSingleton
                 ? AopUtils.invokeJoinpointUsingReflection(queueing, call.getMethod(), call.getArguments())
                 : call.proceed());
         return proxy.getProxy(beans.getBeanClassLoader());
+    }
+
+    private boolean isSingleton(String name) {
+        return beans.containsBean(name) && beans.isSingleton(name);
+    }
+
+    private static boolean isMock(Object sender) {
+        return sender.getClass().getName().contains("$MockitoMock$")
+                || (sender instanceof JavaMailSenderImpl standard && Objects.isNull(standard.getSession()));
     }
 
     /** A subclass could send in a way of its own, which the outbox would either skip or not see. */
@@ -88,7 +106,7 @@ final class MailSenders implements BeanPostProcessor, SmartInitializingSingleton
      * @throws OutboxSetupException if it is not clear which sender that is
      */
     Optional<JavaMailSenderImpl> choose(@Nullable String configuredHost) {
-        Map<String, JavaMailSender> all = new TreeMap<>(beans.getBeansOfType(JavaMailSender.class, false, true));
+        Map<String, JavaMailSender> all = senders();
         if (chosenName != null) {
             if (all.get(chosenName) instanceof JavaMailSenderImpl sender) {
                 return Optional.of(sender);
@@ -107,6 +125,41 @@ final class MailSenders implements BeanPostProcessor, SmartInitializingSingleton
             throw new OutboxSetupException("The application has several mail senders: " + candidates + ".", CHOOSE_ONE);
         }
         return candidates.stream().findFirst().map(name -> readable(name, requireNonNull(all.get(name))));
+    }
+
+    private Map<String, JavaMailSender> senders() {
+        Map<String, JavaMailSender> all = new TreeMap<>();
+        for (String name : beans.getBeanNamesForType(JavaMailSender.class)) {
+            if (isSingleton(name)) {
+                instanceOf(name).filter(sender -> !isMock(sender)).ifPresent(sender -> all.put(name, sender));
+            } else if (replacesSender && chosenName == null && !name.startsWith("scopedTarget.")) {
+                throw new OutboxSetupException(
+                        "The mail sender '" + name
+                                + "' is not a singleton, so the outbox cannot take over its settings.",
+                        CHOOSE_ONE);
+            }
+        }
+        return all;
+    }
+
+    /** Skips a sender that needs the outbox only if it has no settings that would be missed. */
+    private Optional<JavaMailSender> instanceOf(String name) {
+        try {
+            return Optional.of(beans.getBean(name, JavaMailSender.class));
+        } catch (BeanCreationException e) {
+            if (!e.contains(BeanCurrentlyInCreationException.class)) {
+                throw e;
+            }
+            Class<?> type = requireNonNullElse(beans.getType(name), JavaMailSender.class);
+            boolean mayHaveSettings = type.isInterface() || JavaMailSenderImpl.class.isAssignableFrom(type);
+            if (mayHaveSettings && (chosenName == null || chosenName.equals(name))) {
+                throw new OutboxSetupException(
+                        "The outbox needs the settings of the mail sender '" + name
+                                + "', but that bean or its configuration class depends on the outbox.",
+                        "Make its @Bean method static, or move it to a configuration class of its own.");
+            }
+            return Optional.empty();
+        }
     }
 
     private static boolean isFor(JavaMailSenderImpl sender, @Nullable String host) {
@@ -137,15 +190,22 @@ final class MailSenders implements BeanPostProcessor, SmartInitializingSingleton
     @Override
     public void afterSingletonsInstantiated() {
         if (replacesSender) {
-            choose(null)
-                    .ifPresent(sender -> wrapped.forEach((name, queueing) -> {
-                        if (queueing.hasChanged()) {
-                            throw new OutboxSetupException(
-                                    "The settings of the mail sender '" + name
-                                            + "' were changed after the bean was created, so the outbox does not have them.",
-                                    "Set them in the bean's @Bean method, or in the spring.mail properties.");
-                        }
-                    }));
+            choose(null);
+            wrapped.forEach(this::finish);
+        }
+    }
+
+    private void finish(String name, OutboxMailSender queueing) {
+        if (queueing.hasChanged()) {
+            throw new OutboxSetupException(
+                    "The settings of the mail sender '" + name
+                            + "' were changed after the bean was created, so the outbox does not have them.",
+                    "Set them in the bean's @Bean method, or in the spring.mail properties.");
+        }
+        // A bean can send while it is destroyed. No bean can be looked up by then, and the outbox must still be open.
+        outbox.obtain();
+        for (String outboxName : beans.getBeanNamesForType(TransactionalOutbox.class)) {
+            beans.registerDependentBean(outboxName, name);
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.bookpost.spring;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.ssl.SslBundles;
 
@@ -12,12 +13,19 @@ final class MailServerSetup {
 
     private final SpringMailProperties properties;
     private final SenderSettings ofProperties;
-    private final SenderSettings settings;
+    private SenderSettings settings;
+    private @Nullable OutboxSetupException senderProblem;
 
     MailServerSetup(SpringMailProperties properties, MailSenders senders) {
         this.properties = properties;
         ofProperties = new SenderSettings(properties.toSender());
-        settings = senders.choose(properties.host()).map(SenderSettings::new).orElse(ofProperties);
+        try {
+            settings =
+                    senders.choose(properties.host()).map(SenderSettings::new).orElse(ofProperties);
+        } catch (OutboxSetupException e) {
+            settings = ofProperties;
+            senderProblem = e;
+        }
     }
 
     void setAddresses(MailOutboxBuilder builder) {
@@ -31,8 +39,11 @@ final class MailServerSetup {
 
     /** Call it after the customizers. If one has set a server or a gateway, the application's settings do not matter. */
     void setServerUnlessGiven(MailOutboxBuilder builder, BeanFactory beans) {
-        if (builder.canSend()) {
+        if (builder.hasServerOrGateway()) {
             return;
+        }
+        if (senderProblem != null) {
+            throw senderProblem;
         }
         String bundle = isConfiguredHost() ? properties.ssl().bundle() : null;
         settings.server(ofProperties)

@@ -22,7 +22,8 @@ import org.springframework.util.ClassUtils;
 
 /**
  * Provides the connections for the outbox's own transactions. They go to the primary database, which is the one that a
- * thread outside any request or transaction would get, and never wait for the pool while their thread is using it.
+ * thread outside any request or transaction would get, and never wait for the pool while their thread is using it. If
+ * other processes do the sending, each database may have its own, so the calling thread's route is kept.
  */
 @NullMarked
 final class OutboxConnections implements AutoCloseable {
@@ -36,12 +37,14 @@ final class OutboxConnections implements AutoCloseable {
     private final DataSource application;
     private final @Nullable SparePools spares;
     private final Map<DataSource, Set<String>> knownUrls = new ConcurrentHashMap<>();
-    private volatile boolean routes;
+    private final boolean routes;
     private volatile boolean sendsFromPrimaryOnly;
 
     /** Takes how many spare connections may be opened. */
     OutboxConnections(DataSource application, int spareConnections) {
         this.application = TransactionalOutbox.unwrap(application);
+        routes = Wrappers.unwrap(this.application, AbstractRoutingDataSource.class)
+                .isPresent();
         boolean hasHikari = ClassUtils.isPresent(
                 "com.zaxxer.hikari.HikariDataSource", getClass().getClassLoader());
         if (spareConnections > 0 && !hasHikari) {
@@ -58,13 +61,12 @@ final class OutboxConnections implements AutoCloseable {
      * @param dispatches whether this application sends the emails; if not, other processes may serve other databases
      */
     DataSource open(boolean dispatches) throws SQLException {
-        routes = Wrappers.unwrap(application, AbstractRoutingDataSource.class).isPresent();
         sendsFromPrimaryOnly = dispatches;
-        if (spares != null) {
-            spares.prepare(primary());
-        }
-        try (Connection connection = getConnection()) { // so that the usual URL never has to be checked
-            urlsOfPrimary().add(connection.getMetaData().getURL());
+        prepareSpares();
+        if (dispatches) {
+            try (Connection connection = getConnection()) { // so that the usual URL never has to be checked
+                urlsOfPrimary().add(connection.getMetaData().getURL());
+            }
         }
         return new DelegatingDataSource(application) {
             @Override
@@ -74,13 +76,29 @@ final class OutboxConnections implements AutoCloseable {
         };
     }
 
+    /** Call it at startup, while the application's pool still has a connection to set aside. */
+    void prepareSpares() {
+        if (spares != null && (sendsFromPrimaryOnly || !routes)) {
+            spares.prepare(primary());
+        }
+    }
+
     Connection getConnection() throws SQLException {
         // An entity manager that is open for the view is bound too, and keeps its connection between transactions.
         boolean mayHoldConnection =
                 !TransactionSynchronizationManager.getResourceMap().isEmpty();
-        return spares != null && mayHoldConnection
-                ? spares.getConnection(primary())
-                : primary().getConnection();
+        DataSource target = routes && !sendsFromPrimaryOnly ? callersWritableTarget() : primary();
+        return spares != null && mayHoldConnection ? spares.getConnection(target) : target.getConnection();
+    }
+
+    private DataSource callersWritableTarget() {
+        boolean readOnly = TransactionSynchronizationManager.isCurrentTransactionReadOnly();
+        TransactionSynchronizationManager.setCurrentTransactionReadOnly(false);
+        try {
+            return Wrappers.routedTarget(application);
+        } finally {
+            TransactionSynchronizationManager.setCurrentTransactionReadOnly(readOnly);
+        }
     }
 
     /** Routing depends on the state of the calling thread, so a new thread is asked. */
@@ -103,14 +121,14 @@ final class OutboxConnections implements AutoCloseable {
     }
 
     /** Whether an email that is enqueued on this connection would be sent. The answer is remembered for each URL. */
-    boolean isServed(Connection connection) throws SQLException {
+    boolean isDispatchedDatabase(Connection connection) throws SQLException {
         if (!isKnown(connection) && identity(connection).equals(identityOfPrimary())) {
             urlsOfPrimary().add(connection.getMetaData().getURL());
         }
         return isKnown(connection);
     }
 
-    /** Like {@link #isServed}, but it runs no query, and so is false for a URL that has not been checked. */
+    /** Like {@link #isDispatchedDatabase}, but it runs no query, and so is false for a URL that has not been checked. */
     boolean isKnown(Connection connection) throws SQLException {
         return !sendsFromPrimaryOnly
                 || urlsOfPrimary().contains(connection.getMetaData().getURL());

@@ -7,10 +7,10 @@ import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.eclipse.angus.mail.smtp.SMTPMessage;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.dao.DataAccessException;
 import org.springframework.mail.MailParseException;
 import org.springframework.mail.MailSendException;
@@ -23,9 +23,9 @@ final class OutboxMailSender extends JavaMailSenderImpl {
 
     private final JavaMailSenderImpl original;
     private final List<Object> settingsAtStart;
-    private final ObjectProvider<TransactionalOutbox> outbox;
+    private final Supplier<TransactionalOutbox> outbox;
 
-    OutboxMailSender(JavaMailSenderImpl original, ObjectProvider<TransactionalOutbox> outbox) {
+    OutboxMailSender(JavaMailSenderImpl original, Supplier<TransactionalOutbox> outbox) {
         this.original = original;
         this.outbox = outbox;
         if (original.getHost() != null) {
@@ -56,7 +56,7 @@ final class OutboxMailSender extends JavaMailSenderImpl {
             for (MimeMessage message : messages) {
                 emails.addAll(copiesOf(message));
             }
-            outbox.getObject().enqueueInCurrentOrNewTransaction(emails);
+            outbox.get().enqueueInCurrentOrNewTransaction(emails);
         } catch (IOException | MessagingException | IllegalArgumentException e) {
             throw new MailParseException("Could not enqueue the message: " + e.getMessage(), e);
         } catch (DataAccessException e) {

@@ -6,6 +6,7 @@ import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.outbox.MailServer;
 import jakarta.mail.PasswordAuthentication;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
@@ -61,7 +62,8 @@ final class SenderSettings {
     Optional<String> host() {
         return Optional.ofNullable(sender.getHost())
                 .or(() -> property("host"))
-                .or(() -> Optional.ofNullable(properties.getProperty("mail.host")));
+                .or(() -> Optional.ofNullable(properties.getProperty("mail.host")))
+                .map(host -> host.toLowerCase(Locale.ROOT));
     }
 
     private Optional<Integer> port() {

@@ -30,7 +30,6 @@ final class SparePools implements AutoCloseable {
         this.size = size;
     }
 
-    /** Call it at startup, while the application's pool still has a connection to set aside. */
     void prepare(DataSource dataSource) {
         spareFor(dataSource);
     }

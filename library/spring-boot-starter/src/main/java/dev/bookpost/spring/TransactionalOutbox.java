@@ -61,11 +61,11 @@ public class TransactionalOutbox {
      * @throws IllegalTransactionStateException if there is no transaction on the outbox's data source
      */
     public UUID enqueue(OutgoingEmail email) {
-        return inCurrentTransaction(connection -> outbox.enqueue(requireServed(connection), email));
+        return inCurrentTransaction(connection -> outbox.enqueue(requireDispatchedDatabase(connection), email));
     }
 
-    private Connection requireServed(Connection connection) throws SQLException {
-        if (!connections.isServed(connection)) {
+    private Connection requireDispatchedDatabase(Connection connection) throws SQLException {
+        if (!connections.isDispatchedDatabase(connection)) {
             throw new IllegalTransactionStateException(
                     "This transaction is on another database than the one that the outbox"
                             + " sends from, so the email would stay queued. Send it after the transaction, or set"

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.outbox.PostgresMailOutbox;
+import dev.bookpost.spring.TransactionalOutbox;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.database.Sql;
 import dev.bookpost.tests.http.LogRecorder;
@@ -189,5 +191,54 @@ class SpringConnectionsTest extends SpringHost {
                     .hasSize(2)
                     .allMatch(line -> line.contains("SpringConnectionsTest.java:"));
         }
+    }
+
+    @Test
+    void with_a_dispatcher_for_each_tenant_emails_stay_in_their_tenants_database() {
+        Sql tenantDatabase = Sql.emptyDatabase();
+        HikariDataSource tenant = pool(tenantDatabase.url(), 2);
+        MailOutbox.builder(tenant).build().close();
+        DataSource routed = routing(pool, tenant, () -> ROUTE.get() != null);
+        start(routed, beans -> {}, "bookpost.outbox.dispatch=false");
+
+        ROUTE.set("tenant");
+        try {
+            send();
+            transaction(routed, true).executeWithoutResult(status -> send());
+            transaction(routed, false).executeWithoutResult(status -> send());
+        } finally {
+            ROUTE.remove();
+        }
+
+        assertThat(tenantDatabase.count("bookpost.email")).isEqualTo(3);
+    }
+
+    @Test
+    void an_outbox_bean_of_the_application_also_writes_to_the_primary() {
+        HikariDataSource replica = pool(DATABASE_URL, 1);
+        replica.setConnectionInitSql("set default_transaction_read_only = on");
+        DataSource routed = routing(pool, replica, TransactionSynchronizationManager::isCurrentTransactionReadOnly);
+        start(
+                routed,
+                beans -> beans.registerBean(
+                        PostgresMailOutbox.class, () -> builder().build()));
+
+        transaction(routed, true).executeWithoutResult(status -> send());
+
+        assertThat(awaitAccepted(1)).hasSize(1);
+    }
+
+    @Test
+    void an_application_with_two_data_sources_can_declare_both_outbox_beans() {
+        start(pool, beans -> {
+            beans.registerBean("other", DataSource.class, () -> pool(DATABASE_URL, 1));
+            beans.registerBean(PostgresMailOutbox.class, () -> builder().build());
+            beans.registerBean(
+                    TransactionalOutbox.class, () -> new TransactionalOutbox(beans.getBean(MailOutbox.class), pool));
+        });
+
+        send();
+
+        assertThat(awaitAccepted(1)).hasSize(1);
     }
 }

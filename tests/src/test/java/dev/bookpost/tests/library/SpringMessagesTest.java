@@ -1,9 +1,13 @@
 package dev.bookpost.tests.library;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.tests.delivery.MockProvider;
+import dev.bookpost.tests.delivery.Reports;
 import jakarta.mail.MessagingException;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.util.List;
 import org.eclipse.angus.mail.smtp.SMTPMessage;
 import org.jooq.impl.DSL;
@@ -96,5 +100,25 @@ class SpringMessagesTest extends SpringHost {
         assertThat(provider.accepted.getFirst().source())
                 .contains("multipart/related", "Content-ID: <logo>", "Content-ID: <photo.png>")
                 .containsOnlyOnce("Content-Disposition: attachment");
+    }
+
+    @Test
+    void two_spellings_of_one_address_get_one_email() {
+        start("bookpost.outbox.dispatch=false").send(message(ANN, "Ann@Mail.example"));
+        commit(welcome(ANN).cc("ann@MAIL.example"));
+
+        assertThat(outbox.sendDue()).isEqualTo(2);
+    }
+
+    @Test
+    void a_bounce_from_a_host_without_a_dot_is_recorded() throws IOException {
+        commit(welcome("ops@mailhub"));
+        outbox.sendDue();
+        String headers = provider.accepted.getFirst().source().split("\r\n\r\n")[0];
+
+        assertThat(outbox.readBounce(new ByteArrayInputStream(Reports.bounce("ops@mailhub", "failed", "5.1.1", headers)
+                        .getBytes(UTF_8))))
+                .isTrue();
+        assertThat(outbox.liftSuppression("ops@mailhub")).isTrue();
     }
 }

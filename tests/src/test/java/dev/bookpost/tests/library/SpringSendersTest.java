@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailServer;
+import dev.bookpost.outbox.PostgresMailOutbox;
+import dev.bookpost.spring.MailOutboxCustomizer;
 import dev.bookpost.spring.TransactionalOutbox;
+import dev.bookpost.testkit.RecordingGateway;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.delivery.MockProvider;
 import dev.bookpost.tests.http.LogRecorder;
+import jakarta.mail.Session;
 import jakarta.mail.internet.MimeMessage;
 import java.lang.reflect.Proxy;
 import java.util.List;
@@ -20,7 +24,9 @@ import org.jooq.impl.DSL;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.actuate.health.HealthIndicator;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.mail.MailSendException;
@@ -188,5 +194,66 @@ class SpringSendersTest extends SpringHost {
     void injecting_a_disabled_outbox_names_the_property() {
         assertThat(failure(beans -> beans.registerBean(Service.class), "bookpost.outbox.enabled=false"))
                 .contains("bookpost.outbox.enabled", "RecordEmails");
+    }
+
+    /** The sender's factory needs the outbox, which needs the sender. */
+    record MailConfiguration(TransactionalOutbox outbox) {
+        @Bean
+        JavaMailSender own() {
+            return new JavaMailSenderImpl();
+        }
+    }
+
+    @Test
+    void a_sender_that_cannot_be_asked_for_its_settings_stops_the_start() {
+        assertThat(failure(beans -> beans.registerBean(MailConfiguration.class)))
+                .contains("'own'", "depends on the outbox");
+        assertThat(failure(beans -> beans.registerBean(
+                        "tenant", JavaMailSender.class, () -> sender(provider), bean -> bean.setScope("prototype"))))
+                .contains("'tenant'", "singleton");
+    }
+
+    @Test
+    void several_senders_do_not_matter_if_the_outbox_has_its_own_server_and_replaces_none() {
+        MailOutboxCustomizer ownServer = builder -> builder.gateway(new RecordingGateway());
+        start(
+                pool,
+                bean("a", sender(provider))
+                        .andThen(bean("b", sender(provider)))
+                        .andThen(beans -> beans.registerBean(MailOutboxCustomizer.class, () -> ownServer)),
+                "bookpost.outbox.mail-sender=false");
+
+        assertThat(context.getBean(PostgresMailOutbox.class).isRunning()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_mocked_sender_is_left_alone(boolean replacesSender) {
+        JavaMailSenderImpl likeAMock = new JavaMailSenderImpl() {
+            @Override
+            public synchronized Session getSession() {
+                return null;
+            }
+        };
+
+        start(pool, bean("own", likeAMock), "bookpost.outbox.mail-sender=" + replacesSender);
+
+        assertThat(context.getBean("own")).isSameAs(likeAMock);
+    }
+
+    record Farewell(JavaMailSender sender) implements AutoCloseable {
+        @Override
+        public void close() {
+            sender.send(message(ANN));
+        }
+    }
+
+    @Test
+    void an_email_that_a_bean_sends_while_it_is_destroyed_is_stored() {
+        start(pool, beans -> beans.registerBean(Farewell.class));
+
+        context.close();
+
+        assertThat(outbox.sendDue()).isOne();
     }
 }

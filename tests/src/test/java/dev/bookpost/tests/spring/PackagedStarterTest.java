@@ -187,7 +187,8 @@ class PackagedStarterTest {
 
     @Test
     void an_older_spring_boot_is_refused_at_startup() {
-        assertThatThrownBy(() -> start("3.1.12", true)).hasMessageContainingAll("APPLICATION FAILED TO START", "needs Spring Boot 3.2");
+        assertThatThrownBy(() -> start("3.1.12", true))
+                .hasMessageContainingAll("APPLICATION FAILED TO START", "needs Spring Boot 3.2");
     }
 
     @Test
