@@ -48,7 +48,7 @@ class MemoryBudgetTest {
 
     @Test
     void an_email_beyond_the_limit_is_never_loaded() {
-        assertThat(claim().admit(UUID.randomUUID(), 25 * MIB)).isEqualTo(ClaimLimits.Admission.TOO_LARGE);
+        assertThat(claim().admit(UUID.randomUUID(), 28 * MIB + 1)).isEqualTo(ClaimLimits.Admission.TOO_LARGE);
         assertThat(budget.maxBytes()).isEqualTo(Integer.MAX_VALUE);
     }
 }
