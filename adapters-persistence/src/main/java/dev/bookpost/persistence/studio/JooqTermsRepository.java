@@ -2,6 +2,7 @@ package dev.bookpost.persistence.studio;
 
 import static dev.bookpost.persistence.generated.Tables.BOOKING;
 import static dev.bookpost.persistence.generated.Tables.BOOKING_TERMS;
+import static dev.bookpost.persistence.generated.Tables.CLOSURE_CHECK;
 import static dev.bookpost.persistence.generated.Tables.RESOURCE_ARCHIVE;
 
 import dev.bookpost.domain.booking.BookingState.Status;
@@ -11,6 +12,7 @@ import dev.bookpost.domain.studio.internal.TermsRepository;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -99,5 +101,20 @@ record JooqTermsRepository(DSLContext db) implements TermsRepository {
     @Override
     public Map<UUID, Instant> archiveDates() {
         return db.selectFrom(RESOURCE_ARCHIVE).fetchMap(RESOURCE_ARCHIVE.RESOURCE_ID, RESOURCE_ARCHIVE.ARCHIVED_AT);
+    }
+
+    @Override
+    public Optional<Instant> lastClosureCheck() {
+        return db.selectFrom(CLOSURE_CHECK).fetchOptional(CLOSURE_CHECK.CHECKED_AT);
+    }
+
+    @Override
+    public void recordClosureCheck(Instant now) {
+        db.insertInto(CLOSURE_CHECK, CLOSURE_CHECK.CHECKED_AT)
+                .values(now)
+                .onConflict(CLOSURE_CHECK.ONLY_ROW)
+                .doUpdate()
+                .set(CLOSURE_CHECK.CHECKED_AT, now)
+                .execute();
     }
 }

@@ -2,22 +2,51 @@ package dev.bookpost.application.booking;
 
 import dev.bookpost.application.booking.internal.ClosedTimes;
 import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
+import dev.bookpost.domain.studio.internal.TermsRepository;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/** Excuses the bookings whose members would otherwise pay for a time at which the studio is closed. */
+/**
+ * Excuses the bookings whose members would otherwise pay for a time at which the studio is closed.
+ *
+ * @param closedSince bookings that had ended by then are left alone
+ */
 @NullMarked
-record ClosureRefunds(BookingLifecycle lifecycle) {
+record ClosureRefunds(BookingLifecycle lifecycle, Instant closedSince) {
+    /** For a closure that is being added now. */
+    ClosureRefunds(BookingLifecycle lifecycle) {
+        this(lifecycle, lifecycle.now());
+    }
+
+    /** Excuses what has been due since the previous call, however long ago that was. */
+    static void catchUp(Transactions transactions, BookingLifecycle lifecycle) {
+        Instant now = lifecycle.now();
+        Instant since = transactions
+                .call(tx -> TermsRepository.of(tx).lastClosureCheck())
+                .filter(now::isAfter)
+                .orElse(now);
+        Slot reach = new Slot(since.minus(TimeRules.LONGEST), now.plus(TimeRules.LONGEST));
+        ClosureRefunds refunds = new ClosureRefunds(lifecycle, since);
+        for (Resource resource : transactions.call(tx -> tx.resources().all())) {
+            if (resource.rules().isClosed(reach)) {
+                transactions.run(tx -> refunds.during(tx, resource, new Slot(since, now.plusSeconds(1))));
+            }
+        }
+        transactions.run(tx -> TermsRepository.of(tx).recordClosureCheck(now));
+    }
 
     void during(Transaction tx, Resource resource, Slot period) {
         List<Booking> found = new ArrayList<>();
         ClosedTimes.forEach(tx, resource, period, booking -> {
-            if (ChangePolicy.isExcusedByClosure(booking, resource, lifecycle.now())) {
+            if (ChangePolicy.isExcusedByClosure(booking, resource, closedSince, lifecycle.now())) {
                 found.add(booking);
             }
         });
@@ -30,7 +59,8 @@ record ClosureRefunds(BookingLifecycle lifecycle) {
     /** Excuses those of the locked bookings that qualify. */
     void excuse(BookingLocks locks, List<Booking> bookings) {
         for (Booking booking : bookings) {
-            if (ChangePolicy.isExcusedByClosure(booking, locks.resource(booking.resourceId()), lifecycle.now())) {
+            if (ChangePolicy.isExcusedByClosure(
+                    booking, locks.resource(booking.resourceId()), closedSince, lifecycle.now())) {
                 lifecycle.annotate(locks, booking, booking.details().asWaived());
             }
         }

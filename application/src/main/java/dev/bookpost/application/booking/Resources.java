@@ -113,14 +113,7 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
 
     /** Returns the visits of closed bookings that have started without being cancelled. Call it every minute. */
     public void returnClosedVisits() {
-        Instant now = clock.instant();
-        Slot reach = new Slot(now.minus(TimeRules.LONGEST), now.plus(TimeRules.LONGEST));
-        for (Resource resource : transactions.call(tx -> tx.resources().all())) {
-            if (resource.rules().isClosed(reach)) {
-                transactions.run(tx ->
-                        new ClosureRefunds(lifecycle).during(tx, resource, Slot.of(now, Duration.ofSeconds(1))));
-            }
-        }
+        ClosureRefunds.catchUp(transactions, lifecycle);
     }
 
     /** Commits an edit and rewrites the first reminders that it affects. A scheduled job rewrites the rest. */

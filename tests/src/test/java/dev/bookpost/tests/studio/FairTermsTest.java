@@ -137,4 +137,11 @@ class FairTermsTest extends StudioFixture {
         edit(room, "'hours': {'mon': '15:30-16:30'}");
         assertCancelsForFree(booking);
     }
+
+    @Test
+    void a_booking_of_an_archived_resource_is_free_to_cancel() {
+        String booking = book(member, room, 15);
+        edit(room, "'archived': true");
+        assertCancelsForFree(booking);
+    }
 }

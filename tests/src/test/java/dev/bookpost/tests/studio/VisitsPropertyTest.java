@@ -34,6 +34,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -126,6 +127,26 @@ class VisitsPropertyTest {
 
     static IntStream manySeeds() {
         return IntStream.range(100, 130);
+    }
+
+    @Test
+    void a_closure_returns_the_visit_even_if_the_service_was_down_for_the_whole_booking() {
+        Member member = members.getFirst();
+        useCases.passes().issue(owner, member.id(), new Passes.NewPass(2, null, null, null), "key");
+        for (int hour : List.of(14, 18)) {
+            Slot slot = Slot.of(TestStudio.at(hour), Duration.ofHours(1));
+            useCases.bookings().book(member, new Bookings.Wish(group, member.id(), slot, "", null, false));
+        }
+        CLOCK.now = TestStudio.at(16);
+        useCases.resources().returnClosedVisits();
+        patch("/api/resources/" + group, "'closures': [{'from': '2027-03-01', 'to': '2027-03-01'}]");
+
+        CLOCK.now = TestStudio.at(90 * 24);
+        useCases.resources().returnClosedVisits();
+
+        assertThat(useCases.passes().of(owner, member.id()).getFirst().remaining())
+                .as("the first class took place before the day was closed")
+                .isEqualTo(1);
     }
 
     private void run(int seed, int steps) {
@@ -311,12 +332,16 @@ class VisitsPropertyTest {
             useCases.resources().returnClosedVisits();
             ledger.stream()
                     .filter(entry -> entry.slot.start().isBefore(CLOCK.now))
-                    .forEach(this::refundIfClosed);
+                    .forEach(entry -> refundIfClosed(entry, CLOCK.now.minus(TICK)));
         }
     }
 
     private void refundIfClosed(Entry entry) {
-        if (isClosed(entry) && !entry.present && entry.slot.end().isAfter(CLOCK.now)) {
+        refundIfClosed(entry, CLOCK.now);
+    }
+
+    private void refundIfClosed(Entry entry, Instant endsAfter) {
+        if (isClosed(entry) && !entry.present && entry.slot.end().isAfter(endsAfter)) {
             entry.usesVisit = false;
         }
     }

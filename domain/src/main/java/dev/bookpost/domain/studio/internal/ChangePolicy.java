@@ -40,7 +40,10 @@ public record ChangePolicy(Booking booking, Resource resource, BookingTerms term
     /** Whether the studio moved the booking, closed its time or took that time off the schedule. */
     private boolean isChangedByStudio() {
         TimeRules rules = resource.rules();
-        return terms.has(Mark.MOVED_BY_STUDIO) || rules.isClosed(booking.slot()) || !rules.isScheduled(booking.slot());
+        return terms.has(Mark.MOVED_BY_STUDIO)
+                || resource.archived()
+                || rules.isClosed(booking.slot())
+                || !rules.isScheduled(booking.slot());
     }
 
     private Resource asBooked() {
@@ -61,16 +64,20 @@ public record ChangePolicy(Booking booking, Resource resource, BookingTerms term
 
     /**
      * Whether a closure excuses the booking now. A confirmed booking waits until its start, because the time can still
-     * be reopened. One that has ended is left alone, because it may have taken place before the closure was added.
+     * be reopened. One that had ended by {@code closedSince} is left alone, because it may have taken place before the
+     * closure was added.
+     *
+     * @param closedSince since when the resource is known to have had its closures
      */
-    public static boolean isExcusedByClosure(Booking booking, Resource resource, Instant now) {
+    public static boolean isExcusedByClosure(Booking booking, Resource resource, Instant closedSince, Instant now) {
         BookingDetails details = booking.details();
-        boolean missed =
-                booking.state().status() == Status.CONFIRMED && booking.isRunning(now) && details.passId() != null;
+        boolean missed = booking.state().status() == Status.CONFIRMED
+                && !booking.slot().start().isAfter(now)
+                && details.passId() != null;
         return (details.cancelledLate() || missed)
                 && !details.waived()
                 && !isAttended(booking)
-                && booking.slot().end().isAfter(now)
+                && booking.slot().end().isAfter(closedSince)
                 && resource.rules().isClosed(booking.slot());
     }
 }

@@ -6,11 +6,15 @@ import dev.bookpost.domain.studio.internal.BookingTerms.Mark;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 
-/** Stores {@link BookingTerms} and when resources were archived. Write only while the resource is locked. */
+/**
+ * Stores {@link BookingTerms}, when resources were archived and when closures were checked. Write only while the
+ * resource is locked.
+ */
 @NullMarked
 public interface TermsRepository {
 
@@ -40,4 +44,10 @@ public interface TermsRepository {
 
     /** Returns when each resource was last archived, where that is known. */
     Map<UUID, Instant> archiveDates();
+
+    /** Returns when the visits of closed times were last returned, if they ever were. */
+    Optional<Instant> lastClosureCheck();
+
+    /** Needs no lock. */
+    void recordClosureCheck(Instant now);
 }

@@ -4,6 +4,7 @@ import dev.bookpost.domain.studio.internal.BookingTerms.Mark;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
@@ -37,4 +38,12 @@ final class UnrecordedTerms implements TermsRepository {
     public Map<UUID, Instant> archiveDates() {
         return Map.of();
     }
+
+    @Override
+    public Optional<Instant> lastClosureCheck() {
+        return Optional.empty();
+    }
+
+    @Override
+    public void recordClosureCheck(Instant now) {}
 }
