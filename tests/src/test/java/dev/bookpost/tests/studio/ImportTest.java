@@ -213,4 +213,32 @@ class ImportTest extends StudioFixture {
             upload("name|Ann~").expect(200);
         });
     }
+
+    @Test
+    void a_balance_is_not_imported_again_after_its_member_changed_address() {
+        String csv = "name,email,phone,visits left|Ann~,ADDRESS,010-1,7";
+        upload(csv).expect(200);
+        STUDIO.db.execute("update member set email = ? where email = ?", TestStudio.newEmail(), address);
+        assertThat(upload(csv).json().path("warnings").toString()).contains("same name and phone number");
+        upload(csv).expect(200);
+        assertThat(passes()).containsExactly("Ann 7");
+    }
+
+    @Test
+    void a_family_member_is_recognised_after_the_address_was_given_up() {
+        upload("name,email,visits left|Mother~,ADDRESS,3|Child~,ADDRESS,5").expect(200);
+        STUDIO.db.execute("update member set email = ? where email = ?", TestStudio.newEmail(), address);
+        upload("name,email,visits left|Child~,ADDRESS,5").expect(200);
+        assertThat(members()).containsExactly("Child @", "Mother");
+        assertThat(passes()).containsExactly("Child 5", "Mother 3");
+    }
+
+    @Test
+    void a_family_member_who_is_matched_by_name_alone_is_pointed_out() {
+        String other = TestStudio.newEmail();
+        upload("name,email|Child~," + other).expect(200);
+        assertThat(preview("name,email,visits left|Mother~,ADDRESS,3|Child~,ADDRESS,5")
+                        .text())
+                .contains("Only the name matches the member at " + other);
+    }
 }

@@ -33,13 +33,15 @@ final class ImportMatcher {
      * @param address the address that they get; a placeholder for family members, and null if the file has none
      * @param holder the name of whoever keeps the address in their line, if that is someone else
      * @param doubtful whether their name differs from that of the account at their address, which could be theirs
+     * @param namesake a member at another address who has their name and phone number
      */
     record Match(
             List<ImportLine> lines,
             @Nullable Member known,
             @Nullable EmailAddress address,
             @Nullable String holder,
-            boolean doubtful) {}
+            boolean doubtful,
+            @Nullable Member namesake) {}
 
     private final ImportFile file;
     private final ImportChoices choices;
@@ -123,14 +125,10 @@ final class ImportMatcher {
     private Match match(List<ImportLine> person, @Nullable Holder holder) {
         ImportLine line = person.getFirst();
         if (holder == null) {
-            return new Match(person, findByIdentity(line, member -> true), null, null, false);
+            return new Match(person, findByIdentity(line, member -> true), null, null, false, null);
         }
         if (line.equals(holder.line())) {
-            Member known = byEmail.get(line.email());
-            if (known == null && !line.phone().isEmpty()) {
-                known = findByIdentity(line, member -> !member.hasEmail());
-            }
-            return new Match(person, known, line.email(), null, !holder.certain());
+            return matchHolder(person, holder);
         }
         if (line.name().isEmpty()) {
             errors.add(line.number(), file.nameColumn(), "fault.csv.name", "");
@@ -138,7 +136,22 @@ final class ImportMatcher {
         EmailAddress placeholder = familyPlaceholder(line);
         Member known =
                 byEmail.containsKey(placeholder) ? byEmail.get(placeholder) : findByIdentity(line, member -> true);
-        return new Match(person, known, placeholder, holder.name(), known == null && !holder.certain());
+        return new Match(person, known, placeholder, holder.name(), known == null && !holder.certain(), null);
+    }
+
+    private Match matchHolder(List<ImportLine> person, Holder holder) {
+        ImportLine line = person.getFirst();
+        // A family member gets the address once its owner has given it up.
+        Member known = byEmail.getOrDefault(line.email(), byEmail.get(familyPlaceholder(line)));
+        Member namesake = null;
+        if (!line.phone().isEmpty()) {
+            known = known != null ? known : findByIdentity(line, member -> !member.hasEmail());
+            namesake = byIdentity.getOrDefault(line.identity(), List.of()).stream()
+                    .filter(Member::hasEmail)
+                    .findFirst()
+                    .orElse(null);
+        }
+        return new Match(person, known, line.email(), null, !holder.certain(), namesake);
     }
 
     /** Derived from the shared address and the name, so that a later import finds the person even with a new number. */

@@ -45,7 +45,7 @@ final class ImportPlanner {
         List<Match> matches = new ImportMatcher(file, choices, members, this::ownsName, errors).match();
         ImportedPasses passes = new ImportedPasses(passesOf.apply(matches.stream()
                 .filter(match -> match.lines().stream().anyMatch(line -> line.balance() != null))
-                .flatMap(match -> Stream.ofNullable(match.known()))
+                .flatMap(match -> Stream.concat(Stream.ofNullable(match.known()), Stream.ofNullable(match.namesake())))
                 .map(Member::id)
                 .toList()));
         Stream<ImportPlan.Entry> skipped =
@@ -81,7 +81,11 @@ final class ImportPlanner {
         Member before = match.known() == null ? create(line, match.address()) : match.known();
         Member after = match.known() == null ? before : update(before, line, match, notes);
         Status changed = after.equals(before) ? Status.UNCHANGED : Status.UPDATED;
-        List<Pass> passes = imported.toAdd(after.id(), match.lines(), notes);
+        noteDoubtfulMatch(match, notes);
+        Member namesake = match.namesake();
+        // The namesake may be this person at a new address, so a balance that they already have is not added again.
+        UUID owner = namesake != null && imported.wasImported(namesake.id()) ? namesake.id() : after.id();
+        List<Pass> passes = imported.toAdd(owner, match.lines(), notes);
         return new ImportPlan.Entry(
                 line.number(),
                 match.known() == null ? Status.CREATED : changed,
@@ -90,6 +94,17 @@ final class ImportPlanner {
                 passes,
                 notes,
                 question);
+    }
+
+    private static void noteDoubtfulMatch(Match match, List<String> notes) {
+        Member known = match.known();
+        Member namesake = match.namesake();
+        boolean hasPhone = !match.lines().getFirst().phone().isEmpty();
+        if (known == null && namesake != null) {
+            notes.add(note("import.note.namesake", namesake.emailText()));
+        } else if (match.holder() != null && known != null && known.hasEmail() && !hasPhone) {
+            notes.add(note("import.note.nameMatch", known.emailText()));
+        }
     }
 
     private Member create(ImportLine line, @Nullable EmailAddress address) {

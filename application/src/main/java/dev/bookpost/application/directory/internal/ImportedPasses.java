@@ -46,7 +46,7 @@ final class ImportedPasses {
             }
         }
         List<Pass> existing = stored.getOrDefault(memberId, List.of());
-        if (existing.stream().noneMatch(pass -> pass.id().equals(id(memberId, 0)))) {
+        if (!wasImported(memberId)) {
             if (!passes.isEmpty() && !existing.isEmpty()) {
                 notes.add("import.note.second");
             }
@@ -56,6 +56,11 @@ final class ImportedPasses {
                 .filter(pass -> existing.stream().noneMatch(other -> isSame(pass, other)))
                 .forEach(pass -> notes.add("import.note.imported|" + pass.visits()));
         return List.of();
+    }
+
+    boolean wasImported(UUID memberId) {
+        return stored.getOrDefault(memberId, List.of()).stream()
+                .anyMatch(pass -> pass.id().equals(id(memberId, 0)));
     }
 
     private static boolean isSame(Pass one, Pass other) {
