@@ -181,11 +181,23 @@ public record JooqBookingRepository(DSLContext db) implements BookingRepository 
 
     @Override
     public Map<Booking, Member> withMembers(Filter filter) {
+        return withMembers(matches(filter));
+    }
+
+    /** An overlap is open-ended in every index, but an exact start is one short range. */
+    @Override
+    public Map<Booking, Member> liveAt(UUID resourceId, Slot slot) {
+        return withMembers(DSL.and(
+                IS_LIVE, BOOKING.RESOURCE_ID.eq(resourceId), BOOKING.STARTS_AT.eq(slot.start()),
+                BOOKING.ENDS_AT.eq(slot.end())));
+    }
+
+    private Map<Booking, Member> withMembers(Condition condition) {
         return db.select(BOOKING.fields())
                 .select(MEMBER.fields())
                 .from(BOOKING)
                 .join(MEMBER).on(MEMBER.ID.eq(BOOKING.MEMBER_ID))
-                .where(matches(filter))
+                .where(condition)
                 .orderBy(BOOKING.STARTS_AT, MEMBER.NAME, BOOKING.ID)
                 .fetchMap(
                         row -> toBooking(row.into(BOOKING)),

@@ -112,12 +112,9 @@ public record WaitlistPromotion(Clock clock) implements BookingListener {
 
     /** After a class's time has changed, its waitlist stays as long as there are bookings that it could move with. */
     private static boolean awaitsMove(Transaction tx, Resource resource, Slot slot) {
-        Filter overlapping = new Filter(null, resource.id(), null, slot.start(), slot.end());
         return resource.isClass()
                 && !resource.rules().isClosed(slot)
-                && tx.bookings().withMembers(overlapping).keySet().stream()
-                        .anyMatch(booking ->
-                                booking.state().isLive() && booking.slot().equals(slot));
+                && !tx.bookings().liveAt(resource.id(), slot).isEmpty();
     }
 
     /** Staff who are waiting follow the same rules as members. */

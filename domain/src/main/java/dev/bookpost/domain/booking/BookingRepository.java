@@ -4,6 +4,7 @@ import dev.bookpost.domain.Page;
 import dev.bookpost.domain.booking.BookingState.Status;
 import dev.bookpost.domain.member.Member;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -104,5 +105,13 @@ public interface BookingRepository {
         return withMembers(filter).keySet().stream()
                 .filter(booking -> booking.state().isLive())
                 .collect(Collectors.toMap(Booking::slot, booking -> 1, Integer::sum));
+    }
+
+    /** Returns a resource's live bookings that have exactly this start and end, with their members. */
+    default Map<Booking, Member> liveAt(UUID resourceId, Slot slot) {
+        Map<Booking, Member> found =
+                new LinkedHashMap<>(withMembers(new Filter(null, resourceId, null, slot.start(), slot.end())));
+        found.keySet().removeIf(booking -> !booking.state().isLive() || !booking.slot().equals(slot));
+        return found;
     }
 }

@@ -47,8 +47,8 @@ class ClassMovesTest extends StudioFixture {
         STUDIO.useCases.waitlists().review();
 
         assertThat(moves.list(owner, group))
-                .extracting(old -> old.from() + " " + old.bookings() + " " + old.members() + " " + old.suggested())
-                .containsExactly("TUESDAY 16:00 4 2 TUESDAY 16:30");
+                .extracting(old -> old.from() + " " + old.bookings() + " " + old.suggested())
+                .containsExactly("TUESDAY 16:00 4 TUESDAY 16:30");
         assertThat(move("TUESDAY 16:00", "TUESDAY 16:30")).isEqualTo(new Result(4, 2, 0));
 
         assertThat(moves.list(owner, group)).isEmpty();

@@ -2,7 +2,6 @@ package dev.bookpost.application.timetable.internal;
 
 import dev.bookpost.application.booking.BookingLifecycle;
 import dev.bookpost.application.booking.BookingLocks;
-import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
@@ -22,15 +21,12 @@ import java.time.LocalTime;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.TemporalAdjusters;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -72,7 +68,6 @@ public record ClassMoves(Transactions transactions, BookingLifecycle lifecycle, 
     public record OldTime(
             WeeklyTime from,
             int bookings,
-            int members,
             List<WeeklyTime> choices,
             @Nullable WeeklyTime suggested) {}
 
@@ -85,17 +80,14 @@ public record ClassMoves(Transactions transactions, BookingLifecycle lifecycle, 
         return transactions.call(tx -> {
             Resource resource = tx.resources().get(resourceId);
             List<WeeklyTime> choices = weeklyTimes(resource);
-            Map<WeeklyTime, List<UUID>> groups =
+            Map<WeeklyTime, Integer> groups =
                     new TreeMap<>(Comparator.comparing(WeeklyTime::day).thenComparing(WeeklyTime::time));
             leftBehind(tx, resource)
-                    .forEach(booking -> groups.computeIfAbsent(
-                                    WeeklyTime.of(booking.slot(), resource), time -> new ArrayList<>())
-                            .add(booking.memberId()));
+                    .forEach((slot, bookings) -> groups.merge(WeeklyTime.of(slot, resource), bookings, Integer::sum));
             return groups.entrySet().stream()
                     .map(group -> new OldTime(
                             group.getKey(),
-                            group.getValue().size(),
-                            Set.copyOf(group.getValue()).size(),
+                            group.getValue(),
                             choices,
                             nearest(group.getKey(), choices).orElse(null)))
                     .toList();
@@ -111,8 +103,9 @@ public record ClassMoves(Transactions transactions, BookingLifecycle lifecycle, 
             if (!weeklyTimes(resource).containsAll(moves.values())) {
                 throw new Refusal(Code.OFF_GRID);
             }
-            List<Booking> bookings = leftBehind(tx, resource)
-                    .filter(booking -> moves.containsKey(WeeklyTime.of(booking.slot(), resource)))
+            List<Booking> bookings = leftBehind(tx, resource).keySet().stream()
+                    .filter(slot -> moves.containsKey(WeeklyTime.of(slot, resource)))
+                    .flatMap(slot -> tx.bookings().liveAt(resourceId, slot).keySet().stream())
                     .limit(MAX_BOOKINGS + 1L)
                     .toList();
             if (bookings.size() > MAX_BOOKINGS) {
@@ -126,10 +119,8 @@ public record ClassMoves(Transactions transactions, BookingLifecycle lifecycle, 
         });
     }
 
-    private Stream<Booking> leftBehind(Transaction tx, Resource resource) {
-        return resource.isClass() && !resource.archived()
-                ? OffSchedule.visits(tx, resource, clock.instant()).map(Bookings.Visit::booking)
-                : Stream.empty();
+    private Map<Slot, Integer> leftBehind(Transaction tx, Resource resource) {
+        return resource.isClass() && !resource.archived() ? OffSchedule.times(tx, resource, clock.instant()) : Map.of();
     }
 
     /** Reads the times from a week in which no clocks change. */

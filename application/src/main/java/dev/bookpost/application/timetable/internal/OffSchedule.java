@@ -7,6 +7,8 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -15,23 +17,21 @@ import org.jspecify.annotations.NullMarked;
 public final class OffSchedule {
     private OffSchedule() {}
 
-    /** The stream is in order of start and reads one time at a time, so consume it inside the transaction. */
-    public static Stream<Visit> visits(Transaction tx, Resource resource, Instant now) {
-        return tx.bookings().countLiveByTime(new Filter(null, resource.id(), null, now, null)).keySet().stream()
-                .filter(slot ->
-                        slot.start().isAfter(now) && !resource.ownRules().isScheduled(slot))
-                .sorted(Comparator.comparing(Slot::start))
-                .flatMap(slot -> visitsAt(tx, resource, slot));
+    /** Counts the bookings of each such time, in order of start. */
+    static Map<Slot, Integer> times(Transaction tx, Resource resource, Instant now) {
+        Map<Slot, Integer> times =
+                new TreeMap<>(Comparator.comparing(Slot::start).thenComparing(Slot::end));
+        times.putAll(tx.bookings().countLiveByTime(new Filter(null, resource.id(), null, now, null)));
+        times.keySet()
+                .removeIf(slot ->
+                        !slot.start().isAfter(now) || resource.ownRules().isScheduled(slot));
+        return times;
     }
 
-    private static Stream<Visit> visitsAt(Transaction tx, Resource resource, Slot slot) {
-        return tx
-                .bookings()
-                .withMembers(new Filter(null, resource.id(), null, slot.start(), slot.end()))
-                .entrySet()
-                .stream()
-                .filter(row ->
-                        row.getKey().state().isLive() && row.getKey().slot().equals(slot))
+    /** The stream is in order of start and reads one time at a time, so consume it inside the transaction. */
+    public static Stream<Visit> visits(Transaction tx, Resource resource, Instant now) {
+        return times(tx, resource, now).keySet().stream()
+                .flatMap(slot -> tx.bookings().liveAt(resource.id(), slot).entrySet().stream())
                 .map(row -> new Visit(row.getKey(), resource, row.getValue()));
     }
 }
