@@ -583,10 +583,14 @@ paths:
       summary: List waitlist entries (members see their own)
       parameters:
         - { name: resourceId, in: query, schema: { $ref: '#/components/schemas/Id' } }
+        - { $ref: '#/components/parameters/Cursor' }
+        - { name: limit, in: query, description: 'Without it, a page has up to 5,000 entries',
+            schema: { type: integer, minimum: 1, maximum: 200 } }
       responses:
         '200':
-          description: OK
-          content: { application/json: { schema: { type: object, required: [items], properties: {
+          description: Sorted by start and position
+          content: { application/json: { schema: { type: object, required: [items, next], properties: {
+            next: { $ref: '#/components/schemas/Next' },
             items: { type: array, items: { $ref: '#/components/schemas/WaitlistEntry' } } } } } }
         default: { $ref: '#/components/responses/Refused' }
   /api/waitlist/{id}:

@@ -3,6 +3,7 @@ package dev.bookpost.http.api;
 import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.bookpost.domain.Page;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
@@ -12,14 +13,15 @@ import dev.bookpost.http.UseCases;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.time.Instant;
-import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 @NullMarked
 record WaitlistApi(UseCases useCases, BookingApi bookings) {
+    /** Higher than for other lists, because clients of release 0.3 expect all entries in one response. */
+    private static final int DEFAULT_LIMIT = 5_000;
+
     record Join(
             UUID resourceId,
             Instant start,
@@ -74,10 +76,11 @@ record WaitlistApi(UseCases useCases, BookingApi bookings) {
                 reader.role() == Role.MEMBER ? reader.id() : null,
                 null,
                 null);
-        List<EntryJson> items = useCases.waitlists().list(reader, filter).stream()
-                .map(waiting -> EntryJson.of(waiting.entry()))
-                .toList();
-        ctx.json(Map.of("items", items));
+        Page.Request request = new Request(ctx).page();
+        if (ctx.queryParam("limit") == null) {
+            request = new Page.Request(request.after(), DEFAULT_LIMIT);
+        }
+        ctx.json(useCases.waitlists().page(reader, filter, request).map(EntryJson::of));
     }
 
     private Member caller(Context ctx) {

@@ -2,8 +2,11 @@ package dev.bookpost.persistence.studio;
 
 import static dev.bookpost.persistence.generated.tables.WaitlistEntry.WAITLIST_ENTRY;
 
+import dev.bookpost.domain.Faults;
+import dev.bookpost.domain.Page;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.text.Typed;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
 import dev.bookpost.domain.waitlist.WaitlistRepository;
 import dev.bookpost.persistence.generated.tables.records.WaitlistEntryRecord;
@@ -16,6 +19,8 @@ import java.util.function.Function;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
+import org.jooq.Record;
+import org.jooq.SelectConditionStep;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 record JooqWaitlistRepository(DSLContext db) implements WaitlistRepository {
 
+    private static final String POSITION = "position";
     private static final Field<UUID[]> RESOURCE_IDS = DSL.param("resource_ids", UUID[].class);
     private static final SqlTemplate ANY_ENTRY = new SqlTemplate(SqlTemplate.SQL
             .select(WAITLIST_ENTRY.RESOURCE_ID)
@@ -65,7 +71,27 @@ record JooqWaitlistRepository(DSLContext db) implements WaitlistRepository {
 
     @Override
     public List<WaitlistEntry> list(Filter filter) {
-        return fetch(
+        return fetch(matches(filter));
+    }
+
+    /** A cursor is the start and the sequence number of the last entry, so it outlives that entry. */
+    @Override
+    public Page<WaitlistEntry> page(Filter filter, Page.Request request) {
+        Condition isAfter = Faults.readOne("cursor", request.after(), DSL.noCondition(), "fault.cursor", cursor -> {
+            String[] parts = cursor.split("~", 2);
+            return DSL.row(WAITLIST_ENTRY.STARTS_AT, WAITLIST_ENTRY.SEQ)
+                    .gt(Typed.instant(parts[0]), Long.valueOf(parts[1]));
+        });
+        List<Record> rows = select(matches(filter), isAfter)
+                .orderBy(WAITLIST_ENTRY.STARTS_AT, WAITLIST_ENTRY.SEQ)
+                .limit(request.limit() + 1)
+                .fetch();
+        return Page.of(rows, request, row -> row.get(WAITLIST_ENTRY.STARTS_AT) + "~" + row.get(WAITLIST_ENTRY.SEQ))
+                .map(JooqWaitlistRepository::toEntry);
+    }
+
+    private static Condition matches(Filter filter) {
+        return DSL.and(
                 ifGiven(filter.resourceId(), WAITLIST_ENTRY.RESOURCE_ID::eq),
                 ifGiven(filter.memberId(), WAITLIST_ENTRY.MEMBER_ID::eq),
                 ifGiven(filter.from(), WAITLIST_ENTRY.ENDS_AT::gt),
@@ -82,6 +108,10 @@ record JooqWaitlistRepository(DSLContext db) implements WaitlistRepository {
     }
 
     private List<WaitlistEntry> fetch(Condition... conditions) {
+        return select(conditions).orderBy(WAITLIST_ENTRY.SEQ).fetch(JooqWaitlistRepository::toEntry);
+    }
+
+    private SelectConditionStep<Record> select(Condition... conditions) {
         var ahead = WAITLIST_ENTRY.as("ahead");
         Field<Integer> position = DSL.selectCount()
                 .from(ahead)
@@ -89,22 +119,21 @@ record JooqWaitlistRepository(DSLContext db) implements WaitlistRepository {
                         ahead.RESOURCE_ID.eq(WAITLIST_ENTRY.RESOURCE_ID),
                         ahead.STARTS_AT.eq(WAITLIST_ENTRY.STARTS_AT),
                         ahead.SEQ.le(WAITLIST_ENTRY.SEQ))
-                .asField("position");
+                .asField(POSITION);
         return db.select(WAITLIST_ENTRY.fields())
                 .select(position)
                 .from(WAITLIST_ENTRY)
-                .where(conditions)
-                .orderBy(WAITLIST_ENTRY.SEQ)
-                .fetch(row -> toEntry(row.into(WAITLIST_ENTRY), row.get(position)));
+                .where(conditions);
     }
 
-    private static WaitlistEntry toEntry(WaitlistEntryRecord row, int position) {
+    private static WaitlistEntry toEntry(Record selected) {
+        WaitlistEntryRecord row = selected.into(WAITLIST_ENTRY);
         return new WaitlistEntry(
                 row.getId(),
                 row.getResourceId(),
                 row.getMemberId(),
                 new Slot(row.getStartsAt(), row.getEndsAt()),
                 row.getNote(),
-                position);
+                selected.get(POSITION, Integer.class));
     }
 }

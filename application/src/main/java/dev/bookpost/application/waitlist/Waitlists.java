@@ -8,6 +8,7 @@ import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.booking.Seats;
 import dev.bookpost.application.member.Access;
+import dev.bookpost.domain.Page;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.Transaction;
@@ -131,6 +132,12 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
                     .toList();
         });
     }
+    /** Like {@link #list}, but returns one page, without resources and members. */
+    public Page<WaitlistEntry> page(Member reader, Filter filter, Page.Request request) {
+        Access.toReadAbout(reader, filter.memberId());
+        return transactions.call(tx -> StudioRepositories.of(tx).waitlists().page(filter, request));
+    }
+
     /**
      * Handles what no freed seat triggers: people who became eligible later, studio closures and times that have
      * started. Call it regularly. Waitlists that are simply still full are not locked.

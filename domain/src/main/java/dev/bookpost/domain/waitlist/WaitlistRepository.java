@@ -1,8 +1,10 @@
 package dev.bookpost.domain.waitlist;
 
+import dev.bookpost.domain.Page;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Slot;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -24,6 +26,15 @@ public interface WaitlistRepository {
     List<WaitlistEntry> ofResources(Collection<UUID> resourceIds);
     /** Returns the entries that match the filter's resource, member and period. */
     List<WaitlistEntry> list(Filter filter);
+    /** Like {@link #list}, but returns one page, in order of start and position. The default returns all at once. */
+    default Page<WaitlistEntry> page(Filter filter, Page.Request request) {
+        return new Page<>(
+                list(filter).stream()
+                        .sorted(Comparator.comparing(entry -> entry.slot().start()))
+                        .toList(),
+                null);
+    }
+
     /** Returns false if the entry no longer exists. */
     boolean remove(UUID id);
 }

@@ -2,8 +2,10 @@ package dev.bookpost.tests.studio;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bookpost.tests.Client;
 import dev.bookpost.tests.booking.TestStudio;
 import dev.bookpost.tests.booking.TestStudio.Person;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -125,5 +127,25 @@ class WaitlistTest extends StudioFixture {
         act(first, offer, "accept").expect(200);
         act(first, offer, "accept").expect(200);
         assertThat(emails(first)).containsExactly("booking-received");
+    }
+
+    @Test
+    void the_list_is_paged_by_start_and_position() {
+        UUID single = STUDIO.resource("'capacity': 1");
+        Person booked = STUDIO.member("Booked");
+        for (int hour : List.of(64, 40)) {
+            book(booked, single, hour);
+            join(first, single, hour).expect(201);
+            join(second, single, hour).expect(201);
+        }
+        String path = "/api/waitlist?resourceId=" + single;
+        Client.Answer page = OWNER.get(path + "&limit=3").expect(200);
+        assertThat(page.json().findValuesAsText("position")).containsExactly("1", "2", "1");
+        Client.Answer rest = OWNER.get(path + "&cursor=" + page.text("next")).expect(200);
+        assertThat(rest.json().findValuesAsText("start"))
+                .containsExactly(TestStudio.at(64).toString());
+        assertThat(rest.json().findValuesAsText("position")).containsExactly("2");
+        assertThat(rest.json().path("next").isNull()).isTrue();
+        OWNER.get(path + "&cursor=nonsense").expect(400);
     }
 }
