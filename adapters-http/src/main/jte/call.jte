@@ -7,6 +7,7 @@
 !{var page = form.page();}
 !{var times = page.times(page.studio().zone());}
 !{var who = form.typed("who");}
+!{var searchResult = day.desk().searchResult();}
 !{var others = form.refusal() == null ? List.<Slot>of() : form.refusal().alternatives().stream().sorted(Comparator.comparing(Slot::start)).toList();}
 <form class="panel stack" method="post">
   <input type="hidden" name="key" value="${form.key()}">
@@ -41,7 +42,7 @@
       <input type="hidden" name="member" value="${form.typed("member")}">
       <p><strong>${page.text("group.member")}</strong><br>${day.chosen().get().name()}</p>
     @else
-      @template.field(id = "who", label = page.text("schedule.who"), value = who, autocomplete = "off", fault = form.fault("who"))
+      @template.field(id = "who", label = page.text("schedule.who"), value = who, autocomplete = "off", hint = searchResult, fault = searchResult == null ? form.fault("who") : null)
     @endif
     <div class="field"><label for="resource">${page.text("schedule.what")}</label>
       <select id="resource" name="resource">

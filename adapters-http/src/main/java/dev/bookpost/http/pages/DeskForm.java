@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** The form with which staff book for a member. It asks instead of guessing who or when is meant. */
 @NullMarked
@@ -85,6 +86,12 @@ record DeskForm(UseCases useCases, Member operator, Form form) {
         return form.has("singleVisit") || form.has("walkIn")
                 ? useCases.bookings().bookWithSingleVisit(operator, request)
                 : useCases.bookings().book(operator, request, BookingWindow.OVERRIDDEN);
+    }
+
+    /** A name that is not exact is a search, not a mistake. Returns what to do next, or null if there was no search. */
+    @Nullable
+    String searchResult() {
+        return form.has("who") ? form.fault("who") : null;
     }
 
     /** Lists the members to choose from after the form was refused. */

@@ -38,7 +38,9 @@ class FrontDeskTest {
     @Test
     void an_inexact_name_or_someone_elses_address_must_be_confirmed() {
         Person joanna = STUDIO.member("Joanna Smith");
-        assertThat(desk(TOMORROW, "who=Anna")).contains("No exact match", joanna.email());
+        assertThat(desk(TOMORROW, "who=Anna"))
+                .contains("No exact match", joanna.email())
+                .doesNotContain("aria-invalid", "class=\"err\"");
         assertThat(desk(TOMORROW, "who=Anna", "name=Anna", "email=" + joanna.email()))
                 .contains("different name", "Joanna Smith");
         assertThat(STUDIO.useCases.bookings().visits(joanna.member())).isEmpty();
