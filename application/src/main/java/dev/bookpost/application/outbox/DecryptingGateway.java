@@ -25,7 +25,7 @@ public final class DecryptingGateway implements MailGateway {
     private static final Logger log = LoggerFactory.getLogger(DecryptingGateway.class);
     private static final Reply MISSING_KEY = new Reply(
             0,
-            "The email was encrypted with a secret key (BOOKPOST_SECRET_KEY, or the library's secretKey) that this process does not have.");
+            "The email was encrypted with a secret key (BOOKPOST_SECRET_KEY, secretKey or bookpost.outbox.secret-key) that this process does not have.");
 
     private final MailGateway next;
     private final PayloadCipher cipher;

@@ -4,6 +4,7 @@ import static dev.bookpost.outbox.EmailLimits.require;
 
 import dev.bookpost.application.outbox.internal.OutboxOptions;
 import dev.bookpost.db.schema.Migrator;
+import dev.bookpost.db.schema.SchemaPart;
 import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.LibraryStore;
@@ -120,6 +121,11 @@ public final class MailOutboxBuilder {
     public MailOutboxBuilder skipMigrations() {
         migrate = false;
         return this;
+    }
+
+    /** Returns whether the schema has all migrations of this version, and this role can use it. Another store always has. */
+    public boolean isMigrated() {
+        return dataSource == null || Migrator.isUpToDate(dataSource, schema, SchemaPart.OUTBOX);
     }
 
     /** Sets how many emails are sent at once. The default is 4. */

@@ -1,5 +1,7 @@
 package dev.bookpost.spring;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutboxMetrics;
@@ -74,6 +76,12 @@ public class MailOutboxAutoConfiguration {
                 .orderedStream()
                 .forEach(customizer -> customizer.customize(builder));
         mail.setServerUnlessGiven(builder, context);
+        if (!properties.migrate() && !builder.isMigrated()) {
+            throw new OutboxSetupException(
+                    "bookpost.outbox.migrate is false, but the outbox's schema is missing or out of date, or this role cannot use it.",
+                    "As its owner, run: bookpost migrate --outbox-schema " + requireNonNullElse(properties.schema(), "bookpost")
+                            + ". Then check the grants in docs/spring.md.");
+        }
         return builder.build();
     }
 

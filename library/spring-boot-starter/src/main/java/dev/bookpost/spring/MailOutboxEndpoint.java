@@ -104,7 +104,7 @@ final class MailOutboxEndpoint {
 
     private static UUID uuid(@Nullable String id) {
         try {
-            return UUID.fromString(requireNonNullElse(id, ""));
+            return UUID.fromString(requireNonNullElse(id, "").split("\\.", 2)[0]); // X-Bookpost-Id adds a secret
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("id must be the UUID of an email", e);
         }

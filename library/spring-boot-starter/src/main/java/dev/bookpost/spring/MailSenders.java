@@ -162,6 +162,13 @@ final class MailSenders implements BeanPostProcessor, SmartInitializingSingleton
         }
     }
 
+    /** Whether a test has replaced a sender with a mock. */
+    boolean hasMock() {
+        return Stream.of(beans.getBeanNamesForType(JavaMailSender.class))
+                .map(beans::getSingleton)
+                .anyMatch(sender -> sender != null && isMock(sender));
+    }
+
     private static boolean isFor(JavaMailSenderImpl sender, @Nullable String host) {
         return host == null
                 || new SenderSettings(sender)

@@ -1,5 +1,7 @@
 package dev.bookpost.spring;
 
+import dev.bookpost.domain.outbox.Reply;
+import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -13,11 +15,13 @@ final class MailServerSetup {
 
     private final SpringMailProperties properties;
     private final SenderSettings ofProperties;
+    private final MailSenders senders;
     private SenderSettings settings;
     private @Nullable OutboxSetupException senderProblem;
 
     MailServerSetup(SpringMailProperties properties, MailSenders senders) {
         this.properties = properties;
+        this.senders = senders;
         ofProperties = new SenderSettings(properties.toSender());
         try {
             settings =
@@ -53,6 +57,9 @@ final class MailServerSetup {
                                 .getBundle(bundle)
                                 .createSslContext()))
                 .ifPresent(builder::smtp);
+        if (!builder.hasServerOrGateway() && senders.hasMock()) { // the mock has replaced the only settings
+            builder.gateway(mail -> new SendOutcome.Unreachable(new Reply(0, "The application's mail sender is a mock.")));
+        }
     }
 
     private boolean isConfiguredHost() {

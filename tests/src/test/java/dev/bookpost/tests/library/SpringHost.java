@@ -5,6 +5,7 @@ import dev.bookpost.spring.MailOutboxAutoConfiguration;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.delivery.MockProvider;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -36,6 +37,7 @@ abstract class SpringHost extends HostApplication {
 
     private final List<AutoCloseable> opened = new ArrayList<>();
     ConfigurableApplicationContext context;
+    boolean usesMailProperties = true;
 
     @AfterEach
     void closeApplications() throws Exception {
@@ -70,10 +72,12 @@ abstract class SpringHost extends HostApplication {
         application.setLogStartupInfo(false);
         application.setRegisterShutdownHook(false);
         application.setListeners(List.of()); // they would reset the logging of other tests
-        application.setDefaultProperties(Map.of(
-                "spring.mail.host", "127.0.0.1",
-                "spring.mail.port", provider.relay().port(),
-                "bookpost.outbox.mail-sender", "true"));
+        Map<String, Object> defaults = new HashMap<>(Map.of("bookpost.outbox.mail-sender", "true"));
+        if (usesMailProperties) {
+            defaults.put("spring.mail.host", "127.0.0.1");
+            defaults.put("spring.mail.port", provider.relay().port());
+        }
+        application.setDefaultProperties(defaults);
         application.addInitializers((GenericApplicationContext starting) -> {
             starting.getBeanFactory().registerSingleton("dataSource", dataSource);
             beans.accept(starting);

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -98,7 +99,7 @@ class SpringOperationsTest extends SpringHost {
         assertThat(call("act", Map.of("action", "requeue", "id", id))).isEqualTo("{done=true}");
         assertThat(call("act", Map.of("action", "discard", "id", id))).isEqualTo("{done=true}");
         call("act", Map.of("action", "erase", "address", ANN));
-        assertThat(call("read", Map.of("what", id))).contains("DISCARDED").doesNotContain(ANN);
+        assertThat(call("read", Map.of("what", id + "." + UUID.randomUUID()))).contains("DISCARDED").doesNotContain(ANN);
 
         for (Map<String, Object> invalid : List.<Map<String, Object>>of(
                 Map.of("what", "nothing"),

@@ -241,6 +241,26 @@ class SpringSendersTest extends SpringHost {
         assertThat(context.getBean("own")).isSameAs(likeAMock);
     }
 
+    @Test
+    void a_test_that_mocks_the_only_sender_needs_no_mail_server() {
+        usesMailProperties = false;
+        try {
+            a_mocked_sender_is_left_alone(true);
+        } finally {
+            usesMailProperties = true;
+        }
+    }
+
+    @Test
+    void without_migrations_a_schema_that_is_not_ready_stops_the_start() {
+        assertThat(failure(beans -> {}, "bookpost.outbox.migrate=false", "bookpost.outbox.schema=missing"))
+                .contains("bookpost migrate --outbox-schema missing", "grants");
+
+        start("bookpost.outbox.migrate=false").send(message(ANN));
+
+        assertThat(awaitAccepted(1)).hasSize(1);
+    }
+
     record Farewell(JavaMailSender sender) implements AutoCloseable {
         @Override
         public void close() {

@@ -144,7 +144,7 @@ public final class OutboxRuntime implements AutoCloseable {
             int emails = left.get(timeout.plus(TIME_TO_COUNT).toNanos(), TimeUnit.NANOSECONDS);
             if (emails > 0) {
                 log.warn(
-                        "{} still queued at shutdown. Any process that sends from this outbox will send them",
+                        "{} still queued at shutdown. Sending continues when a dispatcher runs again",
                         emails == 1 ? "1 email is" : emails + " emails are");
             }
         } catch (ExecutionException | TimeoutException e) {
