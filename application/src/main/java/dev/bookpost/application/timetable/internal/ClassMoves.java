@@ -24,7 +24,6 @@ import java.time.temporal.TemporalAdjusters;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
@@ -64,7 +63,7 @@ public record ClassMoves(Transactions transactions, BookingLifecycle lifecycle, 
         }
     }
 
-    /** A time that still has bookings, with the class's current times and the nearest of them. */
+    /** A time that still has bookings, with the class's current times and the one that it has probably become. */
     public record OldTime(
             WeeklyTime from,
             int bookings,
@@ -84,12 +83,11 @@ public record ClassMoves(Transactions transactions, BookingLifecycle lifecycle, 
                     new TreeMap<>(Comparator.comparing(WeeklyTime::day).thenComparing(WeeklyTime::time));
             leftBehind(tx, resource)
                     .forEach((slot, bookings) -> groups.merge(WeeklyTime.of(slot, resource), bookings, Integer::sum));
+            Map<WeeklyTime, WeeklyTime> suggested = new MoveSuggestions(
+                            choices, Duration.ofMinutes(resource.rules().shortestLength()))
+                    .forTimes(groups.keySet());
             return groups.entrySet().stream()
-                    .map(group -> new OldTime(
-                            group.getKey(),
-                            group.getValue(),
-                            choices,
-                            nearest(group.getKey(), choices).orElse(null)))
+                    .map(group -> new OldTime(group.getKey(), group.getValue(), choices, suggested.get(group.getKey())))
                     .toList();
         });
     }
@@ -131,12 +129,5 @@ public record ClassMoves(Transactions transactions, BookingLifecycle lifecycle, 
                 .flatMap(day -> rules.scheduledOn(day).stream())
                 .map(slot -> WeeklyTime.of(slot, resource))
                 .toList();
-    }
-
-    private static Optional<WeeklyTime> nearest(WeeklyTime from, List<WeeklyTime> choices) {
-        LocalDateTime old = from.near(LocalDate.EPOCH);
-        return choices.stream()
-                .min(Comparator.comparing(choice ->
-                        Duration.between(old, choice.near(old.toLocalDate())).abs()));
     }
 }
