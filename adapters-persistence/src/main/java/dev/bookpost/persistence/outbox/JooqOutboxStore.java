@@ -11,9 +11,13 @@ import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.MailboxStatus;
+import dev.bookpost.domain.outbox.MessageContent;
+import dev.bookpost.domain.outbox.NewMessage;
 import dev.bookpost.domain.outbox.OutboxActivity;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.VersionedContents;
+import dev.bookpost.persistence.Json;
 import dev.bookpost.persistence.jdbc.JdbcTransactions;
 import dev.bookpost.persistence.outbox.internal.JooqMailboxStatus;
 import java.sql.Connection;
@@ -162,6 +166,12 @@ public final class JooqOutboxStore implements LibraryStore {
     @Override
     public UUID add(Connection connection, EncodedEmail email) throws SQLException {
         return encoding.write(connection, () -> inserts.insert(connection, email));
+    }
+
+    /** Stores an unencrypted email to one recipient in the connection's transaction, and returns its id. */
+    public UUID add(Connection connection, NewMessage email) throws SQLException {
+        String payload = Json.write(new MessageContent.Payload(email.content())).data();
+        return add(connection, new EncodedEmail(email, VersionedContents.BASE_VERSION, () -> payload, "{}", null));
     }
 
     @Override

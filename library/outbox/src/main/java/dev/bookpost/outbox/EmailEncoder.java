@@ -5,7 +5,6 @@ import dev.bookpost.domain.outbox.EncodedEmail;
 import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.NewMail;
 import dev.bookpost.domain.outbox.internal.Envelope;
-import dev.bookpost.domain.outbox.internal.Submission;
 import dev.bookpost.domain.outbox.internal.VersionedContents;
 import dev.bookpost.persistence.outbox.AesPayloadCipher;
 import dev.bookpost.smtp.outbox.internal.Payloads;

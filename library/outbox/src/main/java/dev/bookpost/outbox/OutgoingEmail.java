@@ -5,7 +5,6 @@ import static dev.bookpost.outbox.EmailLimits.require;
 import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.NewMessage;
 import dev.bookpost.domain.outbox.internal.Envelope;
-import dev.bookpost.domain.outbox.internal.Submission;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
@@ -246,8 +245,12 @@ public final class OutgoingEmail {
         return submissions().getFirst().message();
     }
 
-    /** Checks that the email is complete, and returns one for each recipient. This is for the outbox, and is not API. */
-    public List<Submission> submissions() {
+    /** Like {@link #validated}, but returns the email to each recipient. Implementations of {@link MailOutbox} call this. */
+    public List<NewMessage> validatedCopies() {
+        return submissions().stream().map(Submission::message).toList();
+    }
+
+    List<Submission> submissions() {
         require(complete != null || subject != null, "subject is required");
         require(complete != null || text != null || html != null, "text or html is required");
         require(dueAt == null || expiresAt == null || expiresAt.isAfter(dueAt), "expiresAt must be after dueAt");

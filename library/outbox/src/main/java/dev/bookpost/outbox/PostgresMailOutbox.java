@@ -16,7 +16,6 @@ import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.References;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.domain.outbox.internal.Submission;
 import dev.bookpost.smtp.outbox.BounceParser;
 import java.io.IOException;
 import java.io.InputStream;

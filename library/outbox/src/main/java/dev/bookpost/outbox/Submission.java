@@ -1,6 +1,7 @@
-package dev.bookpost.domain.outbox.internal;
+package dev.bookpost.outbox;
 
 import dev.bookpost.domain.outbox.NewMessage;
+import dev.bookpost.domain.outbox.internal.Envelope;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -11,5 +12,5 @@ import org.jspecify.annotations.Nullable;
  * @param contentKey the same for all emails that have the same contents; null if no other email has them
  */
 @NullMarked
-public record Submission(
+record Submission(
         NewMessage message, Envelope envelope, @Nullable UUID contentKey) {}

@@ -79,7 +79,8 @@ public class MailOutboxAutoConfiguration {
         if (!properties.migrate() && !builder.isMigrated()) {
             throw new OutboxSetupException(
                     "bookpost.outbox.migrate is false, but the outbox's schema is missing or out of date, or this role cannot use it.",
-                    "As its owner, run: bookpost migrate --outbox-schema " + requireNonNullElse(properties.schema(), "bookpost")
+                    "As its owner, run: bookpost migrate --outbox-schema "
+                            + requireNonNullElse(properties.schema(), "bookpost")
                             + ". Then check the grants in docs/spring.md.");
         }
         return builder.build();

@@ -58,7 +58,8 @@ final class MailServerSetup {
                                 .createSslContext()))
                 .ifPresent(builder::smtp);
         if (!builder.hasServerOrGateway() && senders.hasMock()) { // the mock has replaced the only settings
-            builder.gateway(mail -> new SendOutcome.Unreachable(new Reply(0, "The application's mail sender is a mock.")));
+            builder.gateway(
+                    mail -> new SendOutcome.Unreachable(new Reply(0, "The application's mail sender is a mock.")));
         }
     }
 

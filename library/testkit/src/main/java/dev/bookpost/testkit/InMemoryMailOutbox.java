@@ -13,7 +13,6 @@ import dev.bookpost.domain.outbox.NewMessage;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.References;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.domain.outbox.internal.Submission;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.smtp.outbox.MessageComposer;
@@ -60,11 +59,7 @@ public final class InMemoryMailOutbox implements MailOutbox {
 
     @Override
     public synchronized UUID enqueue(@Nullable Connection connection, OutgoingEmail email) {
-        return email.submissions().stream()
-                .map(Submission::message)
-                .map(this::addOnce)
-                .toList()
-                .getFirst();
+        return email.validatedCopies().stream().map(this::addOnce).toList().getFirst();
     }
 
     private UUID addOnce(NewMessage message) {

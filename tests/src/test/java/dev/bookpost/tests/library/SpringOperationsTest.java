@@ -99,7 +99,9 @@ class SpringOperationsTest extends SpringHost {
         assertThat(call("act", Map.of("action", "requeue", "id", id))).isEqualTo("{done=true}");
         assertThat(call("act", Map.of("action", "discard", "id", id))).isEqualTo("{done=true}");
         call("act", Map.of("action", "erase", "address", ANN));
-        assertThat(call("read", Map.of("what", id + "." + UUID.randomUUID()))).contains("DISCARDED").doesNotContain(ANN);
+        assertThat(call("read", Map.of("what", id + "." + UUID.randomUUID())))
+                .contains("DISCARDED")
+                .doesNotContain(ANN);
 
         for (Map<String, Object> invalid : List.<Map<String, Object>>of(
                 Map.of("what", "nothing"),

@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Encodes Base64 in blocks. The mail client writes bodies byte by byte, and its own encoder is slow at that. */
 @NullMarked
-public class FastStreams extends MailStreamProvider {
+public final class FastStreams extends MailStreamProvider {
 
     /** Whole lines of 57 bytes, so that a large attachment is never held twice. */
     private static final int BLOCK_BYTES = 57 * 512;
