@@ -60,7 +60,7 @@
             <p class="panel wait">${page.text("move.approval")}</p>
           @endif
           @if(lateMove)<p class="panel wait">${page.text("move.late")}</p>@endif
-          @if(pass.isPresent())<p>${page.text("remark.used", 1)} ${page.text("book.pass.balance", pass.get().remaining(), pass.get().visits())}</p>@endif
+          @if(pass.isPresent())<p>${page.text("book.pass.use")} ${page.text("book.pass.balance", pass.get().remaining(), pass.get().visits())}</p>@endif
           @if(choice.offersWaitlist())
             <div class="stack">
               <button class="go full" name="waitlist" value="1">${page.text("waitlist.join")}</button>

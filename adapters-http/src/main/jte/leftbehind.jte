@@ -8,6 +8,7 @@
   @for(var visit : left.visits())
     !{var when = page.times(resource.rules().zone()).dayAndSpan(visit.booking().slot());}
     <a href="${page.base()}/bookings/${visit.booking().id().toString()}">${page.join(when, visit.member().name())}</a>
+    @if(!visit.member().hasEmail())<small>${page.join(page.text("group.noEmail"), visit.member().phone())}</small>@endif
   @endfor
 `;}
 @if(!left.result().isEmpty())<p class="panel" role="status">${left.result()}</p>@endif
@@ -31,7 +32,7 @@
       @endfor
     </div>
     <div><button class="go">${page.text("moves.button")}</button></div>
-    <details><summary class="plain">${page.text("moves.each")}</summary><div class="stack tight">${bookings}</div></details>
+    <details open="${left.visits().stream().anyMatch(visit -> !visit.member().hasEmail())}"><summary class="plain">${page.text("moves.each")}</summary><div class="stack tight">${bookings}</div></details>
   </form>
 @elseif(!left.visits().isEmpty())
   <div class="panel wait stack tight" role="status">${bookings}</div>

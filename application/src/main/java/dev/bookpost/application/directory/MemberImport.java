@@ -49,7 +49,7 @@ public record MemberImport(Transactions transactions, Clock clock) {
                             row.locale(),
                             null))
                     .toList();
-            return new ImportFile(lines, nameColumn, emailColumn);
+            return new ImportFile(lines, nameColumn, emailColumn, true);
         }
     }
     /** A member before and after the import. */

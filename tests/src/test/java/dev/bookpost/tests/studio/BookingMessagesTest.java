@@ -13,6 +13,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.simplejavamail.api.email.Email;
 
 /** Emails and pages say who did what, what it cost and who teaches. */
@@ -132,5 +134,20 @@ class BookingMessagesTest extends StudioFixture {
                 .ignoringCollectionOrder()
                 .isEqualTo(before);
         assertThat(OWNER.get("/api/reports/2027-04").response().body()).doesNotContain(room.toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"en, 3 visits from your pass, deducted only once", "ko, 이용권 3회, 한 번만 차감"})
+    void a_request_and_its_approval_describe_one_charge(String language, String visits, String once) {
+        STUDIO.db.execute(
+                "update member set locale = ? where id = ?",
+                language,
+                member.member().id());
+        edit(room, "'approval': 'manual'");
+        member.client().post("/api/series", request(room, 40, "'weeks': 3")).expect(201);
+        act(STUDIO.operator, bookings(member, "id").getFirst(), "approve").expect(200);
+        assertThat(emails(member))
+                .hasSize(2)
+                .allSatisfy(kind -> assertThat(email(member, kind)).contains(visits, once));
     }
 }

@@ -2,6 +2,7 @@ package dev.bookpost.tests.studio;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.booking.TestStudio;
@@ -229,5 +230,32 @@ class DeskPagesTest extends StudioFixture {
     private String add(String... fields) {
         Stream<String> hidden = Stream.of("action=add", "start=2027-03-02T09:00", "minutes=60", "confirm=1");
         return desk.submit(list, Stream.concat(hidden, Stream.of(fields)).toArray(String[]::new));
+    }
+
+    @Test
+    void staff_are_told_whom_to_phone_when_a_class_moves_or_is_cancelled() {
+        issue(member, "'visits': 3");
+        book(member, yoga, CLASS);
+        book(holder(), yoga, CLASS);
+        UUID id = member.member().id();
+        STUDIO.db.execute(
+                "update member set email = ?, phone = '030 445566' where id = ?",
+                Member.noEmail(id).value(),
+                id);
+
+        assertThat(desk.page(list)).containsOnlyOnce("No email address").doesNotContain("email each member");
+        edit(yoga, "'hours': {'tue': '09:30-11:30'}");
+        assertThat(desk.page("/studio/resources/" + yoga))
+                .containsOnlyOnce("No email address")
+                .containsSubsequence("<details open", "Joanna " + tag, "No email address", "030 445566")
+                .doesNotContain("Each member gets");
+        assertThat(desk.submit(list, "reason=Illness"))
+                .contains("2 bookings were cancelled", "No email address", "030 445566")
+                .doesNotContain("email each member");
+    }
+
+    @Test
+    void the_approval_setting_says_how_to_get_requests_by_email() {
+        assertThat(desk.page("/studio/resources/" + yoga)).contains("select Approval requests under Notifications");
     }
 }

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an import does to members who exist already, through the API and on the page. */
@@ -240,5 +241,48 @@ class ImportTest extends StudioFixture {
         assertThat(preview("name,email,visits left|Mother~,ADDRESS,3|Child~,ADDRESS,5")
                         .text())
                 .contains("Only the name matches the member at " + other);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "030 445566, +49 30 445566",
+        "+49 (0)30 445566, 030 445566",
+        "030 445566, 0049 30 445566",
+        "(212) 555-0100, +1 212 555 0100",
+        "087 1234567, +353871234567",
+        "+49 30 445566, 4930445566"
+    })
+    void a_country_code_does_not_make_a_new_member(String stored, String given) {
+        upload("name,phone|Ann~," + stored).expect(200);
+        preview("name,phone|Ann~," + given).save();
+        assertThat(members()).containsExactly("Ann " + stored);
+    }
+
+    @Test
+    void a_country_code_does_not_split_the_lines_of_one_person() {
+        upload("name,email,phone|Ann~,,030 445566|Ann~,,+49 30 445566|Bo~,ADDRESS,030 7788|Bo~,ADDRESS,+49 30 7788")
+                .expect(200);
+        assertThat(members()).containsExactly("Ann 030 445566", "Bo @ 030 7788");
+    }
+
+    @Test
+    void another_country_code_or_name_is_another_person() {
+        upload("name,phone|Ann~,+49 30 445566").expect(200);
+        upload("name,phone|Ann~,+36 30 445566|Ann~,+31 30 445566|Bo~,030 445566")
+                .expect(200);
+        assertThat(members()).hasSize(4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Vorname;Nachname;E-Mail|Ann;~;ADDRESS|Bo;~;bo.ADDRESS",
+                "Vorname;Nachname;E-Mail;Phone|Ann;~;ADDRESS;1|Bo;~;ADDRESS;2"
+            })
+    void an_unknown_name_heading_is_asked_about_once(String csv) {
+        ImportBrowser page = preview(csv);
+        assertThat(page.text()).containsOnlyOnce("Which column holds the name?").doesNotContain("enter a name");
+        page.choose("column1=FIRST_NAME", "column2=LAST_NAME").save();
+        assertThat(members()).hasSize(2);
     }
 }

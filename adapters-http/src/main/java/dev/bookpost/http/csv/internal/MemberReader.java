@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -92,7 +91,10 @@ public final class MemberReader {
     public ImportFile read(@Nullable DateOrder chosenOrder) {
         DateOrder order = balances.order(chosenOrder, errors);
         ImportFile file = new ImportFile(
-                rows.stream().map(row -> toLine(row, order)).toList(), nameColumn(), column(ColumnMeaning.EMAIL));
+                rows.stream().map(row -> toLine(row, order)).toList(),
+                nameColumn(),
+                column(ColumnMeaning.EMAIL),
+                hasNames());
         file.checkDuplicates(errors);
         errors.refuse();
         return file;
@@ -108,8 +110,7 @@ public final class MemberReader {
             }
         });
         phoneColumns.sort(Comparator.comparingInt(number -> Heading.phoneRank(headings.cell(number))));
-        if (Stream.of(ColumnMeaning.NAME, ColumnMeaning.FIRST_NAME, ColumnMeaning.EMAIL)
-                .noneMatch(columns::containsKey)) {
+        if (!hasNames() && !columns.containsKey(ColumnMeaning.EMAIL)) {
             errors.add(headings.number(), 1, "fault.csv.header", "");
         }
         errors.refuse();
@@ -222,6 +223,10 @@ public final class MemberReader {
 
     private int column(ColumnMeaning meaning) {
         return columns.getOrDefault(meaning, 0);
+    }
+
+    private boolean hasNames() {
+        return columns.containsKey(ColumnMeaning.NAME) || columns.containsKey(ColumnMeaning.FIRST_NAME);
     }
 
     private int nameColumn() {

@@ -29,8 +29,4 @@ public record ImportLine(
     /** What is left of a pass. The visits are null if the file gives no number, as for an unlimited membership. */
     public record Balance(
             @Nullable Integer visits, @Nullable LocalDate validUntil) {}
-
-    String identity() {
-        return PersonText.identity(name, phone);
-    }
 }

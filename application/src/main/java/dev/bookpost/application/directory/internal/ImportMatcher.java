@@ -48,7 +48,7 @@ final class ImportMatcher {
     private final LineErrors errors;
     private final Predicate<Member> ownsName;
     private final Map<EmailAddress, Member> byEmail = new HashMap<>();
-    private final Map<String, List<Member>> byIdentity;
+    private final PersonIndex<Member> byIdentity = new PersonIndex<>();
     private final Set<UUID> matched = new HashSet<>();
 
     ImportMatcher(
@@ -67,9 +67,9 @@ final class ImportMatcher {
                 .flatMap(line -> Stream.of(line.email(), familyPlaceholder(line)))
                 .filter(byEmail::containsKey)
                 .collect(Collectors.toSet());
-        byIdentity = members.stream()
+        members.stream()
                 .filter(member -> !listed.contains(member.email()))
-                .collect(Collectors.groupingBy(member -> PersonText.identity(member.name(), member.phone())));
+                .forEach(member -> byIdentity.add(member.name(), member.phone(), member));
     }
 
     List<Match> match() {
@@ -119,7 +119,8 @@ final class ImportMatcher {
     }
 
     private boolean isKnownRelative(ImportLine line) {
-        return byEmail.containsKey(familyPlaceholder(line)) || byIdentity.containsKey(line.identity());
+        return byEmail.containsKey(familyPlaceholder(line))
+                || !byIdentity.find(line).isEmpty();
     }
 
     private Match match(List<ImportLine> person, @Nullable Holder holder) {
@@ -131,7 +132,7 @@ final class ImportMatcher {
             return matchHolder(person, holder);
         }
         if (line.name().isEmpty()) {
-            errors.add(line.number(), file.nameColumn(), "fault.csv.name", "");
+            file.reportMissingName(line, errors);
         }
         EmailAddress placeholder = familyPlaceholder(line);
         Member known =
@@ -146,7 +147,7 @@ final class ImportMatcher {
         Member namesake = null;
         if (!line.phone().isEmpty()) {
             known = known != null ? known : findByIdentity(line, member -> !member.hasEmail());
-            namesake = byIdentity.getOrDefault(line.identity(), List.of()).stream()
+            namesake = byIdentity.find(line).stream()
                     .filter(Member::hasEmail)
                     .findFirst()
                     .orElse(null);
@@ -161,9 +162,8 @@ final class ImportMatcher {
     }
 
     private @Nullable Member findByIdentity(ImportLine line, Predicate<Member> eligible) {
-        List<Member> candidates = byIdentity.getOrDefault(line.identity(), List.of()).stream()
-                .filter(eligible)
-                .toList();
+        List<Member> candidates =
+                byIdentity.find(line).stream().filter(eligible).toList();
         if (candidates.isEmpty()) {
             return null;
         }

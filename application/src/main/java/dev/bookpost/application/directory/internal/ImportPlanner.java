@@ -109,7 +109,7 @@ final class ImportPlanner {
 
     private Member create(ImportLine line, @Nullable EmailAddress address) {
         if (line.name().isEmpty()) {
-            errors.add(line.number(), file.nameColumn(), "fault.csv.name", "");
+            file.reportMissingName(line, errors);
         }
         Stream.of(line.name(), line.phone())
                 .filter(PersonText::isDamaged)

@@ -6,6 +6,7 @@ import java.nio.charset.Charset;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
@@ -16,6 +17,12 @@ final class PersonText {
     private static final Pattern ACCENTS = Pattern.compile("\\p{InCombiningDiacriticalMarks}");
     private static final Pattern NOT_DIGITS = Pattern.compile("^\\+82|\\D");
     private static final Pattern LEADING_ZEROS = Pattern.compile("^0+");
+
+    private static final Pattern NOT_DIALLED = Pattern.compile("[^+\\d]");
+
+    /** No country code starts with another, so those that are not listed here have three digits. */
+    private static final Pattern INTERNATIONAL = Pattern.compile(
+            "(?:\\+|00)(?>[17]|2[07]|3[0-469]|4[013-9]|5[1-8]|6[0-6]|8[1246]|9[0-58]|[2-9]\\d\\d)0*([1-9]\\d*)");
 
     /** What an encoder writes for a character that it lacks. A question mark in a remark, as in "(new?)", is meant. */
     private static final Pattern REPLACED = Pattern.compile("\ufffd|\\?\\?|\\?(?!\\))|^#{3,}$");
@@ -47,7 +54,18 @@ final class PersonText {
     }
 
     static boolean sameNumber(String one, String other) {
-        return number(one).equals(number(other));
+        return number(one).equals(number(other))
+                || number(national(one)).equals(number(other))
+                || number(one).equals(number(national(other)));
+    }
+
+    /** Returns the digits after the country code, or the text as it is if it has no country code. */
+    static String national(String phone) {
+        String dialled = NOT_DIALLED
+                .matcher(Normalizer.normalize(phone, Normalizer.Form.NFKC))
+                .replaceAll("");
+        Matcher international = INTERNATIONAL.matcher(dialled);
+        return international.matches() ? international.group(1) : phone;
     }
 
     /** Ignores punctuation, Korea's country code, and the leading zeros that spreadsheets drop. */
