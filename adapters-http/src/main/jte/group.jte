@@ -38,7 +38,8 @@
                 <a href="${page.base()}/bookings/${booking.id().toString()}">${page.name(booked.member())}</a>
                 <small>${page.join(booking.slot().equals(group.span()) ? "" : times.near(booking.slot().start(), page.now()),
                     resource == null ? page.text(booked.resource().name()) : "")}</small>
-                <small>${page.join(booked.member().hasEmail() ? "" : page.text("group.noEmail"), booked.member().phone())}</small>
+                @if(!booked.member().hasEmail())<small>${page.text("group.noEmail")}</small>@endif
+                <small>${booked.member().phone()}</small>
                 @if(row.balance() != null)
                   <small>${row.balanceText()}</small>
                   @if(row.isRunningOut())
