@@ -1,0 +1,16 @@
+package dev.bookpost.smtp.outbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bookpost.smtp.outbox.internal.FastStreams;
+import jakarta.mail.util.StreamProvider;
+import org.junit.jupiter.api.Test;
+
+class StreamProviderLoaderTest {
+
+    @Test
+    void jakarta_mail_finds_our_provider_only_during_the_call() {
+        assertThat(new StreamProviderLoader().call(StreamProvider::provider)).isInstanceOf(FastStreams.class);
+        assertThat(StreamProvider.provider()).isNotInstanceOf(FastStreams.class);
+    }
+}
