@@ -77,7 +77,7 @@ class StudioWeekTest {
         click(lesson(soon, 1)).type("who", "Visitor");
         Eventually.until(() -> page.text().contains("No members match"));
         click("new walk-in");
-        finished("book a walk-in", 2, "Visitor\nConfirmed");
+        finished("book a walk-in", 2, "Visitor\nNo email address\nConfirmed");
 
         click(lesson(later, 0)).type("who", "Guest 101");
         click("Repeat weekly").type("weeks", "12");
