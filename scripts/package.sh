@@ -107,7 +107,8 @@ package() {
   umask 022
   rm -rf "$work/package"
   mkdir -p "$dist"
-  for format in ${*:-$formats}; do
+  formats=${*:-$formats}
+  for format in $formats; do
     if [ "$format" = library ]; then
       package_library
     else
