@@ -77,6 +77,7 @@ final class MailSenders implements BeanPostProcessor, SmartInitializingSingleton
         return beans.containsBean(name) && beans.isSingleton(name);
     }
 
+    /** Users' tests replace the sender with a Mockito mock, which has no settings to read. */
     private static boolean isMock(Object sender) {
         return sender.getClass().getName().contains("$MockitoMock$")
                 || (sender instanceof JavaMailSenderImpl standard && Objects.isNull(standard.getSession()));

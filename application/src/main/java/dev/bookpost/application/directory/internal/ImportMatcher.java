@@ -31,7 +31,7 @@ final class ImportMatcher {
      *
      * @param known their account, or null if they are new
      * @param address the address that they get; a placeholder for family members, and null if the file has none
-     * @param holder the name of whoever keeps the address in their line, if that is someone else
+     * @param holder the name of the member who keeps the shared address; null unless that is someone else
      * @param doubtful whether their name differs from that of the account at their address, which could be theirs
      * @param namesake a member at another address who has their name and phone number
      */

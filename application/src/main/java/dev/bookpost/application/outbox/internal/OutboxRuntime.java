@@ -135,7 +135,7 @@ public final class OutboxRuntime implements AutoCloseable {
         FutureTask<Integer> left = new FutureTask<>(() -> {
             wakeUp();
             while (isSending(store.stats()) && end - System.nanoTime() > 0) {
-                Thread.sleep(DRAIN_POLL);
+                Thread.sleep(DRAIN_POLL); // other processes send too, so only the store knows when it is done
             }
             return store.activitySince(clock.instant()).waiting();
         });
