@@ -79,4 +79,9 @@ public interface OutboxRepository {
     default boolean deleteWithoutHistory(UUID id) {
         return false;
     }
+
+    /** Returns the providers' records in this transaction. A store without them supports no events and no fallback. */
+    default Optional<DeliveryRepository> deliveries() {
+        return Optional.empty();
+    }
 }

@@ -1,0 +1,51 @@
+package dev.bookpost.domain.outbox;
+
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Stores which provider has each email and what it reported, inside an open transaction. An email has at most one
+ * record. Retention deletes it once the email is in neither the outbox nor the history.
+ */
+@NullMarked
+public interface DeliveryRepository {
+    /**
+     * The provider to which a claim gave an email.
+     *
+     * @param keyGeneration see {@link SendRequest#keyOf}
+     * @param since when the provider or the key last changed
+     */
+    record Assignment(String provider, int keyGeneration, Instant since) {}
+
+    /** Returns the assignments of those emails that have a record. */
+    Map<UUID, Assignment> findAssignments(Collection<UUID> ids);
+
+    /** Creates or replaces the assignments of locked emails, and leaves the rest of their records as they are. */
+    void assign(Map<UUID, Assignment> assignments);
+
+    /**
+     * Adds to the records of emails, and creates the missing ones with key generation 0. The provider is replaced, and so
+     * are the id and the failure unless they are null. The first delivery time is kept.
+     */
+    void merge(Map<UUID, Delivery> deliveries);
+
+    /** Returns the records of those emails that have one. */
+    Map<UUID, Delivery> find(Collection<UUID> ids);
+
+    /**
+     * Locks an unfinished email, whoever has its lease, and waits if another transaction has locked it. The email has
+     * empty contents, and the state {@link MailState#DEAD} if it is dead.
+     */
+    Optional<Mail> lockUnfinished(UUID id);
+
+    /** Replaces what this dispatcher last reported about its providers. */
+    void report(UUID dispatcher, List<ProviderStatus> providers);
+
+    /** Returns what all dispatchers have reported in the last 30 seconds. */
+    List<ProviderStatus> reports();
+}
