@@ -8,8 +8,9 @@ import static dev.bookpost.persistence.generated.tables.EmailOutbox.EMAIL_OUTBOX
 import static dev.bookpost.persistence.generated.tables.EmailSuppression.EMAIL_SUPPRESSION;
 import static dev.bookpost.persistence.generated.tables.OutboxAct.OUTBOX_ACT;
 import static dev.bookpost.persistence.generated.tables.OutboxDispatcher.OUTBOX_DISPATCHER;
+import static dev.bookpost.persistence.outbox.internal.AddressMentions.ERASED;
+import static dev.bookpost.persistence.outbox.internal.AddressMentions.MAX_LONGER_RECIPIENTS;
 import static java.util.Objects.requireNonNull;
-import static java.util.stream.Collectors.joining;
 import static org.jooq.impl.DSL.any;
 import static org.jooq.impl.DSL.coalesce;
 import static org.jooq.impl.DSL.field;
@@ -22,6 +23,7 @@ import static org.jooq.impl.DSL.val;
 import static org.jooq.impl.DSL.when;
 
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.persistence.outbox.internal.AddressMentions;
 import java.util.List;
 import java.util.UUID;
 import org.jooq.Condition;
@@ -37,13 +39,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class AddressErasure {
 
-    private static final String ERASED = "erased";
-    private static final int MAX_LONGER_RECIPIENTS = 100;
-
     private final DSLContext db;
     private final String address;
 
-    /** For ann@x.org, this does not match joann@x.org, ann@x.org.uk, or mary.ann@x.org if that is a recipient too. */
     private final String wholeAddress;
 
     /** Makes the hash that replaces a group key useless for guessing the address. */
@@ -52,10 +50,7 @@ final class AddressErasure {
     AddressErasure(DSLContext db, EmailAddress address) {
         this.db = db;
         this.address = address.value();
-        String notInOtherAddress = longerRecipients().stream()
-                .map(other -> "(?<!" + quote(other.substring(0, other.length() - this.address.length())) + ")")
-                .collect(joining());
-        wholeAddress = "(?i)(?<![a-z0-9])" + notInOtherAddress + quote(this.address) + "(?![a-z0-9]|\\.[a-z])";
+        wholeAddress = AddressMentions.regex(this.address, longerRecipients());
     }
 
     /** Only the outbox's own data can tell the address mary-ann@x.org from a reference such as signup-ann@x.org. */
@@ -67,10 +62,6 @@ final class AddressErasure {
                 .and(DSL.left(EMAIL.RECIPIENT, -address.length()).notLikeRegex("[a-z0-9]$"))
                 .limit(MAX_LONGER_RECIPIENTS)
                 .fetch(EMAIL.RECIPIENT);
-    }
-
-    private static String quote(String text) {
-        return text.replaceAll("[^a-zA-Z0-9]", "\\\\$0");
     }
 
     /**

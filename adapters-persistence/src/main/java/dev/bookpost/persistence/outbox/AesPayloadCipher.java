@@ -3,6 +3,7 @@ package dev.bookpost.persistence.outbox;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.bookpost.domain.outbox.PayloadCipher;
+import dev.bookpost.persistence.outbox.internal.StoredJson;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
@@ -59,7 +60,7 @@ public final class AesPayloadCipher implements PayloadCipher {
 
     /** Takes a payload whose only member is the message, and returns it with the message encrypted. */
     public String encryptMessage(String payload) {
-        String ascii = LargePayloads.toAsciiJson(payload.getBytes(UTF_8)); // so that no piece ends inside a character
+        String ascii = StoredJson.toAscii(payload.getBytes(UTF_8)); // so that no piece ends inside a character
         int end = ascii.length() - 1;
         StringJoiner pieces = new StringJoiner(" ", MESSAGE_START + '"', "\"}");
         for (int start = MESSAGE_START.length(); start < end; start += PIECE_LENGTH) {

@@ -15,8 +15,7 @@ import dev.bookpost.domain.outbox.DeliveryFigures;
 import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.RelayState;
-import java.time.Duration;
-import java.util.Comparator;
+import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.util.UUID;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
@@ -31,7 +30,7 @@ import org.jspecify.annotations.NullMarked;
 final class DispatcherReports {
 
     private static final Condition IS_RUNNING =
-            OUTBOX_DISPATCHER.SEEN_AT.gt(currentInstant().sub(DayToSecond.valueOf(Duration.ofSeconds(30))));
+            OUTBOX_DISPATCHER.SEEN_AT.gt(currentInstant().sub(DayToSecond.valueOf(StoreConventions.REPORT_LIFETIME)));
     private static final Field<String> STATE = coalesce(OUTBOX_DISPATCHER.EXACT_STATE, OUTBOX_DISPATCHER.RELAY_STATE);
 
     private DispatcherReports() {}
@@ -74,10 +73,7 @@ final class DispatcherReports {
                                 OUTBOX_DISPATCHER.LAST_ERROR)
                         .from(OUTBOX_DISPATCHER)
                         .where(IS_RUNNING))
-                .convertFrom(dispatchers -> dispatchers.stream()
-                        .map(mapping(MailDesk.Relay::new))
-                        .max(Comparator.comparingInt(relay -> relay.state().severity()))
-                        .orElseGet(() -> new MailDesk.Relay(RelayState.UNKNOWN, null, null)));
+                .convertFrom(dispatchers -> StoreConventions.worstOf(dispatchers.map(mapping(MailDesk.Relay::new))));
     }
 
     static SelectField<DeliveryFigures> figures() {

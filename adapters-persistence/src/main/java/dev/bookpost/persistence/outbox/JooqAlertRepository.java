@@ -5,7 +5,7 @@ import static dev.bookpost.persistence.outbox.JooqOutboxRepository.currentInstan
 
 import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.persistence.jdbc.JdbcTransactions;
-import java.time.Duration;
+import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import org.jooq.types.DayToSecond;
 import org.jspecify.annotations.NullMarked;
 
@@ -13,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class JooqAlertRepository implements AlertRepository {
 
-    private static final DayToSecond RESERVATION = DayToSecond.valueOf(Duration.ofSeconds(30));
+    private static final DayToSecond RESERVATION = DayToSecond.valueOf(StoreConventions.ALERT_RESERVATION);
 
     private final JdbcTransactions transactions;
 

@@ -18,6 +18,7 @@ import dev.bookpost.domain.outbox.DeliveryFigures;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.TrackingCode;
 import dev.bookpost.persistence.jdbc.JdbcTransactions;
+import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -89,7 +90,7 @@ public final class JooqBounceRepository implements BounceRepository {
                     .execute();
             if (added > 0 && type == BounceType.HARD) {
                 waitForErasure(db, emailId);
-                String reply = "Bounced: the address does not exist" + (status == null ? "" : " (" + status + ")");
+                String reply = StoreConventions.hardBounceReply(status);
                 db.insertInto(EMAIL_SUPPRESSION)
                         .columns(
                                 EMAIL_SUPPRESSION.RECIPIENT,

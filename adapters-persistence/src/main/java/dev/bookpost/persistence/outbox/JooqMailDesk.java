@@ -9,7 +9,6 @@ import static org.jooq.impl.DSL.*;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.InvalidCursorException;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailDesk.Act;
@@ -27,6 +26,7 @@ import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.persistence.generated.tables.records.OutboxActRecord;
 import dev.bookpost.persistence.outbox.internal.JooqMailboxStatus;
+import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -58,7 +58,7 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
 
     @Override
     public Page<TrackedMail> list(Set<MailState> states, Filter filter, Page.Request page) {
-        Long after = page.after() == null ? null : parseCursor(page.after());
+        Long after = page.after() == null ? null : StoreConventions.parseCursor(page.after());
         List<TrackedMail> mails = JooqOutbox.selectTracked(db)
                 .where(isOneOf(states).and(matches(filter, EMAIL)))
                 .and(isNullOr(after, EMAIL.SEQ::lt))
@@ -66,14 +66,6 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
                 .limit(page.limit() + 1)
                 .fetch(JooqOutbox::toTrackedMail);
         return Page.of(mails, page, mail -> String.valueOf(mail.seq()));
-    }
-
-    private static long parseCursor(String cursor) {
-        try {
-            return Long.parseLong(cursor);
-        } catch (NumberFormatException e) {
-            throw new InvalidCursorException(e);
-        }
     }
 
     @Override

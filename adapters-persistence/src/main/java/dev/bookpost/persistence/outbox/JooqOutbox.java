@@ -14,6 +14,7 @@ import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.persistence.Json;
 import dev.bookpost.persistence.generated.tables.records.EmailRecord;
+import dev.bookpost.persistence.outbox.internal.StoredJson;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -105,7 +106,7 @@ public record JooqOutbox(DSLContext db, AtomicBoolean newMail, PayloadCipher cip
                 row.getId(), row.getSeq(), row.getKind(), row.getReference(), row.getGroupKey(), row.getRecipient(),
                 Locale.forLanguageTag(row.getLocale()), MailState.valueOf(row.getState()),
                 row.get(EMAIL.REASON, Reason.class), row.getAttemptCount(), row.getUncertain(), row.getEnqueuedAt(),
-                row.getNextAttemptAt(), row.getFinishedAt(), MailRows.logOf(row.getLog()),
+                row.getNextAttemptAt(), row.getFinishedAt(), StoredJson.readLog(row.getLog().data()),
                 selected.get(JooqBounceRepository.OF_EMAIL), row.getDueAt(), row.getReferenceText());
     }
 }

@@ -13,6 +13,7 @@ import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.persistence.generated.tables.EmailOutbox;
 import dev.bookpost.persistence.jdbc.SqlTemplate;
+import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -49,12 +50,12 @@ public record JooqOutboxRepository(DSLContext db, ClaimCursor cursor, Set<String
 
     @Override
     public List<Mail> lockDue(int limit) {
-        return within(LimitedClaims.NO_LIMITS).lockDue(limit);
+        return within(StoreConventions.NO_LIMITS).lockDue(limit);
     }
 
     @Override
     public Optional<Mail> lockLost() {
-        return within(LimitedClaims.NO_LIMITS).lockLost();
+        return within(StoreConventions.NO_LIMITS).lockLost();
     }
 
     @Override
@@ -65,7 +66,7 @@ public record JooqOutboxRepository(DSLContext db, ClaimCursor cursor, Set<String
 
     @Override
     public List<Mail> lockPublished(Map<UUID, UUID> leases, int limit) {
-        return within(LimitedClaims.NO_LIMITS).lockPublished(leases, limit);
+        return within(StoreConventions.NO_LIMITS).lockPublished(leases, limit);
     }
 
     static SqlTemplate.Call bindLeases(SqlTemplate.Call call, Map<UUID, UUID> leases) {

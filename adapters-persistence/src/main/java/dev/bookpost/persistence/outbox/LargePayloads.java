@@ -1,15 +1,14 @@
 package dev.bookpost.persistence.outbox;
 
 import static dev.bookpost.persistence.generated.tables.EmailOutbox.EMAIL_OUTBOX;
-import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.bookpost.domain.outbox.ClaimLimits;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.persistence.jdbc.SqlTemplate;
+import dev.bookpost.persistence.outbox.internal.StoredJson;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -25,10 +24,8 @@ final class LargePayloads {
             .from(EMAIL_OUTBOX)
             .where(ClaimQueries.IS_IN_BATCH));
 
-    /** From this size on, the memory that {@link #toAsciiJson} saves is worth its time. */
+    /** From this size on, the memory that {@link StoredJson#toAscii} saves is worth its time. */
     private static final int COMPACT_FROM_BYTES = 1024 * 1024;
-
-    private static final int ESCAPE_LENGTH = 6;
 
     private LargePayloads() {}
 
@@ -68,46 +65,6 @@ final class LargePayloads {
     }
 
     private static String decode(byte[] json) {
-        return json.length < COMPACT_FROM_BYTES ? new String(json, UTF_8) : toAsciiJson(json);
-    }
-
-    /**
-     * Escapes every character outside ASCII. A single Korean character would otherwise double the size of the whole
-     * string, which is mostly Base64, and decoding it would briefly take four times its size.
-     */
-    static String toAsciiJson(byte[] json) {
-        int length = 0;
-        for (byte each : json) {
-            length += each >= 0 ? 1 : ESCAPE_LENGTH * charsStartingAt(each);
-        }
-        if (length == json.length) {
-            return new String(json, US_ASCII);
-        }
-        StringBuilder ascii = new StringBuilder(length);
-        int next = 0;
-        while (next < json.length) {
-            int start = next;
-            while (next < json.length && json[next] < 0) {
-                next++;
-            }
-            if (next == start) {
-                ascii.append((char) json[next++]);
-            } else {
-                new String(json, start, next - start, UTF_8)
-                        .chars()
-                        .forEach(unit ->
-                                ascii.append("\\u").append(HexFormat.of().toHexDigits((char) unit)));
-            }
-        }
-        return ascii.toString();
-    }
-
-    /** Returns how many Java characters a non-ASCII byte of UTF-8 begins: none, one, or a surrogate pair. */
-    private static int charsStartingAt(byte utf8) {
-        int value = Byte.toUnsignedInt(utf8);
-        if (value < 0xC0) {
-            return 0;
-        }
-        return value < 0xF0 ? 1 : 2;
+        return json.length < COMPACT_FROM_BYTES ? new String(json, UTF_8) : StoredJson.toAscii(json);
     }
 }

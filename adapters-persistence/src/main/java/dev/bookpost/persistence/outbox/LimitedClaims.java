@@ -22,23 +22,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record LimitedClaims(JooqOutboxRepository repository, ClaimLimits limits) implements OutboxRepository {
 
-    static final ClaimLimits NO_LIMITS = new ClaimLimits() {
-        @Override
-        public Set<UUID> skippedIds() {
-            return Set.of();
-        }
-
-        @Override
-        public int maxBytes() {
-            return Integer.MAX_VALUE;
-        }
-
-        @Override
-        public Admission admit(UUID id, long bytes) {
-            return Admission.LOAD;
-        }
-    };
-
     @Override
     public List<Mail> lockDue(int limit) {
         repository.cursor().unpark(repository.db());

@@ -3,20 +3,17 @@ package dev.bookpost.persistence.outbox;
 import static dev.bookpost.persistence.generated.tables.EmailOutbox.EMAIL_OUTBOX;
 import static java.util.Objects.requireNonNull;
 
-import com.fasterxml.jackson.core.type.TypeReference;
-import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Publication;
-import dev.bookpost.persistence.Json;
+import dev.bookpost.persistence.outbox.internal.StoredJson;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import org.jooq.Field;
-import org.jooq.JSONB;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -43,8 +40,6 @@ final class MailRows {
             EMAIL_OUTBOX.PUBLISHED_POSITION,
             EMAIL_OUTBOX.REPUBLISH_COUNT);
 
-    private static final TypeReference<List<Attempt>> ATTEMPTS = new TypeReference<>() {};
-
     /** A jOOQ record, or the current row of a template's result. */
     interface Row {
         <T> @Nullable T getOrNull(Field<T> column);
@@ -69,7 +64,7 @@ final class MailRows {
                 suppressed,
                 readAt,
                 progress(row),
-                logOf(row.get(EMAIL_OUTBOX.LOG)),
+                StoredJson.readLog(row.get(EMAIL_OUTBOX.LOG).data()),
                 row.getOrNull(EMAIL_OUTBOX.TRACKING_ID),
                 publication(row));
     }
@@ -93,17 +88,5 @@ final class MailRows {
         }
         return new Publication(
                 publishedAt, row.getOrNull(EMAIL_OUTBOX.PUBLISHED_POSITION), row.get(EMAIL_OUTBOX.REPUBLISH_COUNT));
-    }
-
-    /** A damaged log is read as empty, because one bad row must not stop every claim. */
-    static List<Attempt> logOf(JSONB log) {
-        if (log.data().equals("[]")) {
-            return List.of();
-        }
-        try {
-            return Json.read(log, ATTEMPTS);
-        } catch (IllegalArgumentException e) {
-            return List.of();
-        }
     }
 }

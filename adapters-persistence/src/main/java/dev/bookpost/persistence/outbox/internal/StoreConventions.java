@@ -1,0 +1,64 @@
+package dev.bookpost.persistence.outbox.internal;
+
+import dev.bookpost.domain.outbox.ClaimLimits;
+import dev.bookpost.domain.outbox.InvalidCursorException;
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.RelayState;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** What the stores must agree on, whatever their SQL. */
+@NullMarked
+public final class StoreConventions {
+
+    /** A dispatcher that has not reported for this long has stopped. */
+    public static final Duration REPORT_LIFETIME = Duration.ofSeconds(30);
+
+    /** How long one process has to deliver an alert. */
+    public static final Duration ALERT_RESERVATION = Duration.ofSeconds(30);
+
+    public static final ClaimLimits NO_LIMITS = new ClaimLimits() {
+        @Override
+        public Set<UUID> skippedIds() {
+            return Set.of();
+        }
+
+        @Override
+        public int maxBytes() {
+            return Integer.MAX_VALUE;
+        }
+
+        @Override
+        public Admission admit(UUID id, long bytes) {
+            return Admission.LOAD;
+        }
+    };
+
+    private StoreConventions() {}
+
+    /** Returns the sequence number at which a list of emails continues. */
+    public static long parseCursor(String cursor) {
+        try {
+            return Long.parseLong(cursor);
+        } catch (NumberFormatException e) {
+            throw new InvalidCursorException(e);
+        }
+    }
+
+    /** Returns the reason that is stored with the suppression after a hard bounce. */
+    public static String hardBounceReply(@Nullable String status) {
+        return "Bounced: the address does not exist" + (status == null ? "" : " (" + status + ")");
+    }
+
+    /** Combines the reports of the running dispatchers. */
+    public static MailDesk.Relay worstOf(List<MailDesk.Relay> reports) {
+        return reports.stream()
+                .max(Comparator.comparingInt(relay -> relay.state().severity()))
+                .orElseGet(() -> new MailDesk.Relay(RelayState.UNKNOWN, null, null));
+    }
+}

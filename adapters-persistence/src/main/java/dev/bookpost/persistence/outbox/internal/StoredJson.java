@@ -1,0 +1,74 @@
+package dev.bookpost.persistence.outbox.internal;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import dev.bookpost.domain.outbox.Attempt;
+import dev.bookpost.persistence.Json;
+import java.util.HexFormat;
+import java.util.List;
+import org.jooq.JSONB;
+import org.jspecify.annotations.NullMarked;
+
+/** Converts the JSON that every store keeps. */
+@NullMarked
+public final class StoredJson {
+
+    private static final TypeReference<List<Attempt>> ATTEMPTS = new TypeReference<>() {};
+    private static final int ESCAPE_LENGTH = 6;
+
+    private StoredJson() {}
+
+    /** A damaged log is read as empty, because one bad row must not stop every claim. */
+    public static List<Attempt> readLog(String json) {
+        if (json.equals("[]")) {
+            return List.of();
+        }
+        try {
+            return Json.read(JSONB.valueOf(json), ATTEMPTS);
+        } catch (IllegalArgumentException e) {
+            return List.of();
+        }
+    }
+
+    /**
+     * Escapes every character outside ASCII. A single Korean character would otherwise double the size of the whole
+     * string, which is mostly Base64, and decoding it would briefly take four times its size.
+     */
+    public static String toAscii(byte[] json) {
+        int length = 0;
+        for (byte each : json) {
+            length += each >= 0 ? 1 : ESCAPE_LENGTH * charsStartingAt(each);
+        }
+        if (length == json.length) {
+            return new String(json, US_ASCII);
+        }
+        StringBuilder ascii = new StringBuilder(length);
+        int next = 0;
+        while (next < json.length) {
+            int start = next;
+            while (next < json.length && json[next] < 0) {
+                next++;
+            }
+            if (next == start) {
+                ascii.append((char) json[next++]);
+            } else {
+                new String(json, start, next - start, UTF_8)
+                        .chars()
+                        .forEach(unit ->
+                                ascii.append("\\u").append(HexFormat.of().toHexDigits((char) unit)));
+            }
+        }
+        return ascii.toString();
+    }
+
+    /** Returns how many Java characters a non-ASCII byte of UTF-8 begins: none, one, or a surrogate pair. */
+    private static int charsStartingAt(byte utf8) {
+        int value = Byte.toUnsignedInt(utf8);
+        if (value < 0xC0) {
+            return 0;
+        }
+        return value < 0xF0 ? 1 : 2;
+    }
+}
