@@ -30,7 +30,7 @@
         <div class="stack">
           <p>@template.state(booked = booked)</p>
           <h1 class="${state.isLive() ? "time" : "time was"}">${times.headline(start, page.now())}<br>${times.span(booking.slot())}</h1>
-          <p><strong>${page.text(resource.name())}</strong><br>${times.format("day.year", start.atZone(times.zone()))}, ${page.text("zone", times.place())}</p>
+          <p><strong>${page.text(resource.name())}</strong><br>${page.join(times.belowHeadline(start, page.now()), page.text("zone", times.place()))}</p>
         </div>
         <dl class="facts">
           @if(!own)
@@ -111,8 +111,8 @@
           @if(!booking.note().isEmpty())
             <div><dt>${page.text("booking.note")}</dt><dd>${booking.note()}</dd></div>
           @endif
-          @if(booked.look() == Look.CONFIRMED && cancelUntil.isAfter(page.now()))
-            <div><dt>${page.text("booking.free")}</dt><dd>${page.text("until", times.moment(cancelUntil, page.now()))}</dd></div>
+          @if(booked.look() == Look.CONFIRMED && start.isAfter(page.now()))
+            <div><dt>${page.text("booking.free")}</dt><dd>${cancelUntil.isAfter(page.now()) ? page.text("until", times.moment(cancelUntil, page.now())) : page.text("cancel.late")}</dd></div>
           @endif
           <div><dt>${page.text(booked.isAhead() && state.holdUntil() != null ? "booking.asked" : "booking.made")}</dt><dd>${times.near(booking.createdAt(), page.now())}</dd></div>
         </dl>

@@ -9,10 +9,11 @@
 @param Content content = null
 !{var times = page.times(resource.rules().zone());}
 !{var home = page.atHome(times, slot.start());}
+!{var details = page.join(times.belowHeadline(slot.start(), page.now()), page.text(resource.location()));}
 <div class="panel stack tight">
   <p><strong>${page.text(resource.name())}</strong></p>
   <p class="${gone ? "time was" : "time"}">${times.headline(slot.start(), page.now())}<br>${times.span(slot)}</p>
-  <p class="soft">@template.joined(one = times.day(slot.start()), other = page.text(resource.location()))</p>
+  @if(!details.isEmpty())<p class="soft">${details}</p>@endif
   @if(home.isPresent())
     <p class="soft">${page.text("elsewhere", home.get().place())}: ${home.get().dayAndSpan(slot)}</p>
   @endif

@@ -58,32 +58,31 @@
               <li>${times.clock(hour)}</li>
             @endfor
           </ul>
-          @for(var agenda : day.agendas())
-            @if(!agenda.hours().isEmpty())
-              !{var resource = agenda.resource();}
-              <section><h3><a id="${resource.id().toString()}" href="${base}/studio/bookings?resource=${resource.id().toString()}&from=${agenda.day().start().toString()}&to=${agenda.day().end().toString()}">${page.text(resource.name())}</a><br><span class="soft small">${page.join(page.text(resource.location()), resource.isClass() ? "" : resource.requirements().teacher())}</span></h3>
-                <ol>
-                  @for(var piece : agenda.pieces(from, to))
-                    !{var height = day.height(piece.from(), piece.to());}
-                    !{var id = resource.id() + "-" + piece.from();}
-                    !{var current = piece.contains(page.now()) ? "time" : null;}
-                    !{var cell = day.cell(agenda, piece);}
-                    @if(piece.kind() == Kind.BOOKED)
-                      <li class="${height}"><a id="${id}" href="${cell.link()}" class="${cell.tone()}" aria-current="${current}"><span>${times.clock(piece.from())}</span> <b>${cell.title()}</b>@if(cell.isFull())<b>${page.text("full")}</b>@endif<small>${cell.details()}</small></a></li>
-                    @elseif(piece.kind() == Kind.CLOSED && cell.isCancelledClass())
-                      <li class="${height}"><a id="${id}" class="off" href="${cell.link()}"><span>${times.clock(piece.from())}</span> <b>${page.text("schedule.cancelled")}</b><small>${piece.reason()}</small></a></li>
-                    @elseif(piece.kind() == Kind.CLOSED)
-                      <li class="${height}"><a id="${id}" class="off"><span>${times.clock(piece.from())}</span> <b>${piece.reason() == null ? page.text("resource.closed") : piece.reason()}</b>@if(piece.to().isBefore(to))<small>${page.text("until", times.clock(piece.to()))}</small>@endif</a></li>
-                    @elseif(piece.kind() == Kind.FREE && resource.isClass())
-                      <li class="${height}"><a id="${id}" class="vacant" href="${cell.link()}"><span>${times.clock(piece.from())}</span> <b>${cell.title()}</b><small>${cell.details()}</small></a></li>
-                    @elseif(piece.kind() == Kind.FREE)
-                      <li class="free ${height}"><a id="${id}" href="${page.runsDesk() ? "?day=" + date + "&resource=" + resource.id() + "&start=" + piece.from().atZone(times.zone()).toLocalDateTime() + "#new" : null}">${page.text("schedule.free", times.clock(piece.from()), times.clock(piece.to()))}</a></li>
-                    @else
-                      <li class="gap ${height}${cell.isOutsideHours() ? " closed" : ""}"></li>
-                    @endif
-                  @endfor
-                </ol></section>
-            @endif
+          @for(var column : day.columns())
+            !{var agenda = column.agenda();}
+            !{var resource = agenda.resource();}
+            <section><h3><a id="${column.id()}" href="${base}/studio/bookings?resource=${resource.id().toString()}&from=${agenda.day().start().toString()}&to=${agenda.day().end().toString()}">${page.text(resource.name())}</a><br><span class="soft small">${column.subtitle(page)}</span></h3>
+              <ol>
+                @for(var piece : column.pieces(from, to))
+                  !{var height = day.height(piece.from(), piece.to());}
+                  !{var id = column.id() + "-" + piece.from();}
+                  !{var current = piece.contains(page.now()) ? "time" : null;}
+                  !{var cell = day.cell(agenda, piece);}
+                  @if(piece.kind() == Kind.BOOKED)
+                    <li class="${height}"><a id="${id}" href="${cell.link()}" class="${cell.tone()}" aria-current="${current}"><span>${times.clock(piece.from())}</span> <b>${cell.title()}</b>@if(cell.isFull())<b>${page.text("full")}</b>@endif<small>${cell.details()}</small></a></li>
+                  @elseif(piece.kind() == Kind.CLOSED && cell.isCancelledClass())
+                    <li class="${height}"><a id="${id}" class="off" href="${cell.link()}"><span>${times.clock(piece.from())}</span> <b>${page.text("schedule.cancelled")}</b><small>${piece.reason()}</small></a></li>
+                  @elseif(piece.kind() == Kind.CLOSED)
+                    <li class="${height}"><a id="${id}" class="off"><span>${times.clock(piece.from())}</span> <b>${piece.reason() == null ? page.text("resource.closed") : piece.reason()}</b>@if(piece.to().isBefore(to))<small>${page.text("until", times.clock(piece.to()))}</small>@endif</a></li>
+                  @elseif(piece.kind() == Kind.FREE && resource.isClass())
+                    <li class="${height}"><a id="${id}" class="vacant" href="${cell.link()}"><span>${times.clock(piece.from())}</span> <b>${cell.title()}</b><small>${cell.details()}</small></a></li>
+                  @elseif(piece.kind() == Kind.FREE)
+                    <li class="free ${height}"><a id="${id}" href="${page.runsDesk() ? "?day=" + date + "&resource=" + resource.id() + "&start=" + piece.from().atZone(times.zone()).toLocalDateTime() + "#new" : null}">${page.text("schedule.free", times.clock(piece.from()), times.clock(piece.to()))}</a></li>
+                  @else
+                    <li class="gap ${height}${cell.isOutsideHours() ? " closed" : ""}"></li>
+                  @endif
+                @endfor
+              </ol></section>
           @endfor
         </div>
       @endif

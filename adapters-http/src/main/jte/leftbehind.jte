@@ -4,14 +4,27 @@
 @param Resource resource
 @param SettingsPages.LeftBehind left
 !{Content bookings = @`
-  <strong>${page.text("settings.stranded", left.visits().size())}</strong>
+  <strong>${page.text("settings.stranded", left.total())}</strong>
+  @if(left.total() > left.visits().size())<p>${page.text("settings.stranded.more", left.visits().size())}</p>@endif
   @for(var visit : left.visits())
     !{var when = page.times(resource.rules().zone()).dayAndSpan(visit.booking().slot());}
     <a href="${page.base()}/bookings/${visit.booking().id().toString()}">${page.join(when, visit.member().name())}</a>
     @if(!visit.member().hasEmail())<small>${page.join(page.text("group.noEmail"), visit.member().phone())}</small>@endif
   @endfor
 `;}
-@if(!left.result().isEmpty())<p class="panel" role="status">${left.result()}</p>@endif
+@if(!left.result().isEmpty())
+  <div class="panel stack" role="status">
+    <p>${left.result()}</p>
+    @if(!left.toContact().isEmpty())
+      <p><strong>${page.text("moves.contact")}</strong></p>
+      <ul class="rows">
+        @for(var member : left.toContact())
+          <li><a class="name" href="${page.link(member)}">${page.name(member)}</a><span>${member.phone()}</span></li>
+        @endfor
+      </ul>
+    @endif
+  </div>
+@endif
 @if(!left.times().isEmpty() && page.isForOperator())
   <form class="panel wait stack" method="post" action="${page.base()}/studio/resources/${resource.id().toString()}/moves">
     <h2>${page.text("moves.title")}</h2>

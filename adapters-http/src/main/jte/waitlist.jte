@@ -17,6 +17,7 @@
               <strong>${page.text(row.resource().name())}</strong>
             @endif
             <p class="soft small">${page.join(when, page.text("waitlist.position", entry.position()))}</p>
+            @if(byName && !row.member().hasEmail())<p class="soft small">${page.text("group.noEmail")}<br>${row.member().phone()}</p>@endif
           </div>
           @if(page.runsDesk() || !page.isForStaff())
             <form method="post">

@@ -171,6 +171,11 @@ paths:
     get:
       tags: [Me]
       summary: List my emails
+      description: Returns the latest emails, oldest first. `next` leads to the ones before them.
+      parameters:
+        - { $ref: '#/components/parameters/Cursor' }
+        - { name: limit, in: query, description: 'Without it, a page has up to 5,000 emails',
+            schema: { type: integer, minimum: 1, maximum: 200 } }
       responses:
         '200': { $ref: '#/components/responses/Mails' }
         default: { $ref: '#/components/responses/Refused' }
@@ -855,6 +860,7 @@ components:
     Mails:
       description: Oldest first
       content: { application/json: { schema: { type: object, required: [items], properties: {
+        next: { $ref: '#/components/schemas/Next' },
         items: { type: array, items: { $ref: '#/components/schemas/Mail' } } } } } }
     Outbox:
       description: Newest first

@@ -82,7 +82,7 @@ public record BookpostComposer(
                     Notice.SERIES_CANCELLED, Notice.TEACHER_CHANGED, Notice.STAFF_BOOKING,
                     Notice.STAFF_LATE_CANCELLATION, Notice.STAFF_LATE_MOVE -> message(
                     mail, texts.notice(mail.kind(), JSON.readValue(mail.contents(), Notice.class), mail.locale()));
-            case SummaryNotice.SERIES_FAILED, SummaryNotice.CLASS_MOVED ->
+            case SummaryNotice.SERIES_FAILED, SummaryNotice.CLASS_MOVED, SummaryNotice.CANCELLATION_EXCUSED ->
                 summary(mail, texts, JSON.readValue(mail.contents(), SummaryNotice.class));
             default -> throw new IOException("There is no text for mails of kind " + mail.kind());
         };

@@ -130,7 +130,7 @@ record MailTexts(String publicUrl) {
             case Notice.WAITLIST_OFFER, Notice.SERIES_REQUESTED -> Look.WAIT;
             case Notice.TEACHER_CHANGED, Notice.STAFF_LATE_MOVE, SummaryNotice.CLASS_MOVED -> Look.NEW;
             case Notice.WAITLIST_ENDED, Notice.SERIES_CANCELLED, Notice.STAFF_LATE_CANCELLATION,
-                    SummaryNotice.SERIES_FAILED -> Look.GONE;
+                    SummaryNotice.SERIES_FAILED, SummaryNotice.CANCELLATION_EXCUSED -> Look.GONE;
             default -> Look.DONE;
         };
         String title = texts.get(kind + ".title");

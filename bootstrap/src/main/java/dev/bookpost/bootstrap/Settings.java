@@ -209,10 +209,20 @@ public final class Settings extends DatabaseSettings {
     }
 
     RelayCheck relayCheck() {
-        if (lacksMailServer) { // the inbox would accept the test email, and the operator would think that sending works
-            Reply reply = new Reply(0, embedded ? NO_MAIL_SERVER : "BOOKPOST_SMTP_HOST is not set.");
-            return recipient -> new RelayCheck.Result(RelayCheck.Finding.NOT_CONFIGURED, reply);
+        if (!lacksMailServer) {
+            return smtpCheck();
         }
+        Reply reply = new Reply(0, embedded ? NO_MAIL_SERVER : "BOOKPOST_SMTP_HOST is not set.");
+        return recipient -> {
+            if (embedded) {
+                smtpCheck().run(recipient);
+            }
+            // The test inbox accepts the email, but the operator must not think that sending works.
+            return new RelayCheck.Result(RelayCheck.Finding.NOT_CONFIGURED, reply);
+        };
+    }
+
+    private RelayCheck smtpCheck() {
         return new SmtpRelayCheck(relay(), mailFrom, outboxSendDeadline, delivery.smtpOptions(this));
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.RelayCheck;
+import dev.bookpost.smtp.outbox.Relay.Security;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -35,5 +36,23 @@ class TestInboxTest {
     static class Serve {
         @Mixin
         Settings settings = new Settings();
+    }
+
+    @Test
+    void the_test_email_goes_to_the_built_in_inbox_but_does_not_pass() {
+        try (Inbox inbox = new Inbox()) {
+            Settings settings = new Settings();
+            settings.lacksMailServer = true;
+            settings.embedded = true;
+            settings.smtpHost = "localhost";
+            settings.smtpPort = inbox.port();
+            settings.smtpSecurity = Security.NONE;
+            settings.mailFrom = new EmailAddress("studio@mail.example");
+
+            RelayCheck.Result result = settings.relayCheck().run(new EmailAddress("ann@mail.example"));
+
+            assertThat(result.finding()).isEqualTo(RelayCheck.Finding.NOT_CONFIGURED);
+            assertThat(inbox.mails()).map(mail -> mail.recipient()).containsExactly("ann@mail.example");
+        }
     }
 }

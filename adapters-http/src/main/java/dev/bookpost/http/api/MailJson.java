@@ -18,7 +18,10 @@ record MailJson(
 
     /** Staff see more. */
     static Map<String, List<Record>> list(Member reader, List<TrackedMail> mails) {
-        Function<TrackedMail, Record> toJson = reader.role() == Role.MEMBER ? MailJson::new : StaffMailJson::of;
-        return Map.of("items", mails.stream().map(toJson).toList());
+        return Map.of("items", mails.stream().map(seenBy(reader)).toList());
+    }
+
+    static Function<TrackedMail, Record> seenBy(Member reader) {
+        return reader.role() == Role.MEMBER ? MailJson::new : StaffMailJson::of;
     }
 }

@@ -77,7 +77,7 @@ public record MemberApi(Members members, Accounts accounts, LimitedMembers limit
         routes.put("/api/members/me/password", this::changePassword);
         routes.get("/api/members/me/mails", ctx -> {
             Member member = caller(ctx);
-            ctx.json(MailJson.list(member, accounts.mails(member)));
+            ctx.json(accounts.mails(member, new Request(ctx).longPage()).map(MailJson.seenBy(member)));
         });
 
         routes.get("/api/members", ctx -> ctx.json(accounts

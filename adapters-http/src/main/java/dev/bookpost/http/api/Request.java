@@ -22,6 +22,7 @@ public record Request(Context ctx) {
     private static final String BEARER = "Bearer ";
     private static final int USUAL_LIMIT = 50;
     private static final int MAX_LIMIT = 200;
+    private static final int LONG_LIMIT = 5_000;
 
     /** Empty if the request has none. */
     String token() {
@@ -40,6 +41,11 @@ public record Request(Context ctx) {
         int limit = requireNonNullElse(query("limit", Integer::valueOf), USUAL_LIMIT);
         new Faults().unless(limit >= 1 && limit <= MAX_LIMIT, "limit", "fault.limit").refuse();
         return new Page.Request(ctx.queryParam("cursor"), limit);
+    }
+
+    /** Like {@link #page}, for a list that clients of release 0.3 expect in one response unless they give a limit. */
+    Page.Request longPage() {
+        return ctx.queryParam("limit") == null ? new Page.Request(ctx.queryParam("cursor"), LONG_LIMIT) : page();
     }
 
     /** @return null: the parameter is missing */

@@ -19,9 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 @NullMarked
 record WaitlistApi(UseCases useCases, BookingApi bookings) {
-    /** Higher than for other lists, because clients of release 0.3 expect all entries in one response. */
-    private static final int DEFAULT_LIMIT = 5_000;
-
     record Join(
             UUID resourceId,
             Instant start,
@@ -76,10 +73,7 @@ record WaitlistApi(UseCases useCases, BookingApi bookings) {
                 reader.role() == Role.MEMBER ? reader.id() : null,
                 null,
                 null);
-        Page.Request request = new Request(ctx).page();
-        if (ctx.queryParam("limit") == null) {
-            request = new Page.Request(request.after(), DEFAULT_LIMIT);
-        }
+        Page.Request request = new Request(ctx).longPage();
         ctx.json(useCases.waitlists().page(reader, filter, request).map(EntryJson::of));
     }
 

@@ -1,7 +1,5 @@
 package dev.bookpost.http.pages;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.bookpost.application.attendance.AttendanceRegister;
 import dev.bookpost.application.booking.Bookings.Visit;
 import dev.bookpost.application.timetable.internal.Rosters;
@@ -85,17 +83,23 @@ record ClassListPage(Pages pages) {
 
         String headCount() {
             Page page = form().page();
-            boolean oneClass = resource != null
-                    && resource.isClass()
-                    && span.length().toMinutes() == resource.rules().shortestLength();
+            String inLine = waiting.isEmpty() ? "" : page.text("waitlist.count", waiting.size());
+            if (resource == null || !(isOneSession() || isOneTime())) {
+                return page.join(page.text("schedule.count", roster.booked()), inLine);
+            }
+            int overlapping = roster.booked() - roster.atThisTime();
             return page.join(
-                    oneClass || isOneTime()
-                            ? page.text(
-                                    "timetable.booked",
-                                    roster.booked(),
-                                    requireNonNull(resource).capacity())
-                            : page.text("schedule.count", roster.booked()),
-                    waiting.isEmpty() ? "" : page.text("waitlist.count", waiting.size()));
+                    page.text("timetable.booked", roster.atThisTime(), resource.capacity()),
+                    overlapping <= 0 ? "" : page.text("group.overlapping", overlapping),
+                    inLine);
+        }
+
+        /** Whether this is one session of a class, at its current time or an earlier one. */
+        private boolean isOneSession() {
+            return resource != null
+                    && resource.isClass()
+                    && (roster.atThisTime() > 0
+                            || span.length().toMinutes() == resource.rules().shortestLength());
         }
 
         private boolean isOneTime() {
@@ -120,7 +124,7 @@ record ClassListPage(Pages pages) {
         boolean wasRescheduled() {
             return resource != null
                     && resource.isClass()
-                    && isOneTime()
+                    && roster.atThisTime() > 0
                     && form().page().isForOperator()
                     && roster.ahead() > closedBookings
                     && span.start().isAfter(form().page().now())

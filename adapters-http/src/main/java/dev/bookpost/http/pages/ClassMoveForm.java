@@ -6,7 +6,9 @@ import dev.bookpost.domain.member.Member;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.time.format.TextStyle;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -32,7 +34,20 @@ record ClassMoveForm(Pages pages) {
                         field -> WeeklyTime.parse(form.typed(field)),
                         (first, repeated) -> first));
         ClassMoves.Result result = pages.classMoves().move(actor, id, moves);
-        pages.go(ctx, "/studio/resources/" + id + "?moved=" + result.moved() + "&left=" + result.left());
+        String newTimes = moves.values().stream()
+                .map(time -> "&to=" + Pages.encode(time.toString()))
+                .collect(Collectors.joining());
+        pages.go(ctx, "/studio/resources/" + id + "?moved=" + result.moved() + "&left=" + result.left() + newTimes);
+    }
+
+    /** Returns whom staff have to tell about the move that redirected to this page. */
+    List<Member> toContact(Form query, UUID resourceId) {
+        if (!query.has("moved") || query.count("moved") == 0) {
+            return List.of();
+        }
+        Set<WeeklyTime> newTimes =
+                query.all("to").stream().map(WeeklyTime::parse).collect(Collectors.toSet());
+        return pages.classMoves().withoutEmail(pages.member(query.page()), resourceId, newTimes);
     }
 
     /** Describes the move that redirected to this page, or returns an empty string. */

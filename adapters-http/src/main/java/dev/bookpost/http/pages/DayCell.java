@@ -46,7 +46,7 @@ record DayCell(Page page, Agenda agenda, Agenda.Piece piece, List<WaitingMember>
     String details() {
         long inLine = waiting.stream()
                 .filter(row -> row.resource().id().equals(resource().id())
-                        && row.entry().slot().overlaps(slot()))
+                        && isForThisPeriod(row.entry().slot()))
                 .count();
         return page.join(
                 isStranded() ? page.text("schedule.stranded") : "",
@@ -54,6 +54,12 @@ record DayCell(Page page, Agenda agenda, Agenda.Piece piece, List<WaitingMember>
                 inLine == 0 ? "" : page.text("waitlist.count", inLine),
                 isUnconfirmed() ? page.text("schedule.waits") : "",
                 resource().isClass() ? "" : page.text("minutes", slot().length().toMinutes()));
+    }
+
+    /** A class's old time and its new one can overlap, and each has its own waitlist. */
+    private boolean isForThisPeriod(Slot wanted) {
+        return wanted.overlaps(slot())
+                && (!resource().isClass() || wanted.intersection(slot()).equals(wanted));
     }
 
     /** The column's heading names the regular teacher of anything but a class. */

@@ -51,6 +51,10 @@ public record DayPages(Pages pages) {
             return desk.form();
         }
 
+        List<DayColumn> columns() {
+            return agendas.stream().filter(agenda -> !agenda.hours().isEmpty()).flatMap(DayColumn::of).toList();
+        }
+
         DayCell cell(Agenda agenda, Agenda.Piece piece) {
             return new DayCell(form().page(), agenda, piece, waiting);
         }

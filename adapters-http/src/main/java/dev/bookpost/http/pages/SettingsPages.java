@@ -56,11 +56,15 @@ public record SettingsPages(Pages pages) {
     /**
      * The bookings that no longer fit a resource's hours.
      *
+     * @param visits the first of them
      * @param times the old weekly times of a class, whose bookings can be moved together
      * @param result of the move that was just made; empty if none was
+     * @param toContact who got no email about that move
      */
-    record LeftBehind(List<Bookings.Visit> visits, List<ClassMoves.OldTime> times, String result) {
-        static final LeftBehind NOTHING = new LeftBehind(List.of(), List.of(), "");
+    record LeftBehind(
+            List<Bookings.Visit> visits, int total, List<ClassMoves.OldTime> times, String result,
+            List<Member> toContact) {
+        static final LeftBehind NOTHING = new LeftBehind(List.of(), 0, List.of(), "", List.of());
     }
 
     /**
@@ -124,10 +128,16 @@ public record SettingsPages(Pages pages) {
                 resources().closed(reader, resource.id(), rules.closures(), rules.zone()),
                 isNew(ctx) ? List.of() : resources().closed(reader, resource.id(), page.studio().closures(), rules.zone()),
                 Stream.concat(Stream.of(resource), resources().all(reader).stream()).toList(),
-                isNew(ctx) ? LeftBehind.NOTHING : new LeftBehind(
-                        pages.useCases().timetable().offSchedule(reader, resource),
-                        pages.classMoves().list(reader, resource.id()),
-                        ClassMoveForm.result(new Form(page, ctx.queryParamMap(), null)))));
+                isNew(ctx) ? LeftBehind.NOTHING : leftBehind(new Form(page, ctx.queryParamMap(), null), resource)));
+    }
+
+    private LeftBehind leftBehind(Form query, Resource resource) {
+        Member reader = pages.member(query.page());
+        return new LeftBehind(
+                pages.useCases().timetable().offSchedule(reader, resource),
+                pages.useCases().timetable().countOffSchedule(reader, resource),
+                pages.classMoves().list(reader, resource.id()), ClassMoveForm.result(query),
+                new ClassMoveForm(pages).toContact(query, resource.id()));
     }
 
     /** @param save does it, and returns the address of the result */

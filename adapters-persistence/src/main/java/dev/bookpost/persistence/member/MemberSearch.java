@@ -4,7 +4,9 @@ import static dev.bookpost.persistence.generated.Tables.MEMBER;
 
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.MemberQuery;
+import java.text.Normalizer;
 import java.util.List;
+import java.util.Locale;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
@@ -18,6 +20,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class MemberSearch {
     private static final String ACCENTS_AND_SEPARATORS = "[\\u0300-\\u036f\\u2010-\\u2015 .,'\\u2019-]";
+
+    private static final String UMLAUT = "\u0308";
 
     /** A number ends in the same digits with a country code as with a national prefix. */
     private static final int SUBSCRIBER_DIGITS = 8;
@@ -35,10 +39,27 @@ final class MemberSearch {
     }
 
     private static Condition byName(List<String> words) {
-        return words.stream()
-                .map(word -> fold(MEMBER.NAME).contains(fold(DSL.val(word))))
-                .reduce(Condition::and)
-                .orElse(DSL.falseCondition());
+        return words.stream().map(MemberSearch::byWord).reduce(Condition::and).orElse(DSL.falseCondition());
+    }
+
+    /** "Mueller" and "Müller" find each other. The umlaut must really be there, or "Jae" would find every "Ja". */
+    private static Condition byWord(String typed) {
+        String word = Normalizer.normalize(typed, Normalizer.Form.NFD).toLowerCase(Locale.ROOT);
+        String spelledOut = word.replaceAll("([aou])" + UMLAUT, "$1e");
+        String withUmlauts = word.replaceAll("([aou])e", "$1" + UMLAUT);
+        Condition found = nameContains(typed);
+        if (!spelledOut.equals(word)) {
+            found = found.or(nameContains(spelledOut));
+        }
+        if (!withUmlauts.equals(word)) {
+            found = found.or(nameContains(withUmlauts)
+                    .and(DSL.lower(normalize(MEMBER.NAME, "nfkd")).contains(withUmlauts)));
+        }
+        return found;
+    }
+
+    private static Condition nameContains(String word) {
+        return fold(MEMBER.NAME).contains(fold(DSL.val(word)));
     }
 
     private static Condition byPhone(String digits) {

@@ -3,18 +3,18 @@ package dev.bookpost.application.attendance;
 import dev.bookpost.application.booking.BookingLifecycle;
 import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.Bookings;
+import dev.bookpost.application.booking.internal.Excuses;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Attendance;
 import dev.bookpost.domain.booking.Booking;
-import dev.bookpost.domain.booking.BookingDetails;
 import dev.bookpost.domain.member.Member;
 import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -23,30 +23,29 @@ import org.jspecify.annotations.Nullable;
 public record AttendanceRegister(Transactions transactions, BookingLifecycle lifecycle, Clock clock) {
     /** Sets the attendance of a confirmed booking. Null clears it. */
     public Booking mark(Member actor, UUID id, @Nullable Attendance attendance) {
-        return annotate(actor, id, booking -> {
+        return change(actor, id, (locks, booking) -> {
             if (!booking.takesAttendance(clock.instant())) {
                 throw Refusal.because(Code.WRONG_STATE, "fault.attendance");
             }
-            return booking.details().withAttendance(attendance);
+            return lifecycle.annotate(locks, booking, booking.details().withAttendance(attendance));
         });
     }
     /** Excuses a no-show or late cancellation. This is final, because the returned visit can be used right away. */
     public Booking waive(Member actor, UUID id) {
-        return annotate(actor, id, booking -> {
+        return change(actor, id, (locks, booking) -> {
             if (!booking.details().canBeWaived() && !booking.details().waived()) {
                 throw Refusal.because(Code.WRONG_STATE, "fault.waive");
             }
-            return booking.details().asWaived();
+            return new Excuses(lifecycle, locks).grant(booking);
         });
     }
 
-    private Booking annotate(Member actor, UUID id, Function<Booking, BookingDetails> change) {
+    private Booking change(Member actor, UUID id, BiFunction<BookingLocks, Booking, Booking> change) {
         Access.toRunDesk(actor);
         return transactions.call(tx -> {
             Booking found = Bookings.visible(tx, actor, id);
             BookingLocks locks = lifecycle.lockFor(tx, List.of(found));
-            Booking booking = locks.lock(found);
-            return lifecycle.annotate(locks, booking, change.apply(booking));
+            return change.apply(locks, locks.lock(found));
         });
     }
 }

@@ -1,6 +1,7 @@
 package dev.bookpost.application.booking;
 
 import dev.bookpost.application.booking.internal.ClosedTimes;
+import dev.bookpost.application.booking.internal.Excuses;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Booking;
@@ -12,6 +13,7 @@ import dev.bookpost.domain.studio.internal.TermsRepository;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -37,19 +39,20 @@ record ClosureRefunds(BookingLifecycle lifecycle, Instant closedSince) {
         ClosureRefunds refunds = new ClosureRefunds(lifecycle, since);
         for (Resource resource : transactions.call(tx -> tx.resources().all())) {
             if (resource.rules().isClosed(reach)) {
-                transactions.run(tx -> refunds.during(tx, resource, new Slot(since, now.plusSeconds(1))));
+                transactions.run(tx -> refunds.during(tx, Map.of(resource, new Slot(since, now.plusSeconds(1)))));
             }
         }
         transactions.run(tx -> TermsRepository.of(tx).recordClosureCheck(now));
     }
 
-    void during(Transaction tx, Resource resource, Slot period) {
+    /** Looks at a period of each resource. They are locked in one step, because that must happen in order of id. */
+    void during(Transaction tx, Map<Resource, Slot> periods) {
         List<Booking> found = new ArrayList<>();
-        ClosedTimes.forEach(tx, resource, period, booking -> {
+        periods.forEach((resource, period) -> ClosedTimes.forEach(tx, resource, period, booking -> {
             if (ChangePolicy.isExcusedByClosure(booking, resource, closedSince, lifecycle.now())) {
                 found.add(booking);
             }
-        });
+        }));
         if (!found.isEmpty()) {
             BookingLocks locks = lifecycle.lockFor(tx, found);
             excuse(locks, found.stream().map(locks::lock).toList());
@@ -61,7 +64,7 @@ record ClosureRefunds(BookingLifecycle lifecycle, Instant closedSince) {
         for (Booking booking : bookings) {
             if (ChangePolicy.isExcusedByClosure(
                     booking, locks.resource(booking.resourceId()), closedSince, lifecycle.now())) {
-                lifecycle.annotate(locks, booking, booking.details().asWaived());
+                new Excuses(lifecycle, locks).grant(booking);
             }
         }
     }

@@ -30,7 +30,9 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
@@ -68,15 +70,14 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
             Studio present = tx.resources().lockStudio();
             Studio studio = change.apply(StudioForm.of(present)).toStudio(present.brand(), clock.instant());
             tx.resources().save(studio);
+            if (!studio.closures().equals(present.closures())) { // first, because resources are locked before the rest
+                closuresChanged(tx, tx.resources().all(), present.closures(), studio.closures());
+            }
             if (present.zone().getId().equals("UTC") && !studio.zone().equals(present.zone())) {
                 adoptFirstZone(tx, present.zone(), studio.zone());
             }
             if (!told(studio).equals(told(present))) {
                 refreshReminders(tx, reminders.upcoming(null, null));
-            }
-            if (!studio.closures().equals(present.closures())) {
-                tx.resources().all()
-                        .forEach(resource -> closuresChanged(tx, resource, present.closures(), studio.closures()));
             }
             return studio;
         });
@@ -100,15 +101,16 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
     }
 
     /** Withdraws or restores the reminders of the times that were closed or reopened, and returns lost visits. */
-    private void closuresChanged(Transaction tx, Resource resource, List<Closure> before, List<Closure> after) {
+    private void closuresChanged(Transaction tx, List<Resource> resources, List<Closure> before, List<Closure> after) {
         List<Closure> changed = Stream.concat(before.stream(), after.stream())
                 .filter(closure -> before.contains(closure) != after.contains(closure))
                 .toList();
-        ClosedTimes.spanning(changed, resource.rules().zone(), clock.instant()).ifPresent(period -> {
-            new ClosureRefunds(lifecycle).during(tx, resource, period);
-            refreshReminders(
-                    tx, new Filter(BookingState.Status.CONFIRMED, resource.id(), null, period.start(), period.end()));
-        });
+        Map<Resource, Slot> periods = new LinkedHashMap<>();
+        resources.forEach(resource -> ClosedTimes.spanning(changed, resource.rules().zone(), clock.instant())
+                .ifPresent(period -> periods.put(resource, period)));
+        new ClosureRefunds(lifecycle).during(tx, periods);
+        periods.forEach((resource, period) -> refreshReminders(
+                tx, new Filter(BookingState.Status.CONFIRMED, resource.id(), null, period.start(), period.end())));
     }
 
     /** Returns the visits of closed bookings that have started without being cancelled. Call it every minute. */
@@ -223,7 +225,7 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
             if (changed.archived() && !present.archived()) {
                 TermsRepository.of(tx).recordArchived(id, clock.instant());
             }
-            closuresChanged(tx, changed, present.ownRules().closures(), changed.ownRules().closures());
+            closuresChanged(tx, List.of(changed), present.ownRules().closures(), changed.ownRules().closures());
             lifecycle.availabilityChanged(locks);
             if (!told(changed).equals(told(present))) {
                 refreshReminders(tx, reminders.upcoming(id, null));

@@ -114,16 +114,12 @@ public final class Seats {
     }
 
     /**
-     * Moves a locked booking as the studio, unless the new time is full or the member has another booking then. The
-     * caller checks the schedule and emails the member.
+     * Moves a locked booking as the studio, unless the new time is full. The caller checks the schedule and the member's
+     * other bookings, and emails the member.
      */
     public Optional<Booking> moveQuietly(Booking booking, Slot slot) {
         Instant now = lifecycle.now();
-        boolean busy = locks.tx().bookings().findAhead(booking.memberId(), now).stream()
-                .anyMatch(other ->
-                        !other.id().equals(booking.id()) && other.slot().overlaps(slot));
-        OptionalInt unit =
-                busy ? OptionalInt.empty() : lifecycle.findUnit(locks, booking.resourceId(), slot, booking.id());
+        OptionalInt unit = lifecycle.findUnit(locks, booking.resourceId(), slot, booking.id());
         if (unit.isEmpty()) {
             return Optional.empty();
         }

@@ -9,7 +9,6 @@ import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
-import dev.bookpost.domain.booking.BookingMails;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.MemberMails;
 import dev.bookpost.domain.member.MemberRepository.Account;
@@ -39,6 +38,7 @@ public record Accounts(
 
     private static final Duration UNCONFIRMED_FOR = Duration.ofDays(30);
     private static final int MOST_AT_ONCE = 500;
+    private static final int MAX_EMAILS = 5_000;
 
     /** Uses a lifecycle whose only listener is the reminders. */
     public Accounts(Transactions transactions, Reminders reminders, Passwords passwords, Clock clock) {
@@ -106,10 +106,14 @@ public record Accounts(
         transactions.run(tx -> tx.members().removeSessionsExcept(member, session));
     }
 
+    /** Returns the member's latest 5,000 emails, oldest first. */
     public List<TrackedMail> mails(Member member) {
-        return transactions.call(tx -> tx.outbox().about(references(tx, member)).stream()
-                .filter(mail -> !BookingMails.isForStaff(mail.kind()))
-                .toList());
+        return mails(member, new Page.Request(null, MAX_EMAILS)).items();
+    }
+
+    /** Returns the member's latest emails, oldest first. The next page has the ones before them. */
+    public Page<TrackedMail> mails(Member member, Page.Request request) {
+        return transactions.call(tx -> EmailHistory.read(tx, references(tx, member), request));
     }
 
     /** Returns the latest emails to the member's current address that were sent or failed, newest first. */

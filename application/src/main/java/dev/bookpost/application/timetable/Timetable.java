@@ -126,6 +126,12 @@ public record Timetable(Transactions transactions, BookingLifecycle lifecycle, C
                 .limit(MAX_OFF_SCHEDULE)
                 .toList());
     }
+    /** Counts the bookings of {@link #offSchedule}, including those beyond its limit. */
+    public int countOffSchedule(Member reader, Resource resource) {
+        Access.toRead(reader);
+        return transactions.call(tx -> OffSchedule.count(tx, resource, clock.instant()));
+    }
+
     /** A time that still has bookings although it is closed or no longer in the opening hours. */
     public record OffScheduleTime(Resource resource, Slot slot, int bookings) {}
 

@@ -57,6 +57,10 @@ class FrontDeskTest {
         "Kim, +82 10 1234 5678, true",
         "Kim, (010) 1234.5678, true",
         "김민지, 기, false",
+        "Jörg Müller, joerg MUELLER, true",
+        "Özil, Oezil, true",
+        "Jan Mueller, Müller, true",
+        "Lee Ja-min, Jae, false",
         "Kim, %, false",
         "Kim, - -, false"
     })

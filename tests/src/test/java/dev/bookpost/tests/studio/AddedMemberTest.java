@@ -62,4 +62,13 @@ class AddedMemberTest extends StudioFixture {
         assertThat(textsSentTo(email)).containsExactly("member-email-changed");
         assertThat(textsSentTo(unconfirmed)).isEmpty();
     }
+
+    @Test
+    void links_to_choose_a_password_say_how_long_they_work() {
+        TestStudio.Person reader = new TestStudio.Person(member, STUDIO.visitor);
+        signUp("/sign-in");
+        assertThat(email(reader, "member-password-reset")).contains("expires in one hour");
+        STUDIO.useCases.directory().invite(STUDIO.operator.member(), member.id());
+        assertThat(email(reader, "member-welcome")).contains("expires in seven days");
+    }
 }

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -149,5 +150,53 @@ class BookingMessagesTest extends StudioFixture {
         assertThat(emails(member))
                 .hasSize(2)
                 .allSatisfy(kind -> assertThat(email(member, kind)).contains(visits, once));
+    }
+
+    @Test
+    void a_late_canceller_is_told_once_when_the_visit_is_returned_after_all() {
+        List<String> late =
+                Stream.of(15, 17, 19).map(hour -> book(member, room, hour)).toList();
+        late.forEach(booking -> act(member, booking, "cancel").expect(200));
+
+        STUDIO.operator.submit(classList(room, 15), "reason=The teacher is ill");
+        assertThat(emails(member)).endsWith("cancellation-excused");
+        assertThat(email(member, "cancellation-excused"))
+                .contains("15:00", "closed", "1 visit was returned", "3 of 5 visits left");
+        act(STUDIO.operator, late.get(1), "waive").expect(200);
+        act(STUDIO.operator, late.get(1), "waive").expect(200);
+        assertThat(email(member, "cancellation-excused"))
+                .contains("17:00", "4 of 5 visits left")
+                .doesNotContain("closed");
+        edit(room, "'closures': [{'from': '2027-03-01', 'to': '2027-03-01'}]");
+        assertThat(QueuedEmails.of(STUDIO, member, "cancellation-excused")).hasSize(3);
+        assertThat(member.page("/bookings/" + late.getLast())).contains("Late cancellation excused");
+    }
+
+    @Test
+    void a_confirmation_after_the_deadline_says_what_cancelling_would_cost() {
+        String ended = "free cancellation period has ended";
+        book(member, room, 40);
+        assertThat(email(member, "booking-confirmed")).doesNotContain(ended);
+        String late = book(member, room, 15);
+        member.client().post("/api/series", request(room, 17, "'weeks': 2")).expect(201);
+
+        SoftAssertions.assertSoftly(softly -> {
+            softly.assertThat(email(member, "booking-confirmed")).contains(ended, "won’t be returned");
+            softly.assertThat(member.page("/bookings/" + late)).contains(ended);
+            softly.assertThat(email(member, "series-booked")).contains(ended + " for Monday 1 March.");
+        });
+    }
+
+    @Test
+    void a_card_gives_the_date_once() {
+        String thursday = "/bookings/" + book(member, room, 88);
+        String tomorrow = "/bookings/" + book(member, room, 40);
+        for (String page : List.of("", "/cancel")) {
+            assertThat(member.page(thursday + page))
+                    .contains("Thu 4 March<br>")
+                    .doesNotContain("Thursday 4 March 2027");
+            assertThat(member.page(thursday + page)).doesNotContain(">Thursday 4 March");
+            assertThat(member.page(tomorrow + page)).contains("Tomorrow<br>", "Tuesday 2 March");
+        }
     }
 }

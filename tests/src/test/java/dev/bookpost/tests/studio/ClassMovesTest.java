@@ -132,4 +132,27 @@ class ClassMovesTest extends StudioFixture {
 
         assertThat(suggestions()).containsExactly("17:00 null");
     }
+
+    @Test
+    void two_seats_of_one_member_move_together() {
+        book(regular, group, 40);
+        book(regular, group, 40);
+        edit(group, "'hours': {'wed': '16:00-17:00'}");
+        assertThat(move("TUESDAY 16:00", "WEDNESDAY 16:00")).isEqualTo(new Result(2, 1, 0));
+        assertThat(email(regular, "class-moved")).containsOnlyOnce("Wednesday 3 March, 16:00 – 17:00");
+    }
+
+    @Test
+    void only_a_new_clash_or_a_seat_at_the_new_time_keeps_a_booking_from_moving() {
+        book(regular, group, 40);
+        book(regular, STUDIO.resource("'capacity': 1"), 40);
+        book(guest, group, 40 + WEEK);
+        book(guest, STUDIO.resource("'capacity': 1"), 41 + WEEK);
+        book(guest, group, 40 + 2 * WEEK);
+        edit(group, "'hours': {'tue': '16:30-17:30'}");
+        String rebooked = request(group, 40 + 2 * WEEK, "").replace(":00:00Z", ":30:00Z");
+        guest.client().post("/api/bookings", rebooked).expect(201);
+        assertThat(move("TUESDAY 16:00", "TUESDAY 16:30")).isEqualTo(new Result(1, 1, 2));
+        assertThat(emails(regular)).endsWith("booking-changed");
+    }
 }

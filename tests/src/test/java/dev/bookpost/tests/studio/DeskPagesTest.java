@@ -10,6 +10,7 @@ import dev.bookpost.tests.booking.TestStudio.Person;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 
 /** The class list, Day, Week and the resource form. */
@@ -186,6 +187,64 @@ class DeskPagesTest extends StudioFixture {
         assertThat(desk.page(DAY)).contains("approve-" + later);
     }
 
+    @Test
+    void bookings_at_an_overlapping_old_time_are_counted_and_drawn_apart_from_the_sessions() {
+        Stream.of(CLASS, CLASS + 1, CLASS + 1).forEach(hour -> book(holder(), yoga, hour));
+        edit(yoga, "'capacity': 3, 'hours': {'tue': '09:30-11:30'}");
+        holder().client()
+                .post("/api/bookings", request(yoga, CLASS, "").replace(":00:00Z", ":30:00Z"))
+                .expect(201);
+        String session = list.replace(":00:00Z", ":30:00Z");
+
+        SoftAssertions.assertSoftly(softly -> {
+            softly.assertThat(desk.page(session)).contains("1 of 3 booked · 3 bookings at an overlapping time");
+            softly.assertThat(desk.page(list)).contains("1 of 3 booked", "Move them together");
+            softly.assertThat(columnOnDay()).containsSubsequence(">09:30<", "1 of 3", ">10:30<", "0 of 3");
+            softly.assertThat(desk.page(DAY).replace("&amp;", "&")).contains(session, list, classList(yoga, CLASS + 1));
+        });
+    }
+
+    @Test
+    void all_bookings_off_the_schedule_are_counted_although_few_are_listed() {
+        UUID hall = STUDIO.resource("'capacity': 201, 'hours': {'mon': '01:00-02:00'}");
+        Stream.of(5_100, 5_101, 5_102).forEach(hour -> insertBookings(hall, hour, null));
+        assertThat(desk.page("/studio/resources/" + hall))
+                .contains("no longer fit this schedule: 603", "Only the first 500");
+    }
+
+    @Test
+    void a_move_lists_the_booked_and_waiting_people_who_got_no_email() {
+        Person waiting = STUDIO.member("Waiting " + tag);
+        issue(waiting, "'visits': 3");
+        issue(member, "'visits': 3");
+        book(member, yoga, CLASS);
+        book(member, yoga, CLASS + WEEK);
+        book(holder(), yoga, CLASS);
+        join(waiting, yoga, CLASS).expect(201);
+        removeAddress(member, "030 445566");
+        removeAddress(waiting, "030 778899");
+        String before = desk.page(list);
+        edit(yoga, "'hours': {'tue': '09:30-10:30'}");
+        String after = desk.submit("/studio/resources/" + yoga + "/moves", "move.TUESDAY+09:00=TUESDAY 09:30");
+
+        SoftAssertions.assertSoftly(softly -> {
+            softly.assertThat(before).containsSubsequence("Waiting " + tag, "No email address", "030 778899");
+            softly.assertThat(after)
+                    .containsOnlyOnce("030 445566")
+                    .contains("Joanna " + tag, "Waiting " + tag, "030 778899")
+                    .doesNotContain("Holder");
+        });
+    }
+
+    private static void removeAddress(Person person, String phone) {
+        UUID id = person.member().id();
+        STUDIO.db.execute(
+                "update member set email = ?, phone = ? where id = ?",
+                Member.noEmail(id).value(),
+                phone,
+                id);
+    }
+
     /** Inserts one more booking than fits a page. Those of a series are pending. */
     private void insertBookings(UUID resource, int hour, UUID series) {
         STUDIO.db.execute(
@@ -237,12 +296,7 @@ class DeskPagesTest extends StudioFixture {
         issue(member, "'visits': 3");
         book(member, yoga, CLASS);
         book(holder(), yoga, CLASS);
-        UUID id = member.member().id();
-        STUDIO.db.execute(
-                "update member set email = ?, phone = '030 445566' where id = ?",
-                Member.noEmail(id).value(),
-                id);
-
+        removeAddress(member, "030 445566");
         assertThat(desk.page(list)).containsOnlyOnce("No email address").doesNotContain("email each member");
         edit(yoga, "'hours': {'tue': '09:30-11:30'}");
         assertThat(desk.page("/studio/resources/" + yoga))

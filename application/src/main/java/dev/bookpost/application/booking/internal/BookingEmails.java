@@ -50,6 +50,9 @@ public record BookingEmails(Transaction tx) {
         if (!moved) { // a move takes its visit along, and naming it again would read like a second charge
             sentences.addAll(remarks.cost(List.of(booking)));
         }
+        if (!moved || !booking.details().movedLate()) { // the sentence about a late move has said so already
+            sentences.addAll(remarks.deadline(policy.resource(), List.of(booking)));
+        }
         send(email, policy, wordsFor(email, policy.terms(), texts), sentences);
     }
 

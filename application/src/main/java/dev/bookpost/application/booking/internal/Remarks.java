@@ -10,6 +10,7 @@ import dev.bookpost.domain.text.Times;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /** Writes the sentences that tell a member who teaches and what a booking costs, for pages and emails. */
@@ -64,6 +65,29 @@ public record Remarks(BookingFacts facts, Texts texts) {
                     passes.stream().mapToInt(Pass::visits).sum()));
         }
         return sentences;
+    }
+
+    /** Warns about bookings of one resource that were confirmed when it was too late to cancel them for free. */
+    public List<String> deadline(Resource resource, List<Booking> bookings) {
+        List<Booking> binding = bookings.stream()
+                .filter(booking -> booking.state().status() == Status.CONFIRMED)
+                // A booking's own terms are never stricter than the resource's, so most need no query.
+                .filter(booking ->
+                        resource.isLateToChange(booking, booking.state().fixedAt()))
+                .filter(booking ->
+                        facts.policy(booking, resource).isLate(booking.state().fixedAt()))
+                .toList();
+        if (binding.isEmpty()) {
+            return List.of();
+        }
+        Times times = new Times(texts, resource.rules().zone());
+        String days = binding.stream()
+                .map(booking -> times.day(booking.slot().start()))
+                .collect(Collectors.joining(", "));
+        boolean onPass = binding.stream().anyMatch(booking -> booking.details().passId() != null);
+        return List.of(
+                bookings.size() == 1 ? texts.get("remark.deadline") : texts.get("remark.deadline.dates", days),
+                texts.get(onPass ? "remark.deadline.pass" : "remark.deadline.late"));
     }
 
     private static boolean isCharged(Booking booking) {

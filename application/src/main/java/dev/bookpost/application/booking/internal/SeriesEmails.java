@@ -33,6 +33,7 @@ public record SeriesEmails(Transaction tx) {
         List<String> sentences = new ArrayList<>(
                 state.isLive() ? remarks.teachers(resource, slots) : List.of(cause(state, byDesk, texts)));
         sentences.addAll(remarks.cost(dates));
+        sentences.addAll(remarks.deadline(resource, dates));
         // A stranger may have typed the member's own reason.
         String reason = state.reason() == null || state.cancelledBy() == BookingState.Actor.MEMBER
                 ? ""

@@ -44,7 +44,7 @@ record ClassMove(BookingLocks locks, Resource resource, Map<WeeklyTime, WeeklyTi
         do {
             before = remaining.size();
             for (Booking booking : List.copyOf(remaining)) {
-                move(booking).ifPresent(moved -> {
+                move(booking, found).ifPresent(moved -> {
                     remaining.remove(booking);
                     vacated.add(booking.slot());
                     emails.computeIfAbsent(booking.memberId(), id -> new ClassMoveEmail())
@@ -66,12 +66,28 @@ record ClassMove(BookingLocks locks, Resource resource, Map<WeeklyTime, WeeklyTi
     }
 
     /** An offer or a member who has been checked in belongs to the old time. */
-    private Optional<Booking> move(Booking booking) {
+    private Optional<Booking> move(Booking booking, List<Booking> beforeMove) {
         if (booking.details().offered() || booking.details().attendance() != null) {
             return Optional.empty();
         }
         // Making room for another booking may have given this one a different unit.
-        return target(booking.slot()).flatMap(slot -> locks.seats().moveQuietly(locks.lock(booking), slot));
+        return target(booking.slot())
+                .filter(slot -> !isBusy(booking, slot, beforeMove))
+                .flatMap(slot -> locks.seats().moveQuietly(locks.lock(booking), slot));
+    }
+
+    /**
+     * Whether the member has another booking at the new time. Those that they already had at the old time do not count:
+     * a second seat in the same session, or another resource.
+     */
+    private boolean isBusy(Booking booking, Slot slot, List<Booking> beforeMove) {
+        return locks.tx().bookings().findAhead(booking.memberId(), now).stream()
+                .filter(other -> other.slot().overlaps(slot))
+                .anyMatch(other -> other.resourceId().equals(resource.id())
+                        ? beforeMove.stream()
+                                .noneMatch(old -> old.id().equals(other.id())
+                                        && old.slot().equals(booking.slot()))
+                        : !other.slot().overlaps(booking.slot()));
     }
 
     /** Returns the new time for an old one, unless it is closed or has started. */

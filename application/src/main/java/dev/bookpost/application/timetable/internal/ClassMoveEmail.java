@@ -64,6 +64,7 @@ final class ClassMoveEmail {
         Locale locale = member.locale();
         Texts texts = new Texts(locale);
         List<Slot> slots = Stream.concat(bookings.stream().map(Booking::slot), waitlists.stream())
+                .distinct()
                 .sorted(BY_START)
                 .toList();
         List<String> sentences = describe(new Times(texts, resource.rules().zone()));

@@ -28,6 +28,12 @@ public final class OffSchedule {
         return times;
     }
 
+    public static int count(Transaction tx, Resource resource, Instant now) {
+        return times(tx, resource, now).values().stream()
+                .mapToInt(Integer::intValue)
+                .sum();
+    }
+
     /** The stream is in order of start and reads one time at a time, so consume it inside the transaction. */
     public static Stream<Visit> visits(Transaction tx, Resource resource, Instant now) {
         return times(tx, resource, now).keySet().stream()

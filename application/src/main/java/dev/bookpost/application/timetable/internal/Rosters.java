@@ -34,8 +34,9 @@ public record Rosters(Transactions transactions, Clock clock) {
      *
      * @param booked how many hold a seat
      * @param ahead how many of those have not ended
+     * @param atThisTime how many of those are for exactly this resource and period, and do not merely overlap it
      */
-    public record Roster(List<Visit> visits, @Nullable String next, int booked, int ahead) {}
+    public record Roster(List<Visit> visits, @Nullable String next, int booked, int ahead, int atThisTime) {}
 
     /** Returns the bookings that match, by start and name. The filter must have a start. */
     public Roster read(Member reader, Filter filter, @Nullable String cursor) {
@@ -53,8 +54,17 @@ public record Rosters(Transactions transactions, Clock clock) {
                     toVisits(tx, page.items()),
                     page.next(),
                     tx.bookings().countLive(filter),
-                    tx.bookings().countLive(ahead));
+                    tx.bookings().countLive(ahead),
+                    countAtThisTime(tx, filter));
         });
+    }
+
+    private static int countAtThisTime(Transaction tx, Filter filter) {
+        return filter.resourceId() == null || filter.to() == null
+                ? 0
+                : tx.bookings()
+                        .liveAt(filter.resourceId(), new Slot(filter.from(), filter.to()))
+                        .size();
     }
 
     private static List<Visit> toVisits(Transaction tx, List<Booking> bookings) {

@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The payload of the emails about several dates that were added after version 0.3.
+ * The payload of the notices that were added after version 0.3.
  *
  * @param calendar the entries to attach, each with a path in place of its link
  */
@@ -15,6 +15,7 @@ import org.jspecify.annotations.NullMarked;
 public record SummaryNotice(Notice notice, List<CalendarEntry> calendar) implements VersionedContents {
     public static final String SERIES_FAILED = "series-failed";
     public static final String CLASS_MOVED = "class-moved";
+    public static final String CANCELLATION_EXCUSED = "cancellation-excused";
 
     @Override
     public int version() {
