@@ -18,3 +18,4 @@ update outbox_control set paused_since = coalesce(paused_since, now());
 
 delete from outbox_dispatcher;
 delete from outbox_mailbox_failure;
+delete from outbox_provider;

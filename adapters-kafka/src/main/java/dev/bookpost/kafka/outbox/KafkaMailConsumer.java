@@ -5,6 +5,8 @@ import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
+import dev.bookpost.domain.outbox.SendReceipt;
+import dev.bookpost.domain.outbox.SendRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
@@ -119,6 +121,11 @@ public final class KafkaMailConsumer implements MailGateway, AutoCloseable {
     @Override
     public SendOutcome send(Mail mail, BooleanSupplier mayKeepWaiting) {
         return relay.send(mail, mayKeepWaiting);
+    }
+
+    @Override
+    public SendReceipt submit(SendRequest request) {
+        return relay.submit(request);
     }
 
     @Override

@@ -8,6 +8,7 @@ import static org.jooq.impl.DSL.*;
 
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
+import dev.bookpost.domain.outbox.DeliveryRepository;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailDesk;
@@ -301,6 +302,11 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
     }
 
     @Override
+    public Optional<DeliveryRepository> deliveries() {
+        return Optional.of(new JooqDeliveries(db));
+    }
+
+    @Override
     public Optional<MailboxStatus.Failure> mailboxFailure() {
         return JooqMailboxStatus.currentFailure(db);
     }
@@ -392,6 +398,6 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
                         .forUpdate()
                         .skipLocked()),
                 MailState.DISCARDED, Reason.TOO_OLD);
-        return Math.max(deleted.length, discarded);
+        return Math.max(Math.max(deleted.length, discarded), new JooqDeliveries(db).forget(before, limit));
     }
 }

@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static org.jooq.impl.DSL.*;
 
 import dev.bookpost.domain.outbox.ClaimLimits;
+import dev.bookpost.domain.outbox.DeliveryRepository;
 import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.OutboxRepository;
@@ -121,6 +122,11 @@ public record JooqOutboxRepository(DSLContext db, ClaimCursor cursor, Set<String
                         .execute());
             }
         });
+    }
+
+    @Override
+    public Optional<DeliveryRepository> deliveries() {
+        return Optional.of(new JooqDeliveries(db));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.bookpost.persistence.outbox;
 
 import dev.bookpost.domain.outbox.ClaimLimits;
+import dev.bookpost.domain.outbox.DeliveryRepository;
 import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.OutboxRepository;
@@ -113,6 +114,11 @@ record LimitedClaims(JooqOutboxRepository repository, ClaimLimits limits) implem
     @Override
     public void keepPublished(Collection<Mail> mails, Duration delay) {
         repository.keepPublished(mails, delay);
+    }
+
+    @Override
+    public Optional<DeliveryRepository> deliveries() {
+        return repository.deliveries();
     }
 
     @Override

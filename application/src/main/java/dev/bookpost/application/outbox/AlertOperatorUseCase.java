@@ -5,13 +5,16 @@ import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.OutboxActivity;
 import dev.bookpost.domain.outbox.OutboxStore;
+import dev.bookpost.domain.outbox.ProviderStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,6 +33,8 @@ public final class AlertOperatorUseCase {
     private static final Duration SENT_RECENTLY = Duration.ofMinutes(1);
 
     private final Function<Instant, OutboxActivity> activitySince;
+    private final Supplier<List<ProviderStatus>> providers;
+    private final FailoverAlerts failover = new FailoverAlerts();
     private final BooleanSupplier isStalled;
     private final AlertRepository alerts;
     private final AlertChannel channel;
@@ -46,22 +51,24 @@ public final class AlertOperatorUseCase {
             AlertRepository alerts,
             AlertChannel channel,
             InstantSource clock) {
-        this(overviewSince.andThen(OutboxActivity::of), () -> false, alerts, channel, clock);
+        this(overviewSince.andThen(OutboxActivity::of), List::of, () -> false, alerts, channel, clock);
     }
 
     /** Takes the store, and a check of whether this process has stopped sending for no known reason. */
     public AlertOperatorUseCase(
             OutboxStore store, BooleanSupplier isStalled, AlertChannel channel, InstantSource clock) {
-        this(store::activitySince, isStalled, store.alerts(), channel, clock);
+        this(store::activitySince, store::providers, isStalled, store.alerts(), channel, clock);
     }
 
     private AlertOperatorUseCase(
             Function<Instant, OutboxActivity> activitySince,
+            Supplier<List<ProviderStatus>> providers,
             BooleanSupplier isStalled,
             AlertRepository alerts,
             AlertChannel channel,
             InstantSource clock) {
         this.activitySince = activitySince;
+        this.providers = providers;
         this.isStalled = isStalled;
         this.alerts = alerts;
         this.channel = channel;
@@ -90,6 +97,8 @@ public final class AlertOperatorUseCase {
         checkThisProcess();
         checkSending(activity, now);
         checkDeaths(activity, now);
+        failover.check(providers.get(), activity.sent() > 0, now)
+                .forEach(alert -> announce(alert.kind(), alert.active(), alert.message()));
     }
 
     /** Needs no reservation, because it is about one process, and the database may be refusing writes. */

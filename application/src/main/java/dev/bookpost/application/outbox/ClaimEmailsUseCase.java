@@ -3,6 +3,7 @@ package dev.bookpost.application.outbox;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailRules;
+import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.Reply;
@@ -73,26 +74,30 @@ public final class ClaimEmailsUseCase {
 
     /** Claims up to {@code limit} due emails. */
     public Batch claimDue(int limit) {
-        return claimDue(limit, Set.of());
+        return claimDue(limit, Set.of(), ProviderAssignments.none());
     }
 
-    Batch claimDue(int limit, Set<String> busyDomains) {
-        return claim(limit, (outbox, most) -> gateway.lockDue(outbox.skippingDomains(busyDomains), most));
+    Batch claimDue(int limit, Set<String> busyDomains, ProviderAssignments providers) {
+        return claim(limit, providers, (outbox, most) -> gateway.lockDue(outbox.skippingDomains(busyDomains), most));
     }
 
     /** Claims at most one email whose lease expired because its process crashed or froze. */
     public Batch claimAbandoned() {
-        return claim(1, (outbox, most) -> gateway.lockLost(outbox).stream().toList());
+        return claimAbandoned(ProviderAssignments.none());
     }
 
-    private Batch claim(int limit, BiFunction<OutboxRepository, Integer, List<Mail>> lock) {
+    Batch claimAbandoned(ProviderAssignments providers) {
+        return claim(1, providers, (outbox, most) -> gateway.lockLost(outbox).stream().toList());
+    }
+
+    private Batch claim(int limit, ProviderAssignments providers, BiFunction<OutboxRepository, Integer, List<Mail>> lock) {
         Lease lease = Lease.begin(rules.leaseLength());
         long start = System.nanoTime();
         try (ClaimReservations limits = new ClaimReservations(budget.get(), skippedIds())) {
             BiFunction<OutboxRepository, Integer, List<Mail>> lockAndDecide =
-                    (outbox, most) -> lock.apply(outbox.within(limits), most).stream()
+                    (outbox, most) -> providers.assign(outbox, lock.apply(outbox.within(limits), most).stream()
                             .map(mail -> decide(mail, lease, limits))
-                            .toList();
+                            .toList());
             List<Mail> claimed;
             int found;
             try {
@@ -111,7 +116,7 @@ public final class ClaimEmailsUseCase {
             return new Batch(
                     claimed.stream()
                             .filter(Mail::isLeased)
-                            .map(mail -> new ClaimedEmail(mail, lease, limits.handOver(mail.id())))
+                            .map(mail -> new ClaimedEmail(mail, lease, limits.handOver(mail.id()), providers.of(mail)))
                             .toList(),
                     found);
         }
@@ -138,7 +143,7 @@ public final class ClaimEmailsUseCase {
             throw error;
         }
         Mail first = transactions.call(lockFirst).orElseThrow(() -> error);
-        boolean mayGiveUp = !first.isLeased() || rejectedClaims.contains(first.id());
+        boolean mayGiveUp = (!first.isLeased() && first.progress().state() != MailState.PENDING) || rejectedClaims.contains(first.id());
         IsolatedWrites.Outcome outcome = new IsolatedWrites(transactions)
                 .write(
                         mayGiveUp ? IsolatedWrites.ALL : IsolatedWrites.LOSSLESS,

@@ -1,9 +1,14 @@
 package dev.bookpost.application.outbox;
 
+import dev.bookpost.domain.outbox.Delivery;
+import dev.bookpost.domain.outbox.DeliveryRepository.Assignment;
 import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.SendRequest;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** An email that this process holds under a lease. It passes from the claim to the send to the settle use case. */
 @NullMarked
@@ -11,13 +16,16 @@ public final class ClaimedEmail {
 
     private final Mail mail;
     private final long reservedBytes;
+    private final Assignment assignment;
     private volatile Lease lease;
+    private volatile @Nullable String providerId;
 
     ClaimedEmail(Mail mail, Lease lease) {
-        this(mail, lease, 0);
+        this(mail, lease, 0, ProviderAssignments.none().of(mail));
     }
 
-    ClaimedEmail(Mail mail, Lease lease, long reservedBytes) {
+    ClaimedEmail(Mail mail, Lease lease, long reservedBytes, Assignment assignment) {
+        this.assignment = assignment;
         this.reservedBytes = reservedBytes;
         this.mail = mail;
         this.lease = lease;
@@ -31,6 +39,26 @@ public final class ClaimedEmail {
     /** Returns its share of the {@link MemoryBudget}. */
     long reservedBytes() {
         return reservedBytes;
+    }
+
+    /** Returns the name of the provider that the claim chose, which is empty for an unnamed gateway. */
+    String provider() {
+        return assignment.provider();
+    }
+
+    String idempotencyKey() {
+        return SendRequest.keyOf(mail, assignment.keyGeneration());
+    }
+
+    void noteProviderId(@Nullable String id) {
+        providerId = id;
+    }
+
+    /** Returns what the provider's reply adds to the email's record. */
+    Optional<Delivery> delivery() {
+        return Optional.ofNullable(providerId)
+                .filter(id -> !provider().isEmpty())
+                .map(id -> new Delivery(provider(), id, null, null));
     }
 
     Lease lease() {

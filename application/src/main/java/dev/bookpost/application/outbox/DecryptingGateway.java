@@ -10,6 +10,8 @@ import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
+import dev.bookpost.domain.outbox.SendReceipt;
+import dev.bookpost.domain.outbox.SendRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -46,15 +48,21 @@ public final class DecryptingGateway implements MailGateway {
 
     @Override
     public SendOutcome send(Mail mail, BooleanSupplier mayKeepWaiting) {
+        return submit(new SendRequest(mail, mayKeepWaiting)).outcome();
+    }
+
+    @Override
+    public SendReceipt submit(SendRequest request) {
+        Mail mail = request.mail();
         Optional<String> contents = cipher.decrypt(mail.contents());
         if (contents.isPresent()) {
-            return next.send(mail.withContents(contents.get()), mayKeepWaiting);
+            return next.submit(request.withContents(contents.get()));
         }
         if (!isKeyMissing()) {
             log.error("Email {} stays queued. {}", mail.id(), MISSING_KEY.text());
         }
         reportUntil = System.nanoTime() + reportFor.toNanos();
-        return Rejected.because(RejectionCause.MISSING_KEY, MISSING_KEY);
+        return new SendReceipt(Rejected.because(RejectionCause.MISSING_KEY, MISSING_KEY));
     }
 
     private boolean isKeyMissing() {

@@ -2,14 +2,16 @@ package dev.bookpost.application.outbox;
 
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailRules;
+import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,12 +28,12 @@ public final class Dispatcher implements AutoCloseable {
     private static final Duration TIME_TO_SETTLE = Duration.ofSeconds(3);
 
     private final ClaimEmailsUseCase claim;
-    private final SendEmailUseCase send;
+    private final Lanes lanes;
     private final SettleEmailsUseCase settle;
     private final DispatcherSettings settings;
     private final Duration renewWhenLeft;
     private final DispatchSchedule schedule;
-    private final SendQueue queue;
+    private final int maxAttempts;
     private final RelayReports reports;
     private final BlockingQueue<SendResult> results = new LinkedBlockingQueue<>();
     private final Thread thread = Thread.ofPlatform().daemon().name("outbox").unstarted(this::run);
@@ -40,7 +42,6 @@ public final class Dispatcher implements AutoCloseable {
     private volatile boolean closed;
 
     // Used only by the dispatcher thread:
-    private final Set<ClaimedEmail> held = new HashSet<>();
     private final Settlements settlements;
     private final SideTask renewal = new SideTask("renew leases");
     private final SideTask reporting = new SideTask("report the sending state");
@@ -49,23 +50,33 @@ public final class Dispatcher implements AutoCloseable {
     public Dispatcher(
             OutboxTransactions transactions, MailGateway gateway, MailRules rules, DispatcherSettings settings,
             DispatchObserver observer) {
+        this(transactions, rules, settings, observer, Providers.unnamed(gateway));
+    }
+
+    /** Sends through named providers. A fallback needs a store that has {@link OutboxRepository#deliveries}. */
+    public Dispatcher(
+            OutboxTransactions transactions, MailRules rules, DispatcherSettings settings, DispatchObserver observer,
+            Providers providers) {
         settings.requireShorterThan(rules.leaseLength());
+        MailGateway gateway = providers.primary().gateway();
         this.settings = settings;
         claim = new ClaimEmailsUseCase(transactions, gateway, rules, observer, () -> MemoryBudget.PROCESS);
-        send = new SendEmailUseCase(gateway, rules, settings, observer);
+        lanes = new Lanes(providers, rules, settings, observer);
         settle = new SettleEmailsUseCase(transactions, observer);
         settlements = new Settlements(settle, this::forget);
         schedule = new DispatchSchedule(settings, System::nanoTime);
-        queue = new SendQueue(settings, send.pacer(), System::nanoTime);
-        reports = new RelayReports(transactions, send.health());
+        maxAttempts = rules.maxAttempts();
+        reports = new RelayReports(transactions, lanes);
         renewWhenLeft = rules.leaseLength().plus(settings.margin()).dividedBy(2);
     }
 
     public void start() {
         // Platform threads: before JDK 24 the mail client's synchronized methods pin virtual ones.
         Thread.Builder senders = Thread.ofPlatform().daemon().name("outbox-sender-", 1);
-        for (int i = 0; i < queue.maxConnections(); i++) {
-            senders.start(this::sendUntilClosed);
+        for (Lane lane : lanes.all()) {
+            for (int i = 0; i < lane.queue().maxConnections(); i++) {
+                senders.start(() -> sendUntilClosed(lane));
+            }
         }
         schedule.restart();
         thread.start();
@@ -96,13 +107,17 @@ public final class Dispatcher implements AutoCloseable {
     }
 
     private boolean isWaitingForMailServer() {
-        return !queue.inFlight().isEmpty() || send.isPaused() || send.pacer().isHoldingBack();
+        return lanes.active().isWaitingForProvider();
+    }
+
+    private List<ClaimedEmail> held() {
+        return lanes.all().stream().flatMap(lane -> lane.held().stream()).toList();
     }
 
     /** Finishes the sends under way and gives back the other mails. */
     @Override
     public void close() {
-        send.stop();
+        lanes.all().forEach(lane -> lane.send().stop());
         settle.stop();
         closed = true;
         wakeUp();
@@ -113,7 +128,7 @@ public final class Dispatcher implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // what is left counts as lost when its lease ends
         }
-        queue.close();
+        lanes.all().forEach(lane -> lane.queue().close());
         thread.interrupt();
     }
 
@@ -131,18 +146,18 @@ public final class Dispatcher implements AutoCloseable {
                 schedule.onRoundEnd(true);
             }
             if (!moreMayBeDue && !isDone()) {
-                LockSupport.parkNanos(schedule.nextWait(!held.isEmpty(), !results.isEmpty()));
+                LockSupport.parkNanos(schedule.nextWait(!held().isEmpty(), !results.isEmpty()));
             }
         }
         settlements.close();
-        List.copyOf(held).forEach(this::forget);
+        held().forEach(this::forget);
         if (!schedule.isFailing()) {
             reporting.run(reports::end);
         }
     }
 
     private void forget(ClaimedEmail email) {
-        if (held.remove(email)) {
+        if (lanes.of(email).held().remove(email)) {
             MemoryBudget.PROCESS.release(email.reservedBytes());
         }
         if (lastAbandoned.contains(email)) {
@@ -151,7 +166,7 @@ public final class Dispatcher implements AutoCloseable {
     }
 
     private boolean isDone() {
-        return closed && (held.isEmpty() || thread.isInterrupted());
+        return closed && (held().isEmpty() || thread.isInterrupted());
     }
 
     /** In a burst, waits briefly after a partial batch, so that the next claim serves many commits at once. */
@@ -169,30 +184,30 @@ public final class Dispatcher implements AutoCloseable {
 
     /** Returns whether more emails may be due. */
     private boolean round() {
-        Set<String> busyDomains = queue.busyDomains();
-        releaseBlocked(busyDomains);
+        lanes.all().forEach(this::releaseBlocked);
         try {
             settleResults();
         } finally {
             hasUnsettled = !settlements.isEmpty();
             renewal.run(this::renewLeases);
-            reporting.run(() -> reports.exchange(send.report(queue.slowSends())));
+            reporting.run(reports::exchange);
         }
         if (isWaitingForMailServer()) {
             schedule.onProgress();
         }
         // While many results cannot be written, sending more would only put more emails at risk of being repeated.
-        if (closed || send.isPaused() || settle.rejectedResults() >= settings.batch()) {
+        if (closed || lanes.demand().lane().send().isPaused() || settle.rejectedResults() >= settings.batch()) {
             return false;
         }
         claimAbandoned();
-        int wanted = wanted();
+        Lanes.Demand demand = lanes.demand();
+        SendQueue queue = demand.lane().queue();
+        int wanted = demand.emails();
         if (wanted == 0) {
             return false;
         }
-        ClaimEmailsUseCase.Batch batch = claim.claimDue(wanted, busyDomains);
-        held.addAll(batch.leased());
-        queue.add(batch.leased());
+        ClaimEmailsUseCase.Batch batch = claim.claimDue(wanted, queue.busyDomains(), assignTo(demand.lane()));
+        hold(batch).forEach((lane, emails) -> lane.queue().add(emails));
         if (queue.isEmpty()) {
             schedule.onProgress(); // there is nothing to send
         }
@@ -204,16 +219,30 @@ public final class Dispatcher implements AutoCloseable {
         return lastBatchWasFull || !results.isEmpty() || settlements.hasBackgroundWrite();
     }
 
+    private ProviderAssignments assignTo(Lane lane) {
+        return new ProviderAssignments(lanes.all(), lane, maxAttempts);
+    }
+
+    /** An uncertain email can belong to another provider than the rest of its batch. */
+    private Map<Lane, List<ClaimedEmail>> hold(ClaimEmailsUseCase.Batch batch) {
+        Map<Lane, List<ClaimedEmail>> byLane = batch.leased().stream().collect(Collectors.groupingBy(lanes::of));
+        byLane.forEach((lane, emails) -> lane.held().addAll(emails));
+        return byLane;
+    }
+
     /** Also keeps the leases of results that cannot be written yet, or another process would send those emails again. */
     private void renewLeases() {
-        claim.renew(Stream.concat(queue.inFlight().stream(), settlements.unsettled().stream())
+        Stream<ClaimedEmail> inFlight = lanes.all().stream().flatMap(lane -> lane.queue().inFlight().stream());
+        claim.renew(Stream.concat(inFlight, settlements.unsettled().stream())
                 .filter(email -> !email.lease().lastsAnother(renewWhenLeft))
                 .toList());
     }
 
     /** Returns emails that cannot start soon to the outbox, which makes room for others. */
-    private void releaseBlocked(Set<String> busyDomains) {
-        release(queue.removeIf(email -> !send.mayStart(email)), Duration.ZERO);
+    private void releaseBlocked(Lane lane) {
+        SendQueue queue = lane.queue();
+        Set<String> busyDomains = queue.busyDomains();
+        release(queue.removeIf(email -> !lane.send().mayStart(email)), Duration.ZERO);
         if (!busyDomains.isEmpty()) {
             release(queue.removeIf(email -> busyDomains.contains(email.mail().recipientDomain())), BUSY_DOMAIN_DELAY);
         }
@@ -222,10 +251,11 @@ public final class Dispatcher implements AutoCloseable {
     }
 
     private void release(List<ClaimedEmail> emails, Duration delay) {
-        emails.forEach(email -> results.add(send.release(email, delay)));
+        emails.forEach(email -> results.add(lanes.of(email).send().release(email, delay)));
     }
 
     private void settleResults() {
+        SendQueue queue = lanes.active().queue();
         // After a failure, the results must be written before anything more is claimed.
         boolean isDraining = !closed && !schedule.isFailing() && (queue.room() == 0 || lastBatchWasFull);
         if (!schedule.shouldSettle(isDraining && !isAbandonedEmailDone(), results.size())) {
@@ -238,14 +268,6 @@ public final class Dispatcher implements AutoCloseable {
         }
     }
 
-    /** How many due mails to claim. */
-    private int wanted() {
-        if (send.isProbing()) {
-            return held.size() <= queue.slowSends() ? 1 : 0; // a ten-minute wait must not hold up the probe
-        }
-        return queue.room();
-    }
-
     /**
      * One at a time: if an email crashes its process, no other abandoned email loses an attempt with it. It has already
      * waited for a whole lease, so it goes before the emails that are queued.
@@ -255,10 +277,9 @@ public final class Dispatcher implements AutoCloseable {
             return;
         }
         boolean seesAll = MemoryBudget.PROCESS.maxBytes() == Integer.MAX_VALUE;
-        ClaimEmailsUseCase.Batch batch = claim.claimAbandoned();
+        ClaimEmailsUseCase.Batch batch = claim.claimAbandoned(assignTo(lanes.active()));
         lastAbandoned = batch.leased();
-        held.addAll(batch.leased());
-        batch.leased().forEach(queue::addFirst);
+        hold(batch).forEach((lane, emails) -> emails.forEach(lane.queue()::addFirst));
         if (batch.found() == 0 && seesAll) {
             schedule.postponeAbandoned();
         }
@@ -269,9 +290,9 @@ public final class Dispatcher implements AutoCloseable {
         return !lastAbandoned.isEmpty() && results.stream().anyMatch(result -> lastAbandoned.contains(result.claim()));
     }
 
-    private void sendUntilClosed() {
+    private void sendUntilClosed(Lane lane) {
         try {
-            while (sendNext()) {
+            while (sendNext(lane)) {
                 schedule.onProgress();
             }
         } catch (InterruptedException e) {
@@ -280,13 +301,14 @@ public final class Dispatcher implements AutoCloseable {
     }
 
     /** A method of its own, so that an idle sender does not keep its last email in memory. */
-    private boolean sendNext() throws InterruptedException {
+    private boolean sendNext(Lane lane) throws InterruptedException {
+        SendQueue queue = lane.queue();
         ClaimedEmail email = queue.take();
         if (email == null) {
             return false;
         }
         try {
-            results.add(send.send(email));
+            results.add(lane.send().send(email));
         } finally {
             queue.finish(email);
         }

@@ -4,6 +4,7 @@ import dev.bookpost.domain.outbox.RejectionCause;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendOutcome.Delivered;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
+import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -31,6 +32,11 @@ final class Pacer {
     /** Time for the server to notice that a refused connection has closed. */
     private static final long CONNECTION_PAUSE = SECOND / 10;
 
+    /** Limits what a provider can ask for, so that one wrong header does not stop sending for a day. */
+    private static final Duration MAX_HOLD = Duration.ofMinutes(15);
+    /** Claimed emails wait in memory through a shorter hold. */
+    private static final long LONG_HOLD = 2 * SECOND;
+
     private final double maxRate;
     private final LongSupplier clock;
     private final RateMeter accepted = new RateMeter();
@@ -44,6 +50,7 @@ final class Pacer {
     private int connectionLimit = Integer.MAX_VALUE;
     private long connectionsLoweredAt;
     private long throttledAt;
+    private long heldUntil;
 
     /** Takes the configured limit in emails per second, which may be infinite, and a monotonic clock in nanoseconds. */
     Pacer(double maxRate, LongSupplier clock) {
@@ -56,13 +63,14 @@ final class Pacer {
         rateLoweredAt = longAgo;
         connectionsLoweredAt = longAgo;
         throttledAt = longAgo;
+        heldUntil = longAgo;
     }
 
     /** Takes the next turn to send and returns 0, or returns how many nanoseconds remain until that turn. */
     synchronized long tryAcquire() {
         long now = clock.getAsLong();
 
-        long wait = Math.max(lastStart + interval() - now, connectionsLoweredAt + CONNECTION_PAUSE - now);
+        long wait = Math.max(nextTurn() - now, connectionsLoweredAt + CONNECTION_PAUSE - now);
         if (wait > 0) {
             return wait;
         }
@@ -72,7 +80,29 @@ final class Pacer {
 
     /** Whether the next turn to send is still in the future. */
     synchronized boolean isHoldingBack() {
-        return lastStart + interval() - clock.getAsLong() > 0;
+        return nextTurn() - clock.getAsLong() > 0;
+    }
+
+    private long nextTurn() {
+        long regular = lastStart + interval();
+        return heldUntil - regular > 0 ? heldUntil : regular;
+    }
+
+    /** Gives no turn for this long, as the provider has asked with Retry-After. */
+    synchronized void holdFor(Duration time) {
+        if (time.isPositive()) {
+            long now = clock.getAsLong();
+            long nanos = (time.compareTo(MAX_HOLD) > 0 ? MAX_HOLD : time).toNanos();
+            heldUntil = now + Math.max(nanos, heldUntil - now);
+        }
+    }
+
+    synchronized boolean isOnLongHold() {
+        return heldUntil - clock.getAsLong() > LONG_HOLD;
+    }
+
+    synchronized void endHold() {
+        heldUntil = clock.getAsLong();
     }
 
     /** Returns to the configured rate, because the rejections that lowered it were not a rate limit. */
@@ -170,7 +200,7 @@ final class Pacer {
     }
 
     synchronized boolean isThrottled() {
-        return clock.getAsLong() - throttledAt < FORGET_AFTER;
+        return clock.getAsLong() - throttledAt < FORGET_AFTER || isOnLongHold();
     }
 
     synchronized double acceptedPerSecond() {

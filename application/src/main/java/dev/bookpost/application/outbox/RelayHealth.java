@@ -134,6 +134,11 @@ final class RelayHealth {
         return lately ? trouble : rejecting ? RelayState.REJECTING : RelayState.REACHABLE;
     }
 
+    /** Returns why the last attempt failed, or null if the mail server has answered normally since. */
+    synchronized RelayState outage() {
+        return pause > 0 ? trouble : null;
+    }
+
     synchronized String lastError() {
         return lastError;
     }

@@ -2,8 +2,10 @@ package dev.bookpost.application.outbox;
 
 import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.OutboxTransactions;
+import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.RelayState;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -16,30 +18,35 @@ final class RelayReports {
     private static final Logger log = LoggerFactory.getLogger(RelayReports.class);
     private static final long EVERY = TimeUnit.SECONDS.toNanos(10);
 
+    private static final long DURING_PAUSE = TimeUnit.MILLISECONDS.toNanos(200);
+
     private final UUID dispatcher = UUID.randomUUID();
     private final OutboxTransactions transactions;
-    private final RelayHealth relay;
+    private final Lanes lanes;
     private RelayState told;
     private int toldSlowSends;
+    private List<ProviderStatus> toldProviders = List.of();
     private long toldAt;
     private Instant retryAt;
 
-    RelayReports(OutboxTransactions transactions, RelayHealth relay) {
+    RelayReports(OutboxTransactions transactions, Lanes lanes) {
         this.transactions = transactions;
-        this.relay = relay;
+        this.lanes = lanes;
     }
 
     /** To be called at each poll; it has something to do on news, during a pause, and every ten seconds. */
-    void exchange(DispatcherReport report) {
+    void exchange() {
+        DispatcherReport report = lanes.report();
+        List<ProviderStatus> providers = lanes.statuses();
         RelayState state = report.state();
         long interval = state == RelayState.THROTTLED ? EVERY / 5 : EVERY; // the console estimates from the rate
-        boolean unchanged = state == told && report.slowSends() == toldSlowSends;
-        if (unchanged && !relay.isPaused() && System.nanoTime() - toldAt < interval) {
+        boolean unchanged = state == told && report.slowSends() == toldSlowSends && providers.equals(toldProviders);
+        if (unchanged && System.nanoTime() - toldAt < (lanes.hasPause() ? DURING_PAUSE : interval)) {
             return;
         }
-        Instant asked = write(report);
+        Instant asked = write(report, providers);
         if (!Objects.equals(asked, retryAt)) {
-            relay.endPause();
+            lanes.endPauses();
         }
         if (told != null && told != state) {
             if (state == RelayState.REACHABLE || report.lastError() == null) {
@@ -48,15 +55,38 @@ final class RelayReports {
                 log.warn("The sending state is now {}: {}", state, report.lastError());
             }
         }
+        logSwitch(providers);
+        toldProviders = providers;
         told = state;
         toldSlowSends = report.slowSends();
         toldAt = System.nanoTime();
         retryAt = asked;
     }
 
-    private Instant write(DispatcherReport report) {
+    private void logSwitch(List<ProviderStatus> providers) {
+        if (toldProviders.isEmpty() || toldProviders.getFirst().active() == providers.getFirst().active()) {
+            return;
+        }
+        ProviderStatus primary = providers.getFirst();
+        if (!primary.active()) {
+            log.warn("Sending through the fallback provider, because {} failed: {}", primary.name(), primary.lastError());
+        } else if (primary.state().isUp()) {
+            log.info("Sending through the primary provider again");
+        }
+    }
+
+    private Instant store(DispatcherReport report, List<ProviderStatus> providers) {
+        return transactions.call(outbox -> {
+            if (!providers.isEmpty() || !toldProviders.isEmpty()) {
+                outbox.deliveries().ifPresent(deliveries -> deliveries.report(dispatcher, providers));
+            }
+            return outbox.report(dispatcher, report);
+        });
+    }
+
+    private Instant write(DispatcherReport report, List<ProviderStatus> providers) {
         try {
-            return transactions.call(outbox -> outbox.report(dispatcher, report));
+            return store(report, providers);
         } catch (RuntimeException e) {
             if (report.lastError() == null || !IsolatedWrites.isCausedByRow(e)) {
                 throw e;
@@ -64,12 +94,12 @@ final class RelayReports {
             DispatcherReport inAscii = new DispatcherReport(
                     report.state(), IsolatedWrites.inAscii(report.lastError()), report.sendsPerSecond(),
                     report.slowSends());
-            return transactions.call(outbox -> outbox.report(dispatcher, inAscii));
+            return store(inAscii, providers);
         }
     }
 
     /** Or operators would read of the troubles of a process that has ended. */
     void end() {
-        transactions.call(outbox -> outbox.report(dispatcher, RelayState.UNKNOWN, null));
+        store(new DispatcherReport(RelayState.UNKNOWN, null, 0, 0), List.of());
     }
 }

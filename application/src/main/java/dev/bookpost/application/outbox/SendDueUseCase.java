@@ -7,6 +7,7 @@ import dev.bookpost.domain.outbox.OutboxTransactions;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
@@ -22,15 +23,27 @@ public record SendDueUseCase(
 
     /** Attempts each due email at most once, and returns how many were sent. */
     public int run() {
-        ClaimEmailsUseCase claim = new ClaimEmailsUseCase(transactions, gateway, rules, observer);
-        SendEmailUseCase send = new SendEmailUseCase(gateway, rules, settings, observer);
+        return run(Providers.unnamed(gateway));
+    }
+
+    /** Like {@link #run()}, through these providers instead of the gateway. Each of them attempts an email at most once. */
+    public int run(Providers providers) {
+        ClaimEmailsUseCase claim =
+                new ClaimEmailsUseCase(transactions, providers.primary().gateway(), rules, observer);
+        Lanes lanes = new Lanes(providers, rules, settings, observer);
         SettleEmailsUseCase settle = new SettleEmailsUseCase(transactions, observer);
         settle.stop(); // no later round could write a result
-        Set<UUID> attempted = new HashSet<>();
+        Set<Map.Entry<UUID, String>> attempted = new HashSet<>();
         int sent = 0;
-        for (ClaimEmailsUseCase.Batch batch = claim.claimDue(1); batch.found() > 0; batch = claim.claimDue(1)) {
+        while (true) {
+            ClaimEmailsUseCase.Batch batch = claim.claimDue(
+                    1, Set.of(), new ProviderAssignments(lanes.all(), lanes.active(), rules.maxAttempts()));
+            if (batch.found() == 0) {
+                return sent;
+            }
             for (ClaimedEmail email : batch.leased()) {
-                if (!attempted.add(email.mail().id())) {
+                SendEmailUseCase send = lanes.of(email).send();
+                if (!attempted.add(Map.entry(email.mail().id(), email.provider()))) {
                     settle.settle(List.of(send.release(email, Duration.ZERO)));
                     return sent;
                 }
@@ -41,6 +54,5 @@ public record SendDueUseCase(
                 }
             }
         }
-        return sent;
     }
 }

@@ -16,11 +16,14 @@ import dev.bookpost.domain.outbox.SendOutcome.NotStarted;
 import dev.bookpost.domain.outbox.SendOutcome.Published;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
+import dev.bookpost.domain.outbox.SendReceipt;
+import dev.bookpost.domain.outbox.SendRequest;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,6 +43,7 @@ public final class SendEmailUseCase {
     private final RelayHealth health = new RelayHealth();
     private final Pacer pacer;
     private final UnknownReplies unknownReplies;
+    private volatile @Nullable SendOutcome lastOutcome;
     private volatile OptionalLong stoppedAt = OptionalLong.empty();
 
     public SendEmailUseCase(
@@ -69,7 +73,11 @@ public final class SendEmailUseCase {
         }
         Mail mail = email.mail();
         pacer.onStart();
-        SendOutcome outcome = attempt(email);
+        SendReceipt receipt = attempt(email);
+        SendOutcome outcome = receipt.outcome();
+        lastOutcome = outcome;
+        email.noteProviderId(receipt.providerId());
+        pacer.holdFor(receipt.retryAfter());
         observer.attempted(outcome);
         Mail decided = mail.with(unknownReplies.spread(mail, outcome, decide(mail, outcome)), outcome.reply());
         if (outcome instanceof Published published) {
@@ -104,9 +112,23 @@ public final class SendEmailUseCase {
         return stoppedAt.isEmpty() && !isPaused() && email.lease().lastsAnother(settings.deadlineWithMargin());
     }
 
-    /** Whether the mail server failed so recently that nothing should be claimed or sent. */
+    /** Whether nothing should be claimed or sent, because the provider has just failed or has asked for a pause. */
     boolean isPaused() {
-        return !rules.policy().countAllFailures() && health.isPaused();
+        return (!rules.policy().countAllFailures() && health.isPaused()) || pacer.isOnLongHold();
+    }
+
+    /** Lets the next email try the provider at once. */
+    void endPause() {
+        health.endPause();
+        pacer.endHold();
+    }
+
+    boolean hasAttempted() {
+        return lastOutcome != null;
+    }
+
+    boolean wasLastReplyLost() {
+        return lastOutcome instanceof Rejected rejected && rejected.uncertain();
     }
 
     /** Whether the last attempt failed, so that the next one should probe with a single email. */
@@ -114,18 +136,19 @@ public final class SendEmailUseCase {
         return !rules.policy().countAllFailures() && health.isUnproved();
     }
 
-    private SendOutcome attempt(ClaimedEmail email) {
+    private SendReceipt attempt(ClaimedEmail email) {
         Mail mail = email.mail();
         try {
-            SendOutcome outcome =
-                    requireNonNull(gateway.send(mail, () -> mayKeepWaiting(email)), "The gateway returned null");
+            SendReceipt receipt =
+                    gateway.submit(new SendRequest(mail, email.idempotencyKey(), () -> mayKeepWaiting(email)));
+            SendOutcome outcome = requireNonNull(receipt.outcome(), "The gateway returned null");
             if (outcome instanceof Rejected || outcome instanceof Unreachable) {
                 requireNonNull(outcome.reply(), "The gateway returned a failure without a reply");
             }
-            return outcome;
+            return receipt;
         } catch (Throwable e) { // also an Error: without a result, the email would stay in flight
             log.atError().addKeyValue("mail", mail.id()).setCause(e).log("The gateway failed on email {}", mail.id());
-            return new Rejected(new Reply(0, "The sender failed. See the log for the cause."), null, false, true);
+            return new SendReceipt(new Rejected(new Reply(0, "The sender failed. See the log for the cause."), null, false, true));
         }
     }
 
@@ -150,10 +173,10 @@ public final class SendEmailUseCase {
         return pacer;
     }
 
-    DispatcherReport report(int slowSends) {
+    /** Takes what a gateway knows of without having sent anything. */
+    DispatcherReport report(int slowSends, Optional<Unreachable> problem) {
         RelayState state = health.state();
         String error = health.lastError();
-        Optional<Unreachable> problem = gateway.problem();
         if (problem.isPresent() && problem.get().why().severity() >= state.severity()) {
             state = problem.get().why();
             error = problem.get().reply().text();

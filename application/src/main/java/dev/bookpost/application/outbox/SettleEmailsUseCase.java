@@ -1,7 +1,9 @@
 package dev.bookpost.application.outbox;
 
+import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -77,12 +79,25 @@ public final class SettleEmailsUseCase {
             Map<UUID, UUID> stored = outbox.lockLeased(
                     results.stream().map(result -> result.mail().id()).toList());
             outbox.save(held(results, stored));
+            saveProviderIds(outbox, results, stored);
             return stored;
         });
         observer.settled(held(results, leases), Duration.ofNanos(System.nanoTime() - start));
         return stillPending(results.stream()
                 .filter(result -> !result.claim().isHeld(leases))
                 .toList());
+    }
+
+    private static void saveProviderIds(OutboxRepository outbox, List<SendResult> results, Map<UUID, UUID> leases) {
+        Map<UUID, Delivery> news = new HashMap<>();
+        for (SendResult result : results) {
+            if (result.claim().isHeld(leases)) {
+                result.claim().delivery().ifPresent(delivery -> news.put(result.mail().id(), delivery));
+            }
+        }
+        if (!news.isEmpty()) {
+            outbox.deliveries().ifPresent(deliveries -> deliveries.merge(news));
+        }
     }
 
     /**

@@ -7,6 +7,7 @@ import dev.bookpost.domain.outbox.RejectionCause;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome.Delivered;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -109,5 +110,20 @@ class PacerTest {
         }
 
         assertThat(now / SECOND).as("the limit is forgotten after 30 seconds").isLessThanOrEqualTo(30);
+    }
+
+    @Test
+    void retry_after_delays_the_next_turn_by_at_most_a_quarter_of_an_hour() {
+        Pacer pacer = new Pacer(Double.POSITIVE_INFINITY, () -> now);
+        pacer.holdFor(Duration.ofSeconds(2));
+        pacer.holdFor(Duration.ofSeconds(1));
+        assertThat(pacer.tryAcquire()).isEqualTo(2 * SECOND);
+        assertThat(pacer.isOnLongHold()).isFalse();
+
+        pacer.holdFor(Duration.ofSeconds(Long.MAX_VALUE));
+        assertThat(pacer.tryAcquire()).isEqualTo(900 * SECOND);
+        assertThat(pacer.isOnLongHold()).isTrue();
+        now += 900 * SECOND;
+        assertThat(pacer.tryAcquire()).isZero();
     }
 }

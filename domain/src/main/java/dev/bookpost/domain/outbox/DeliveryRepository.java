@@ -29,8 +29,8 @@ public interface DeliveryRepository {
     void assign(Map<UUID, Assignment> assignments);
 
     /**
-     * Adds to the records of emails, and creates the missing ones with key generation 0. The provider is replaced, and so
-     * are the id and the failure unless they are null. The first delivery time is kept.
+     * Adds to the records of emails, and creates the missing ones with key generation 0. A record keeps its provider and
+     * its first delivery time. The id and the failure are replaced, unless they are null.
      */
     void merge(Map<UUID, Delivery> deliveries);
 

@@ -153,6 +153,11 @@ public interface MailDesk {
         return Optional.empty();
     }
 
+    /** Returns the providers' records in this transaction, if the store keeps any. */
+    default Optional<DeliveryRepository> deliveries() {
+        return Optional.empty();
+    }
+
     /** @param reply with which a relay said that the address does not exist */
     record Suppression(String address, String reply, Instant suppressedAt, UUID mailId) {
 

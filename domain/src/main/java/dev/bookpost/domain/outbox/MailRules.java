@@ -8,6 +8,9 @@ import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
 import dev.bookpost.domain.outbox.SendOutcome.Unsendable;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -91,6 +94,22 @@ public record MailRules(
             progress = progress.counted();
         }
         return onOutcome(mail.with(progress), rejected, false);
+    }
+
+    /**
+     * What becomes of an unfinished email when its provider reports that it accepted it. Nothing does if the email is
+     * dead for a known reason, or if it was requeued after the time of the report.
+     *
+     * @param reportedAt by the provider's clock, which may round down to seconds; null if it is unknown
+     */
+    public static Optional<MailProgress> onReportedAcceptance(Mail mail, Instant reportedAt) {
+        MailProgress progress = mail.progress();
+        boolean wasRequeued = mail.log().stream().anyMatch(attempt -> attempt.at() != null && attempt.at().isBefore(mail.dueAt()));
+        boolean isOutdated =
+                wasRequeued && reportedAt != null && reportedAt.isBefore(mail.dueAt().truncatedTo(ChronoUnit.SECONDS));
+        return isOutdated || (progress.state() == MailState.DEAD && !progress.uncertain())
+                ? Optional.empty()
+                : Optional.of(progress.ended(MailState.SENT, null));
     }
 
     /** Ends an email that cannot be loaded or written. If it was accepted, it becomes uncertain, as a warning not to requeue it. */

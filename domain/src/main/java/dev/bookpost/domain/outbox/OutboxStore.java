@@ -2,6 +2,7 @@ package dev.bookpost.domain.outbox;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -31,6 +32,12 @@ public interface OutboxStore extends OutboxTransactions {
      * @return whether there may be more to do at once
      */
     boolean parkLongGroups();
+
+    /** Returns the state of the primary provider and then of the fallback, as running dispatchers report them. */
+    default List<ProviderStatus> providers() {
+        return ProviderStatus.combine(call(
+                outbox -> outbox.deliveries().map(DeliveryRepository::reports).orElse(List.of())));
+    }
 
     /** Returns the storage for bounces and complaints. */
     BounceRepository bounces();

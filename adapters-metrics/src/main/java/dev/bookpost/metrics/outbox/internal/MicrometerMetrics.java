@@ -7,6 +7,7 @@ import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.SendOutcome;
 import io.micrometer.core.instrument.Counter;
@@ -19,7 +20,9 @@ import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.NullMarked;
 
@@ -58,9 +61,27 @@ public final class MicrometerMetrics implements DispatchObserver {
         addGauge("bookpost.outbox.paused", Tags.empty(), now -> now.paused() ? 1 : 0);
         addGauge("bookpost.relay.up", Tags.empty(), now -> now.relay().state().isUp() ? 1 : 0);
         addGauge("bookpost.relay.throttled", Tags.empty(), now -> now.relay().state() == RelayState.THROTTLED ? 1 : 0);
+        addProviderGauges("primary", false);
+        addProviderGauges("fallback", true);
         for (BounceType type : List.of(BounceType.HARD, BounceType.SOFT, BounceType.COMPLAINT)) {
             addGauge("bookpost.bounces", Tags.of("type", type.label()), now -> bounces.count(type));
         }
+    }
+
+    /** The values are NaN while no dispatcher reports such a provider. A fallback is up until it is seen to fail. */
+    private void addProviderGauges(String role, boolean isFallback) {
+        Map<String, Predicate<ProviderStatus>> gauges = Map.of(
+                "bookpost.provider.up",
+                status -> status.state().isUp() || status.state() == RelayState.UNKNOWN,
+                "bookpost.provider.active",
+                ProviderStatus::active);
+        gauges.forEach((name, holds) -> Gauge.builder(name, () -> runtime.providers().stream()
+                        .filter(status -> status.fallback() == isFallback)
+                        .mapToDouble(status -> holds.test(status) ? 1 : 0)
+                        .findFirst()
+                        .orElse(Double.NaN))
+                .tags("role", role)
+                .register(registry));
     }
 
     /** The value is NaN while the store cannot be read. */

@@ -1,6 +1,5 @@
 package dev.bookpost.application.outbox.internal;
 
-import dev.bookpost.domain.outbox.MailDesk;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -12,24 +11,24 @@ import org.slf4j.LoggerFactory;
 
 /** Reads the statistics at most every two seconds, because every gauge and every health check asks for them. */
 @NullMarked
-final class CachedStats {
+final class CachedStats<T> {
 
     private static final Logger log = LoggerFactory.getLogger(CachedStats.class);
     private static final long MAX_AGE = TimeUnit.SECONDS.toNanos(2);
 
-    private final Supplier<MailDesk.Stats> source;
+    private final Supplier<T> source;
     private final LongSupplier clock;
-    private Optional<MailDesk.Stats> latest = Optional.empty();
+    private Optional<T> latest = Optional.empty();
     private OptionalLong readAt = OptionalLong.empty();
 
     /** Takes a monotonic clock in nanoseconds. */
-    CachedStats(Supplier<MailDesk.Stats> source, LongSupplier clock) {
+    CachedStats(Supplier<T> source, LongSupplier clock) {
         this.source = source;
         this.clock = clock;
     }
 
     /** Returns nothing while the store cannot be read. */
-    synchronized Optional<MailDesk.Stats> get() {
+    synchronized Optional<T> get() {
         if (readAt.isEmpty() || clock.getAsLong() - readAt.getAsLong() > MAX_AGE) {
             try {
                 latest = Optional.of(source.get());

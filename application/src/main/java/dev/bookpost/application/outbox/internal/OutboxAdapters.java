@@ -1,28 +1,46 @@
 package dev.bookpost.application.outbox.internal;
 
 import dev.bookpost.application.outbox.DispatchObserver;
+import dev.bookpost.application.outbox.Providers;
 import dev.bookpost.application.outbox.RecordBounceUseCase;
 import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.outbox.BounceSource;
 import dev.bookpost.domain.outbox.MailGateway;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What a host has chosen for the runtime to work with. The host also closes these, after the runtime.
  *
- * @param gateways one for each role of this process; none if it only enqueues
+ * @param providers one entry for each role of this process; none if it only enqueues
  * @param metrics hears what the dispatchers do
  * @param appliesRetention false leaves retention to another process, whose period may differ
  */
 @NullMarked
 public record OutboxAdapters(
-        Map<Role, MailGateway> gateways,
         DispatchObserver metrics,
+        Map<Role, Providers> providers,
         @Nullable Mailbox mailbox,
         @Nullable AlertChannel alerts,
         boolean appliesRetention) {
+
+    /** Takes one unnamed gateway for each role. */
+    public OutboxAdapters(
+            Map<Role, MailGateway> gateways,
+            DispatchObserver metrics,
+            @Nullable Mailbox mailbox,
+            @Nullable AlertChannel alerts,
+            boolean appliesRetention) {
+        this(
+                metrics,
+                gateways.entrySet().stream()
+                        .collect(Collectors.toMap(Map.Entry::getKey, each -> Providers.unnamed(each.getValue()))),
+                mailbox,
+                alerts,
+                appliesRetention);
+    }
 
     /** What a dispatcher does with the emails that it claims. */
     public enum Role {

@@ -6,12 +6,14 @@ import dev.bookpost.application.outbox.AlertOperatorUseCase;
 import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.application.outbox.Dispatcher;
 import dev.bookpost.application.outbox.DispatcherSettings;
+import dev.bookpost.application.outbox.Providers;
 import dev.bookpost.application.outbox.SendDueUseCase;
 import dev.bookpost.application.outbox.internal.OutboxAdapters.Role;
 import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.OutboxStore;
+import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.RelayState;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -50,7 +52,8 @@ public final class OutboxRuntime implements AutoCloseable {
     private final OutboxOptions options;
     private final OutboxStore store;
     private final InstantSource clock;
-    private final CachedStats stats;
+    private final CachedStats<MailDesk.Stats> stats;
+    private final CachedStats<List<ProviderStatus>> providers;
     private final Running running = new Running();
     private final AtomicBoolean wasStalled = new AtomicBoolean();
     private volatile List<Dispatcher> dispatchers = List.of();
@@ -59,21 +62,22 @@ public final class OutboxRuntime implements AutoCloseable {
         this.options = options;
         this.store = store;
         this.clock = clock;
-        stats = new CachedStats(store::stats, System::nanoTime);
+        stats = new CachedStats<>(store::stats, System::nanoTime);
+        providers = new CachedStats<>(store::providers, System::nanoTime);
     }
 
     /** Starts the background work. Call it after everything else that can fail, so that a failed start claims nothing. */
     public synchronized void start(OutboxAdapters adapters) {
-        Set<Role> roles = adapters.gateways().keySet();
+        Set<Role> roles = adapters.providers().keySet();
         DispatchObserver observer = new GivenUpLog(adapters.metrics());
         dispatchers = roles.stream()
                 .sorted()
                 .map(role -> running.add(new Dispatcher(
                         store,
-                        requireNonNull(adapters.gateways().get(role)),
                         options.rules(),
                         settings(role, roles),
-                        observer)))
+                        observer,
+                        requireNonNull(adapters.providers().get(role)))))
                 .toList();
         dispatchers.forEach(Dispatcher::start);
         if (!roles.isEmpty()) {
@@ -121,9 +125,15 @@ public final class OutboxRuntime implements AutoCloseable {
     }
 
     /** Sends what is due on the calling thread, and returns how many emails were sent. It is meant for tests. */
-    public int sendDue(MailGateway gateway, DispatchObserver metrics) {
+    public int sendDue(Providers providers, DispatchObserver metrics) {
+        MailGateway gateway = providers.primary().gateway();
         return new SendDueUseCase(store, gateway, options.rules(), options.dispatching(), new GivenUpLog(metrics))
-                .run();
+                .run(providers);
+    }
+
+    /** Like {@link #sendDue(Providers, DispatchObserver)}, with one unnamed gateway. */
+    public int sendDue(MailGateway gateway, DispatchObserver metrics) {
+        return sendDue(Providers.unnamed(gateway), metrics);
     }
 
     /**
@@ -171,6 +181,11 @@ public final class OutboxRuntime implements AutoCloseable {
     /** Returns statistics that are at most two seconds old, or nothing while the store cannot be read. */
     public Optional<MailDesk.Stats> stats() {
         return stats.get();
+    }
+
+    /** Returns the state of the primary provider and then of the fallback, or nothing while the store cannot be read. */
+    public List<ProviderStatus> providers() {
+        return providers.get().orElse(List.of());
     }
 
     /** Whether a call to the store has been blocking a dispatcher for too long. */

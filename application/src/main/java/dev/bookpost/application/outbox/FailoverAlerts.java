@@ -1,0 +1,71 @@
+package dev.bookpost.application.outbox;
+
+import dev.bookpost.domain.outbox.ProviderStatus;
+import dev.bookpost.domain.outbox.RelayState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
+
+/** Decides what the operator should know about the fallback provider. */
+@NullMarked
+final class FailoverAlerts {
+    /** A single lost reply causes a switch for a second or two, which alerts nobody. */
+    private static final Duration STABLE_AFTER = Duration.ofSeconds(10);
+
+    /** An alert that is active or over. The operator hears of it only if that is news. */
+    record Alert(String kind, boolean active, String message) {}
+
+    private final Map<String, Instant> changedAt = new HashMap<>();
+    private final Map<String, Boolean> wasActive = new HashMap<>();
+
+    /** Takes the {@link ProviderStatus#combine combined} reports, and whether an email was sent lately. */
+    List<Alert> check(List<ProviderStatus> providers, boolean isSending, Instant now) {
+        if (providers.size() < 2) {
+            return List.of();
+        }
+        ProviderStatus primary = providers.getFirst();
+        ProviderStatus fallback = providers.getLast();
+        List<Alert> alerts = new ArrayList<>();
+        if (fallback.active()) {
+            alerts.add(new Alert(
+                    "failover",
+                    true,
+                    "Emails are being sent through the fallback provider (%s), because the primary (%s) %s."
+                            .formatted(fallback.name(), primary.name(), problemOf(primary))));
+        } else if (primary.state().isUp() && isSending) { // a process that has just started has not tried it yet
+            alerts.add(new Alert(
+                    "failover",
+                    false,
+                    "Emails are being sent through the primary provider (%s) again.".formatted(primary.name())));
+        }
+        if (fallback.state() != RelayState.UNKNOWN) {
+            boolean fails = !fallback.state().isUp();
+            String news = fails ? problemOf(fallback) : "works again";
+            alerts.add(new Alert("fallback", fails, "The fallback provider (%s) %s.".formatted(fallback.name(), news)));
+        }
+        return alerts.stream().filter(alert -> isStable(alert, now)).toList();
+    }
+
+    private boolean isStable(Alert alert, Instant now) {
+        if (!Objects.equals(wasActive.put(alert.kind(), alert.active()), alert.active())) {
+            changedAt.put(alert.kind(), now);
+        }
+        return !now.isBefore(changedAt.getOrDefault(alert.kind(), now).plus(STABLE_AFTER));
+    }
+
+    private static String problemOf(ProviderStatus provider) {
+        return switch (provider.state()) {
+            case NOT_ENCRYPTED -> "cannot be reached over an encrypted connection";
+            case PASSWORD_REFUSED -> "rejects the credentials";
+            case SENDER_REFUSED -> "rejects the sender address";
+            case QUOTA_EXCEEDED -> "has no quota left";
+            case REJECTING -> "rejects every email";
+            default -> "is unreachable";
+        };
+    }
+}

@@ -1,0 +1,112 @@
+package dev.bookpost.application.outbox;
+
+import dev.bookpost.application.outbox.Route.Availability;
+import dev.bookpost.domain.outbox.DispatcherReport;
+import dev.bookpost.domain.outbox.MailGateway;
+import dev.bookpost.domain.outbox.MailRules;
+import dev.bookpost.domain.outbox.ProviderStatus;
+import dev.bookpost.domain.outbox.RelayState;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One provider within a dispatcher, with its own health, pacer and queue. Only the dispatcher's thread may call the
+ * methods that concern held emails.
+ */
+@NullMarked
+final class Lane implements Route {
+    private final Providers.Provider provider;
+    private final SendEmailUseCase send;
+    private final SendQueue queue;
+    private final Set<ClaimedEmail> held = new HashSet<>();
+    private @Nullable ProviderStatus lastStatus;
+
+    Lane(Providers.Provider provider, MailRules rules, DispatcherSettings settings, DispatchObserver observer) {
+        this.provider = provider;
+        send = new SendEmailUseCase(provider.gateway(), rules, settings, observer);
+        queue = new SendQueue(settings, send.pacer(), System::nanoTime);
+    }
+
+    @Override
+    public String name() {
+        return provider.name();
+    }
+
+    MailGateway gateway() {
+        return provider.gateway();
+    }
+
+    SendEmailUseCase send() {
+        return send;
+    }
+
+    SendQueue queue() {
+        return queue;
+    }
+
+    /** Returns the emails that were claimed for this provider and are not settled yet. */
+    Set<ClaimedEmail> held() {
+        return held;
+    }
+
+    /** Returns how many due emails to claim for this provider. */
+    int wanted() {
+        if (send.isPaused()) {
+            return 0;
+        }
+        if (send.isProbing()) {
+            return held.size() <= queue.slowSends() ? 1 : 0; // a ten-minute wait must not hold up the probe
+        }
+        return queue.room();
+    }
+
+    /** Whether it failed in a way that another provider could make up for, and has accepted nothing since. */
+    boolean isDown() {
+        return switch (send.health().outage()) {
+            case UNREACHABLE, NOT_ENCRYPTED, PASSWORD_REFUSED, QUOTA_EXCEEDED -> true;
+            case null, default -> false;
+        };
+    }
+
+    @Override
+    public Availability availability() {
+        if (!send.health().isUnproved()) {
+            return wanted() > 0 ? Availability.READY : Availability.BUSY;
+        }
+        if (send.health().isPaused() || send.isPaused() || !held.isEmpty()) {
+            return Availability.FAILING;
+        }
+        return send.wasLastReplyLost() ? Availability.PROBE_MAY_COUNT : Availability.PROBE;
+    }
+
+    /** Whether a send in flight, a pause or the pace explains why nothing has finished. */
+    boolean isWaitingForProvider() {
+        return !queue.inFlight().isEmpty() || send.isPaused() || send.pacer().isHoldingBack();
+    }
+
+    /** Unlike the dispatcher's own report, this keeps showing an outage until an email has been accepted. */
+    ProviderStatus status(boolean isFallback, boolean isActive) {
+        DispatcherReport report = send.report(0, Optional.empty());
+        RelayState usual = isFallback && !send.hasAttempted() ? RelayState.UNKNOWN : report.state();
+        RelayState state = Objects.requireNonNullElse(send.health().outage(), usual);
+        ProviderStatus last = lastStatus;
+        Instant since = last != null && last.state() == state && last.active() == isActive
+                ? last.since()
+                : InstantSource.system().instant();
+        String error = report.lastError();
+        lastStatus = new ProviderStatus(
+                name(),
+                isFallback,
+                state,
+                isActive,
+                since,
+                error == null || state.isUp() ? null : IsolatedWrites.inAscii(error)); // which any database can store
+        return lastStatus;
+    }
+}

@@ -1,0 +1,82 @@
+package dev.bookpost.application.outbox;
+
+import dev.bookpost.domain.outbox.DispatcherReport;
+import dev.bookpost.domain.outbox.MailRules;
+import dev.bookpost.domain.outbox.ProviderStatus;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** A dispatcher's providers. It decides which of them gets new emails. */
+@NullMarked
+final class Lanes {
+    private final Lane primary;
+    private final @Nullable Lane fallback;
+    private final List<Lane> all;
+
+    Lanes(Providers providers, MailRules rules, DispatcherSettings settings, DispatchObserver observer) {
+        Providers.Provider second = providers.fallback();
+        primary = new Lane(providers.primary(), rules, settings, observer);
+        fallback = second == null ? null : new Lane(second, rules, settings, observer);
+        all = fallback == null ? List.of(primary) : List.of(primary, fallback);
+    }
+
+    /** Returns the primary, followed by the fallback if there is one. */
+    List<Lane> all() {
+        return all;
+    }
+
+    Lane of(ClaimedEmail email) {
+        return fallback != null && fallback.name().equals(email.provider()) ? fallback : primary;
+    }
+
+    /** Returns the fallback while only the primary is down, and otherwise the primary. */
+    Lane active() {
+        return fallback != null && primary.isDown() && !fallback.isDown() ? fallback : primary;
+    }
+
+    /** How many emails to claim, and for whom. */
+    record Demand(Lane lane, int emails) {}
+
+    /** While the primary is down, it gets one email after each pause, and the fallback gets the others. */
+    Demand demand() {
+        if (fallback == null || !primary.isDown()) {
+            return new Demand(primary, primary.wanted());
+        }
+        if (primary.availability() != Route.Availability.FAILING) {
+            return new Demand(primary, 1);
+        }
+        Lane lane = fallback.isDown() && fallback.wanted() == 0 ? primary : fallback;
+        return new Demand(lane, lane.wanted());
+    }
+
+    /** Returns the state of the provider in use, unless a gateway knows of something worse. */
+    DispatcherReport report() {
+        int slowSends = all.stream().mapToInt(lane -> lane.queue().slowSends()).sum();
+        return active().send()
+                .report(
+                        slowSends,
+                        all.stream()
+                                .flatMap(lane -> lane.gateway().problem().stream())
+                                .findFirst());
+    }
+
+    /** Returns nothing for an unnamed gateway. */
+    List<ProviderStatus> statuses() {
+        Lane active = active();
+        return all.stream()
+                .filter(lane -> !lane.name().isEmpty())
+                .map(lane -> lane.status(!lane.equals(primary), lane.equals(active)))
+                .toList();
+    }
+
+    /** Whether any provider is being left alone for now. */
+    boolean hasPause() {
+        return all.stream().anyMatch(lane -> lane.send().health().isPaused() || lane.send().isPaused());
+    }
+
+    /** Ends all pauses, because an operator has asked for it. */
+    void endPauses() {
+        all.forEach(lane -> lane.send().endPause());
+    }
+}

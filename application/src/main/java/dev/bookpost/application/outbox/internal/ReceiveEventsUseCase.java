@@ -1,0 +1,98 @@
+package dev.bookpost.application.outbox.internal;
+
+import dev.bookpost.domain.outbox.internal.DeliveryEvent;
+import dev.bookpost.domain.outbox.internal.EventParser;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Handles a provider's webhook request, for any HTTP framework. Several threads may call it at once. */
+@NullMarked
+public final class ReceiveEventsUseCase {
+    /** Four times the largest message that Amazon SNS delivers. */
+    public static final int MAX_BODY_BYTES = 1024 * 1024;
+
+    private static final Logger log = LoggerFactory.getLogger(ReceiveEventsUseCase.class);
+    private static final long WARN_EVERY = TimeUnit.MINUTES.toNanos(1);
+
+    /** What to answer. */
+    public enum Result {
+        /** Also for repeated events, and for those about emails that we do not know. */
+        STORED(200),
+        NOT_AUTHENTIC(401),
+        NOT_CONFIGURED(404),
+        TOO_LARGE(413),
+        UNAVAILABLE(503);
+
+        private final int status;
+
+        Result(int status) {
+            this.status = status;
+        }
+
+        public int httpStatus() {
+            return status;
+        }
+    }
+
+    private final List<EventParser> parsers;
+    private final BiConsumer<String, DeliveryEvent> record;
+    private final AtomicLong warnedAt = new AtomicLong(System.nanoTime() - WARN_EVERY);
+
+    /** Takes one parser for each configured account, and what stores an event of the named provider. */
+    public ReceiveEventsUseCase(List<EventParser> parsers, BiConsumer<String, DeliveryEvent> record) {
+        this.parsers = List.copyOf(parsers);
+        this.record = record;
+    }
+
+    /** Takes the last segment of the path, a lookup of the request's headers, and its body. */
+    public Result receive(String provider, Function<String, @Nullable String> header, InputStream body) {
+        List<EventParser> accounts =
+                parsers.stream().filter(parser -> parser.provider().equals(provider)).toList();
+        if (accounts.isEmpty()) {
+            return Result.NOT_CONFIGURED;
+        }
+        try {
+            byte[] bytes = body.readNBytes(MAX_BODY_BYTES + 1);
+            return bytes.length > MAX_BODY_BYTES ? Result.TOO_LARGE : receive(accounts, header, bytes);
+        } catch (IOException e) {
+            warn("Could not read or verify a {} event: {}", provider, String.valueOf(e.getMessage()));
+        } catch (RuntimeException e) {
+            log.warn("Could not store a {} event. The provider was asked to send it again", provider, e);
+        }
+        return Result.UNAVAILABLE;
+    }
+
+    /** The primary and the fallback can be two accounts with one provider. */
+    private Result receive(List<EventParser> accounts, Function<String, @Nullable String> header, byte[] body)
+            throws IOException {
+        String refusal = "";
+        for (EventParser account : accounts) {
+            try {
+                account.parse(header, body).forEach(event -> record.accept(account.provider(), event));
+                return Result.STORED;
+            } catch (EventParser.NotAuthenticException e) {
+                refusal = String.valueOf(e.getMessage());
+            }
+        }
+        warn("Refused a request to the {} webhook: {}", accounts.getFirst().provider(), refusal);
+        return Result.NOT_AUTHENTIC;
+    }
+
+    /** Anybody can send these requests, so they must not be able to fill the log. */
+    private void warn(String format, String provider, String reason) {
+        long last = warnedAt.get();
+        long now = System.nanoTime();
+        if (now - last >= WARN_EVERY && warnedAt.compareAndSet(last, now)) {
+            log.warn(format, provider, reason);
+        }
+    }
+}
