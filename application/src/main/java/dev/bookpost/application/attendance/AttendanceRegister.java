@@ -3,7 +3,6 @@ package dev.bookpost.application.attendance;
 import dev.bookpost.application.booking.BookingLifecycle;
 import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.Bookings;
-import dev.bookpost.application.booking.internal.Excuses;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
@@ -36,7 +35,7 @@ public record AttendanceRegister(Transactions transactions, BookingLifecycle lif
             if (!booking.details().canBeWaived() && !booking.details().waived()) {
                 throw Refusal.because(Code.WRONG_STATE, "fault.waive");
             }
-            return new Excuses(lifecycle, locks).grant(booking);
+            return locks.seats().excuse(booking);
         });
     }
 

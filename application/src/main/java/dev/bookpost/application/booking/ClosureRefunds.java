@@ -1,7 +1,6 @@
 package dev.bookpost.application.booking;
 
 import dev.bookpost.application.booking.internal.ClosedTimes;
-import dev.bookpost.application.booking.internal.Excuses;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Booking;
@@ -64,7 +63,7 @@ record ClosureRefunds(BookingLifecycle lifecycle, Instant closedSince) {
         for (Booking booking : bookings) {
             if (ChangePolicy.isExcusedByClosure(
                     booking, locks.resource(booking.resourceId()), closedSince, lifecycle.now())) {
-                new Excuses(lifecycle, locks).grant(booking);
+                locks.seats().excuse(booking);
             }
         }
     }

@@ -1,5 +1,6 @@
 package dev.bookpost.application.booking;
 
+import dev.bookpost.application.booking.internal.ExcuseEmail;
 import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingDetails;
@@ -20,7 +21,7 @@ import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Lets waitlists and series check, take and release seats through the lifecycle, under locks they already hold.
+ * Lets other features check, take and release seats through the lifecycle, under locks they already hold.
  */
 @NullMarked
 public final class Seats {
@@ -36,7 +37,8 @@ public final class Seats {
     }
     /** Returns the first rule that the request breaks. {@code SLOT_TAKEN} means that it breaks no other. */
     public Optional<Code> objectionTo(SeatRequest request) {
-        Resource resource = Bookings.asOffered(locks.resource(request.resourceId()), request.actor(), request.window());
+        Resource resource =
+                TimeChecks.asOffered(locks.resource(request.resourceId()), request.actor(), request.window());
         if (resource.archived()) {
             return Optional.of(Code.WRONG_STATE);
         }
@@ -106,6 +108,19 @@ public final class Seats {
     /** Changes the status of a locked booking when the caller sends a summary instead. */
     public Booking changeStatusQuietly(Booking booking, BookingState next) {
         return lifecycle.apply(locks, new BookingEvent.StatusChanged(booking, booking.with(next), false));
+    }
+
+    /** Excuses a locked booking, which returns its visit. A member who had cancelled it late is emailed. */
+    public Booking excuse(Booking booking) {
+        if (booking.details().waived()) {
+            return booking;
+        }
+        Booking excused = lifecycle.annotate(locks, booking, booking.details().asWaived());
+        if (booking.details().cancelledLate() && !locks.isErased(booking.memberId())) {
+            new ExcuseEmail(locks.tx())
+                    .send(excused, locks.resource(booking.resourceId()), locks.member(booking.memberId()));
+        }
+        return excused;
     }
 
     /** Asks staff to decide on the pending dates of a series, after they have all been taken. */

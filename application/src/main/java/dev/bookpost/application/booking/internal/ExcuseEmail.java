@@ -1,7 +1,6 @@
 package dev.bookpost.application.booking.internal;
 
-import dev.bookpost.application.booking.BookingLifecycle;
-import dev.bookpost.application.booking.BookingLocks;
+import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.member.Member;
@@ -14,33 +13,23 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
 
-/** Excuses locked bookings, which returns their visits. */
+/** Tells a member that a cancellation which was recorded as late no longer counts. */
 @NullMarked
-public record Excuses(BookingLifecycle lifecycle, BookingLocks locks) {
+public record ExcuseEmail(Transaction tx) {
 
-    /** A member who cancelled late was told that it counts, and so is told that it no longer does. */
-    public Booking grant(Booking booking) {
-        if (booking.details().waived()) {
-            return booking;
+    public void send(Booking excused, Resource resource, Member member) {
+        if (member.hasEmail()) {
+            tx.outbox().add(compose(excused, resource, member));
         }
-        Booking excused = lifecycle.annotate(locks, booking, booking.details().asWaived());
-        if (booking.details().cancelledLate() && !locks.isErased(booking.memberId())) {
-            Member member = locks.member(booking.memberId());
-            if (member.hasEmail()) {
-                locks.tx().outbox().add(email(excused, member));
-            }
-        }
-        return excused;
     }
 
-    private NewMail email(Booking booking, Member member) {
-        Resource resource = locks.resource(booking.resourceId());
+    private NewMail compose(Booking booking, Resource resource, Member member) {
         Locale locale = member.locale();
         Texts texts = new Texts(locale);
         boolean closed = resource.rules().isClosed(booking.slot());
         List<String> sentences = new ArrayList<>();
         sentences.add(texts.get(closed ? "cancellation-excused.closed" : "cancellation-excused.staff"));
-        sentences.addAll(new Remarks(new BookingFacts(locks.tx()), texts).cost(List.of(booking)));
+        sentences.addAll(new Remarks(new BookingFacts(tx), texts).cost(List.of(booking)));
         Notice notice = new Notice(
                 resource.studio().letterhead(locale),
                 resource.name().in(locale),

@@ -1,0 +1,153 @@
+package dev.bookpost.application.booking;
+
+import dev.bookpost.application.booking.internal.BookingFacts;
+import dev.bookpost.application.booking.internal.Cancellation;
+import dev.bookpost.application.member.Access;
+import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.Refusal.Code;
+import dev.bookpost.domain.Transactions;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingRepository.Filter;
+import dev.bookpost.domain.booking.BookingState;
+import dev.bookpost.domain.booking.BookingState.Actor;
+import dev.bookpost.domain.booking.BookingState.Status;
+import dev.bookpost.domain.booking.BookingWindow;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.studio.internal.BookingTerms;
+import dev.bookpost.domain.studio.internal.ChangePolicy;
+import dev.bookpost.domain.studio.internal.TermsRepository;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Cancels and moves existing bookings. */
+@NullMarked
+record BookingChanges(Transactions transactions, Approvals approvals, Clock clock) {
+
+    Booking cancel(
+            Member actor,
+            UUID id,
+            @Nullable String reason,
+            @Nullable Integer seen,
+            boolean memberAsked,
+            boolean excuse) {
+        Access.toBook(actor, actor.id());
+        String cleanReason = Bookings.cleanReason(reason);
+        return transactions.call(tx -> {
+            Booking found = Bookings.visible(tx, actor, id);
+            BookingLocks locks = lifecycle().lockFor(tx, List.of(found));
+            Booking booking = lock(locks, found, seen);
+            if (booking.state().status() == Status.CANCELLED) {
+                return booking;
+            }
+            refuseUnlessAhead(actor, booking);
+            Cancellation cancellation =
+                    Cancellation.by(tx, actor, booking, memberAsked, excuse, cleanReason, clock.instant());
+            return lifecycle()
+                    .changeStatus(
+                            locks,
+                            cancellation.prepare(booking, locks.resource(booking.resourceId())),
+                            cancellation.state());
+        });
+    }
+
+    int cancelAll(Member operator, @Nullable UUID resourceId, Slot span, @Nullable String reason) {
+        Access.toRunDesk(operator);
+        String cleanReason = Optional.ofNullable(Bookings.cleanReason(reason))
+                .orElseThrow(() -> new Refusal(Map.of("reason", "fault.missing")));
+        return transactions.call(tx -> {
+            Filter filter = new Filter(null, resourceId, null, span.start(), span.end());
+            Set<UUID> resourceIds = resourceId != null
+                    ? Set.of(resourceId)
+                    : tx.bookings().withMembers(filter).keySet().stream()
+                            .filter(booking -> booking.isAhead(clock.instant()))
+                            .map(Booking::resourceId)
+                            .collect(Collectors.toSet());
+            return lifecycle()
+                    .cancelAndClose(
+                            tx,
+                            resourceIds,
+                            span,
+                            booking -> BookingState.cancelled(Actor.OPERATOR, cleanReason, clock.instant()));
+        });
+    }
+
+    Booking reschedule(Member actor, UUID id, Slot slot, BookingWindow window, @Nullable Integer seen) {
+        Access.toBook(actor, actor.id());
+        TimeChecks.checkOverride(actor, window);
+        return checks().takeTime(slot, tx -> {
+            Booking found = Bookings.visible(tx, actor, id);
+            BookingLocks locks = lifecycle().lockToChange(tx, found.resourceId(), List.of(found.memberId()));
+            Resource resource = TimeChecks.asOffered(locks.resource(found.resourceId()), actor, window);
+            Booking booking = lock(locks, found, seen);
+            refuseUnlessAhead(actor, booking);
+            if (booking.slot().equals(slot)) {
+                return booking;
+            }
+            if (booking.details().offered()) {
+                throw Refusal.because(Code.WRONG_STATE, "fault.offer.move");
+            }
+            if (!actor.role().runsDesk()) {
+                ChangePolicy.refuseIfAttended(booking);
+            }
+            if (booking.isRunning(clock.instant())
+                    && slot.start().equals(booking.slot().start())) {
+                resource.rules()
+                        .objectionToNewEnd(booking.slot(), slot.end(), clock.instant())
+                        .ifPresent(code -> {
+                            throw new Refusal(code);
+                        });
+            } else {
+                checks().checkTime(resource, slot, window);
+            }
+            Member member = locks.member(booking.memberId());
+            int unit = checks().unitFor(locks, resource, slot, id);
+            Booking moved = booking.movedTo(unit, slot, approvals.stateOfMoved(booking, resource, slot, member, actor));
+            return lifecycle().apply(locks, new BookingEvent.Moved(booking, recordMover(locks, actor, booking, moved)));
+        });
+    }
+
+    private Booking recordMover(BookingLocks locks, Member actor, Booking before, Booking moved) {
+        TermsRepository terms = TermsRepository.of(locks.tx());
+        if (!actor.id().equals(before.memberId())) {
+            terms.mark(before.id(), BookingTerms.Mark.MOVED_BY_STUDIO);
+            return moved;
+        }
+        ChangePolicy policy = new BookingFacts(locks.tx()).policy(before, locks.resource(before.resourceId()));
+        boolean late = !actor.role().runsDesk() && policy.isLate(clock.instant());
+        terms.unmark(before.id(), BookingTerms.Mark.MOVED_BY_STUDIO);
+        return moved.withDetails(
+                late ? moved.details().asMovedLate() : moved.details().withoutLateMove());
+    }
+
+    private static Booking lock(BookingLocks locks, Booking found, @Nullable Integer seen) {
+        Booking booking = locks.lock(found);
+        if (seen != null && seen != booking.revision()) {
+            throw new Refusal(Code.PRECONDITION_FAILED);
+        }
+        return booking;
+    }
+
+    private void refuseUnlessAhead(Member actor, Booking booking) {
+        boolean begun = !booking.slot().start().isAfter(clock.instant());
+        if (!booking.isAhead(clock.instant()) || begun && !actor.role().runsDesk()) {
+            throw new Refusal(Code.WRONG_STATE);
+        }
+    }
+
+    private TimeChecks checks() {
+        return new TimeChecks(transactions, lifecycle(), clock);
+    }
+
+    private BookingLifecycle lifecycle() {
+        return approvals.lifecycle();
+    }
+}

@@ -1,0 +1,54 @@
+package dev.bookpost.application.booking;
+
+import dev.bookpost.application.member.Access;
+import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.Refusal.Code;
+import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.Transactions;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingWindow;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.member.Member;
+import java.time.Clock;
+import java.util.UUID;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+
+/** Checks that the time for a new or moved booking can be taken, and offers other times if it cannot. */
+@NullMarked
+record TimeChecks(Transactions transactions, BookingLifecycle lifecycle, Clock clock) {
+
+    Booking takeTime(Slot slot, Function<Transaction, Booking> work) {
+        try {
+            return transactions.call(work);
+        } catch (TimeUnavailable unavailable) {
+            throw unavailable.withAlternatives(transactions, slot, clock.instant());
+        }
+    }
+
+    static void checkOverride(Member actor, BookingWindow window) {
+        if (window == BookingWindow.OVERRIDDEN) {
+            Access.toRunDesk(actor);
+        }
+    }
+
+    static Resource asOffered(Resource resource, Member actor, BookingWindow window) {
+        return window == BookingWindow.OVERRIDDEN ? resource.atFrontDesk() : resource.openTo(actor);
+    }
+
+    void checkTime(Resource resource, Slot slot, BookingWindow window) {
+        if (resource.archived()) {
+            throw new Refusal(Code.WRONG_STATE);
+        }
+        resource.rules().objectionTo(slot, clock.instant(), window).ifPresent(code -> {
+            throw new TimeUnavailable(code, resource);
+        });
+    }
+
+    int unitFor(BookingLocks locks, Resource resource, Slot slot, UUID bookingId) {
+        return lifecycle
+                .findUnit(locks, resource.id(), slot, bookingId)
+                .orElseThrow(() -> new TimeUnavailable(Code.SLOT_TAKEN, resource));
+    }
+}
