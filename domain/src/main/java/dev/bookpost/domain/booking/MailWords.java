@@ -4,6 +4,7 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.MemberMails;
 import dev.bookpost.domain.text.Texts;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
@@ -35,6 +36,12 @@ public record MailWords(String subject, String first, String second) {
         MailWords usual = usual(MemberMails.INVITATION, texts);
         String text = texts.get("staff.invitation", "{studio}", texts.get("role." + staff.role()));
         return new MailWords(usual.subject(), text, usual.second());
+    }
+
+    /** Adds to an invitation how long its link works, which depends on the kind of email that carries it. */
+    public MailWords withLinkLifetime(String kind, Locale locale) {
+        String key = kind.equals(MemberMails.PASSWORD_RESET) ? "member-invitation.hour" : "member-invitation.week";
+        return new MailWords(subject, first, (second + " " + new Texts(locale).get(key)).strip());
     }
 
     /** Those that the words have, and for a booking also its title and place. */

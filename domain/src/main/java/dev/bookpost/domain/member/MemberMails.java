@@ -5,7 +5,6 @@ import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.booking.Studio.Letterhead;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.NewMail;
-import dev.bookpost.domain.text.Texts;
 import java.time.Instant;
 
 /** The mails about membership. They name nobody: a stranger may have typed the name, and the address. */
@@ -67,16 +66,9 @@ public final class MemberMails {
         boolean invitesStaff = text.equals(INVITATION) && token != null && member.role() != Role.MEMBER;
         MailWords words = invitesStaff ? MailWords.staffInvitation(member) : studio.words(text, member.locale());
         if (text.equals(INVITATION) && token != null) {
-            words = withLifetime(words, kind, member);
+            words = words.withLinkLifetime(kind, member.locale());
         }
         Contents contents = new Contents(studio.letterhead(member.locale()), text, words, page, secret);
         return new NewMail(kind, member.id(), null, recipient, member.locale(), contents, null, expiresAt);
-    }
-
-    /** One text serves two kinds of link, and the studio may have rewritten it, so the lifetime is added to it. */
-    private static MailWords withLifetime(MailWords words, String kind, Member member) {
-        String key = kind.equals(PASSWORD_RESET) ? "member-invitation.hour" : "member-invitation.week";
-        String second = words.second() + " " + new Texts(member.locale()).get(key);
-        return new MailWords(words.subject(), words.first(), second.strip());
     }
 }
