@@ -16,7 +16,7 @@
 !{var status = booked.statusText(summary.policy().terms());}
 !{var request = booked.canBeApproved() ? booked.seriesText() : "";}
 !{var home = page.atHome(times, start);}
-!{var live = booked.mails().stream().anyMatch(mail -> Look.of(mail, page.now()) == Look.ON_ITS_WAY);}
+!{var live = booked.mails().stream().anyMatch(entry -> Look.of(entry.mail(), page.now()) == Look.ON_ITS_WAY);}
 !{var own = booked.isOwn();}
 !{var member = booked.member();}
 @template.layout(page = page, title = own ? page.text("booking") : page.name(member), live = live, content = @`
@@ -89,11 +89,12 @@
     <div class="pair">
       <section class="stack"><h2>${page.text("booking.mails")}</h2>
         <ul class="steps" hx-get="${live ? base + "/bookings/" + id : null}" hx-trigger="every 2s" hx-select=".steps" hx-swap="outerHTML">
-          @for(var mail : booked.mails())
+          @for(var entry : booked.mails())
+            !{var mail = entry.mail();}
             !{var look = Look.of(mail, page.now());}
             !{var when = mail.finishedAt() != null ? times.recent(mail.finishedAt(), page.now()) : look == Look.LATER ? times.moment(mail.nextAttemptAt(), page.now()) : "";}
             <li class="${look.tone}">@template.icon(name = look.icon)<strong>${page.name(mail, ".name")}</strong>
-              <p class="soft small">@if(mail.bounce() != null)${page.text("bounce." + mail.bounce().type())}.@else${page.text("look." + look, when)}@endif@if(own && look == Look.REFUSED) <a id="correct-${mail.id().toString()}" href="${base}/account#part-email">${page.text("booking.correct")}</a>@endif</p></li>
+              <p class="soft small">@if(entry.failure() != null)${page.text("look.REFUSED")}@elseif(mail.bounce() != null)${page.text("bounce." + mail.bounce().type())}.@elseif(entry.deliveredAt() != null)${page.text("look.DELIVERED", times.recent(entry.deliveredAt(), page.now()))}@else${page.text("look." + look, when)}@endif@if(own && look == Look.REFUSED) <a id="correct-${mail.id().toString()}" href="${base}/account#part-email">${page.text("booking.correct")}</a>@endif</p></li>
           @endfor
         </ul>
       </section>

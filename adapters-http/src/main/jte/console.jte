@@ -22,7 +22,7 @@
             </form>
           @endif
         </div>
-        <div class="panel ${overview.tone()} stack"><p class="state">@template.icon(name = flows ? "ok" : "alert")${overview.summary()}</p>
+        <div class="panel ${overview.tone()} stack"><p class="state">@template.icon(name = flows && !overview.usesFallback() ? "ok" : "alert")${overview.summary()}</p>
           <h1>${page.text("flow." + flow, page.number(now.sent()), page.duration(now.slowestSeconds()), relaySince == null ? "" : times.recent(relaySince, page.now()))}</h1>
           @if(!flows)
             @if(stats.relay().lastError() != null && flow != MailFlow.PAUSED && flow != MailFlow.NO_DISPATCHER)
@@ -46,6 +46,9 @@
           </section>
         @endif
       </div>
+      @if(overview.providers().size() > 1)
+        @template.providers(page = page, providers = overview.providers())
+      @endif
       <dl class="stats"><div><dt>${page.text("console.waiting")}</dt><dd>${page.number(now.waiting())}</dd></div><div><dt>${page.text("console.oldest")}</dt><dd>${page.duration(now.oldestSeconds())}</dd></div><div><dt>${page.text("console.retried")}</dt><dd>${page.number(now.retrying())}</dd></div><div><dt>${page.text("console.dead")}</dt><dd>${page.number(stats.dead())}</dd></div></dl>
       <figure class="chart stack tight">
         <figcaption class="line"><h2>${page.text("console.minutes")}</h2><span class="soft small end">${page.text("console.chart", overview.most())}</span></figcaption>

@@ -5,6 +5,8 @@
 !{var page = shown.page();}
 !{var base = page.base();}
 !{var mail = shown.story().mail();}
+!{var delivery = shown.entry().delivery();}
+!{var failure = shown.entry().failure();}
 !{var name = shown.story().name();}
 !{var act = shown.story().latestAct();}
 !{var times = page.times(page.studio().zone());}
@@ -13,7 +15,7 @@
 @template.layout(page = page, title = title, content = @`
   <div class="stack loose">
     <a class="back" href="${base}/console/mails">@template.icon(name = "left")${page.text("console.mails")}</a>
-    <div class="stack tight"><p>@template.mailstate(page = page, mail = mail)</p>
+    <div class="stack tight"><p>@template.mailstate(page = page, entry = shown.entry())</p>
       <h1>${title}</h1>
       <p>${page.text("mail.to", name == null || name.isEmpty() ? mail.recipient() : name + ", " + mail.recipient())}</p></div>
     @if(page.isForOperator() && isUnfinished)
@@ -35,9 +37,12 @@
         <section class="stack"><h2>${page.text("mail.story")}</h2>
           <ol class="steps">
             @if(mail.bounce() != null)
-              <li class="bad">@template.icon(name = "alert")<strong>${page.text("bounce." + mail.bounce().type())}</strong>
+              <li class="bad">@template.icon(name = "alert")<strong>${page.text(failure != null ? "mail.failed" : "bounce." + mail.bounce().type())}</strong>
                 <span class="soft small">${times.recent(mail.bounce().at(), page.now())}</span>
-                @if(mail.bounce().status() != null)<pre>${mail.bounce().status()}</pre>@endif</li>
+                @if(failure != null)<pre>${failure}</pre>@elseif(mail.bounce().status() != null)<pre>${mail.bounce().status()}</pre>@endif</li>
+            @endif
+            @if(delivery != null && delivery.deliveredAt() != null)
+              <li class="ok">@template.icon(name = "ok")<strong>${page.text("mail.delivered")}</strong> <span class="soft small">${times.recent(delivery.deliveredAt(), page.now())}</span></li>
             @endif
             @if(act != null)
               <li class="off">@template.icon(name = "user")<strong>@template.act(page = page, act = act)</strong> <span class="soft small">${times.recent(act.at(), page.now())}</span></li>
@@ -59,6 +64,12 @@
           @endif
           @if(mail.uncertain())
             <div><dt>${page.text("mail.uncertain")}</dt><dd>${page.text("mail.uncertain.text")}</dd></div>
+          @endif
+          @if(delivery != null)
+            <div><dt>${page.text("mail.provider")}</dt><dd>${delivery.provider()}</dd></div>
+            @if(delivery.providerId() != null)
+              <div><dt>${page.text("mail.provider.id")}</dt><dd><code>${delivery.providerId()}</code></dd></div>
+            @endif
           @endif
           <div><dt>${page.text("mail.id")}</dt><dd><code>${mail.id().toString()}</code></dd></div></dl></section>
       </div>

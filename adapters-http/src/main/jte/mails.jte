@@ -41,9 +41,10 @@
         <table>
           <thead><tr>@if(acts)<th scope="col"><span class="hide">${page.text("console.choose")}</span></th>@endif<th scope="col">${page.text("console.mail")}</th><th scope="col">${page.text("console.state")}</th><th scope="col" class="num opt">${page.text("console.tries")}</th><th scope="col" class="num">${page.text("console.last")}</th></tr></thead>
           <tbody>
-            @for(var mail : found.mails().items())
+            @for(var entry : list.rows())
+              !{var mail = entry.mail();}
               !{var name = found.names().get(mail.recipient());}
-              <tr>@if(acts)<td class="tick"><input type="checkbox" name="id" value="${mail.id().toString()}" aria-label="${page.text("console.choose.one", mail.recipient())}"></td>@endif<td>@template.mailto(page = page, mail = mail, name = name)</td><td>@template.mailstate(page = page, mail = mail)</td><td class="num opt">${mail.log().size()}</td><td class="num">${mail.log().isEmpty() ? "" : times.recent(mail.log().getLast().at(), page.now())}</td></tr>
+              <tr>@if(acts)<td class="tick"><input type="checkbox" name="id" value="${mail.id().toString()}" aria-label="${page.text("console.choose.one", mail.recipient())}"></td>@endif<td>@template.mailto(page = page, mail = mail, name = name)</td><td>@template.mailstate(page = page, entry = entry)</td><td class="num opt">${mail.log().size()}</td><td class="num">${mail.log().isEmpty() ? "" : times.recent(mail.log().getLast().at(), page.now())}</td></tr>
             @endfor
         </tbody></table>
         @if(acts)

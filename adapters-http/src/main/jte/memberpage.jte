@@ -19,13 +19,14 @@
         <section class="stack">
           <h2>${page.text("booking.mails")}</h2>
           <table>
-            @for(var mail : history.emails())
+            @for(var entry : history.emails())
+              !{var mail = entry.mail();}
               <tr>
                 <td>
                   <a href="${page.base()}/console/mails/${mail.id().toString()}">${page.name(mail, ".title")}</a>
                   <small>${page.times(page.studio().zone()).near(mail.dueAt(), page.now())}</small>
                 </td>
-                <td>@template.mailstate(page = page, mail = mail)</td>
+                <td>@template.mailstate(page = page, entry = entry)</td>
               </tr>
             @endfor
           </table>

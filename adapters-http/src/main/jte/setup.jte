@@ -15,8 +15,8 @@
         <p><strong>${page.member().get().email().value()}</strong></p>
         @if(view.test() != null)
           <div class="panel stack ${view.testPassed() ? "ok" : "bad"}" role="status">
-            <p>${page.text("relay." + view.test().finding(), page.text("relay"))}</p>
-            <pre>${view.test().reply().text()}</pre>
+            <p>${view.test().advice(page.texts())}</p>
+            <pre>${view.test().result().reply().text()}</pre>
           </div>
         @endif
         <button class="${view.testPassed() ? "full" : "go full"}">${page.text("relay.test")}</button>

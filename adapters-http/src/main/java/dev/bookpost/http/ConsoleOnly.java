@@ -14,7 +14,8 @@ public record ConsoleOnly(String publicUrl) implements HttpExtension {
     public static final String ATTRIBUTE = "consoleOnly";
 
     private static final Pattern ALLOWED = Pattern.compile(
-            "/(console|sign-in|sign-out|assets|webjars|health|metrics|inbox|api/(outbox|suppressions|sessions))(/.*)?");
+            "/(console|sign-in|sign-out|assets|webjars|health|metrics|inbox|webhooks"
+ + "|api/(outbox|suppressions|sessions))(/.*)?");
 
     @Override
     public void addTo(JavalinConfig config, Limits limits) {

@@ -7,6 +7,7 @@ import dev.bookpost.http.api.MemberApi;
 import dev.bookpost.http.api.OutboxApi;
 import dev.bookpost.http.api.ResourceApi;
 import dev.bookpost.http.api.StudioApi;
+import dev.bookpost.http.internal.WebhookRoutes;
 import dev.bookpost.http.pages.AccountPages;
 import dev.bookpost.http.pages.BookingPages;
 import dev.bookpost.http.pages.BrandPages;
@@ -67,7 +68,11 @@ public final class HttpServer implements AutoCloseable {
             new Refusals(pages).addTo(config.routes);
             config.routes.before(ctx -> setSecurityHeaders(ctx, settings.https()));
             config.routes.before(ctx -> ctx.res().addHeader("Vary", "Accept-Encoding"));
-            config.routes.before(ctx -> limits.count(ctx, Limit.REQUESTS));
+            config.routes.before(ctx -> {
+                if (!WebhookRoutes.isFor(ctx)) { // a provider retries only a few times
+                    limits.count(ctx, Limit.REQUESTS);
+                }
+            });
             config.routes.before(pages::refuseOtherSites);
             new MemberApi(useCases.members(), useCases.accounts(), members).addTo(config.routes);
             new ResourceApi(useCases.resources(), useCases.members()).addTo(config.routes);

@@ -456,6 +456,17 @@ paths:
         '204': { description: Removed }
         default: { $ref: '#/components/responses/Refused' }
 
+  /webhooks/{provider}:
+    post:
+      tags: [Outbox]
+      summary: Receive a provider's delivery events
+      description: The provider signs the request, or sends the webhook secret as a Basic password. The limit is 1 MiB.
+      security: []
+      parameters: [{ name: provider, in: path, required: true, schema: { type: string, enum: [ses, resend, postmark] } }]
+      responses:
+        '200': { description: 'Stored, or ignored because it is a repeat or concerns no email of ours' }
+        default: { $ref: '#/components/responses/Refused' }
+
   /api/members/me/confirmation:
     post:
       tags: [Compatibility]
@@ -1096,7 +1107,11 @@ components:
             type: { enum: [hard, soft, complaint] }
             status: { type: string, examples: [5.1.1] }
             at: { $ref: '#/components/schemas/Time' }
+        deliveredAt: { $ref: '#/components/schemas/Time', description: When the provider reported the delivery. The state stays SENT. }
         recipient: { type: string, description: 'This and the following fields are visible to staff only' }
+        provider: { type: string, examples: [ses], description: 'The provider that last had the email. It can be absent for SMTP without a fallback.' }
+        providerId: { type: string, description: The provider's own id for the email }
+        providerFailure: { type: string, description: Why the provider did not send an email that it had taken }
         locale: { $ref: '#/components/schemas/Locale' }
         referenceText: { type: string, description: The reference that an application gave when it enqueued the email }
         group: { type: string, description: Emails in the same group are sent in order. }
@@ -1160,6 +1175,18 @@ components:
                      THROTTLED, QUOTA_EXCEEDED, KAFKA_UNAVAILABLE, KEY_MISSING]
             since: { type: [string, 'null'], format: date-time }
             lastError: { type: [string, 'null'] }
+        providers:
+          type: array
+          description: The primary provider, followed by the fallback if there is one. `relay` describes the one in use.
+          items:
+            type: object
+            properties:
+              name: { type: string, examples: [resend] }
+              fallback: { type: boolean }
+              state: { $ref: '#/components/schemas/Stats/properties/relay/properties/state' }
+              active: { type: boolean, description: New emails go to this provider. }
+              since: { $ref: '#/components/schemas/Time' }
+              lastError: { type: string }
     Suppression:
       type: object
       properties:

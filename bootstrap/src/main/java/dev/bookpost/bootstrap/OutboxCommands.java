@@ -3,6 +3,7 @@ package dev.bookpost.bootstrap;
 import static java.util.Objects.requireNonNullElse;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.application.desk.Deliveries;
 import dev.bookpost.application.desk.Mails;
 import dev.bookpost.application.desk.Mails.Requeued;
 import dev.bookpost.bootstrap.legacy.LegacyValues;
@@ -10,6 +11,7 @@ import dev.bookpost.domain.Page;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
+import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
 import dev.bookpost.domain.outbox.MailDesk.Filter;
@@ -19,12 +21,15 @@ import dev.bookpost.domain.outbox.MailPreview;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.http.Json;
-import dev.bookpost.http.api.StaffMailJson;
+import dev.bookpost.http.api.internal.EmailJson;
+import dev.bookpost.http.api.internal.StatsJson;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
@@ -50,9 +55,10 @@ final class OutboxCommands {
 
     @Command(description = "Show the queue size and the state of the mail server.")
     void stats(@Option(names = "--json", description = "Print JSON.") boolean json) throws IOException {
-        Stats stats = call(mails -> mails.stats(SHELL));
+        StatsJson all = call(mails -> StatsJson.read(mails, SHELL));
+        Stats stats = all.stats();
         if (json) {
-            printJson(stats);
+            printJson(all);
             return;
         }
         System.out.printf("waiting    %,d (%,d due)%n", stats.pending(), stats.due());
@@ -63,6 +69,12 @@ final class OutboxCommands {
         System.out.printf("outbox     %s%n", stats.paused() ? "paused" : "running");
         System.out.printf("relay      %s%s%n", stats.relay().state().name().toLowerCase(),
                 stats.relay().lastError() == null ? "" : "; last error: " + stats.relay().lastError());
+        if (all.providers().size() > 1) {
+            all.providers().forEach(provider -> System.out.printf(
+                    "%-10s %s, %s%s%s%n", provider.fallback() ? "fallback" : "primary", provider.name(),
+                    provider.state().name().toLowerCase(Locale.ROOT), provider.active() ? ", in use" : "",
+                    provider.lastError() == null ? "" : "; last error: " + provider.lastError()));
+        }
     }
 
     @Command(description = "List queued and finished emails, newest first.")
@@ -80,7 +92,7 @@ final class OutboxCommands {
         Page.Request newest = new Page.Request(null, Math.max(1, limit));
         Page<TrackedMail> page = call(mails -> mails.list(SHELL, states, filter, newest));
         if (json) {
-            printJson(page.items().stream().map(StaffMailJson::of).toList());
+            printJson(call(mails -> mails.deliveries().of(page.items())).stream().map(EmailJson::forStaff).toList());
             return;
         }
         page.items().forEach(mail -> System.out.printf(
@@ -106,10 +118,12 @@ final class OutboxCommands {
         }
         TrackedMail mail = call(mails -> mails.transactions().call(tx -> tx.mailDesk().find(id)))
                 .orElseThrow(Refusal::notFound);
+        Deliveries.Entry entry = call(mails -> mails.deliveries().of(List.of(mail))).getFirst();
         if (json) {
-            printJson(StaffMailJson.of(mail));
+            printJson(EmailJson.forStaff(entry));
         } else {
             print(mail);
+            Optional.ofNullable(entry.delivery()).ifPresent(OutboxCommands::printDelivery);
         }
     }
 
@@ -230,6 +244,16 @@ final class OutboxCommands {
                 System.out.printf("attempt    %s  %s%n", seconds(attempt.at()), attempt.text()));
         if (mail.uncertain()) {
             System.out.println("uncertain  An attempt had no clear result and may have delivered this email.");
+        }
+    }
+
+    private static void printDelivery(Delivery delivery) {
+        System.out.printf("provider   %s %s%n", delivery.provider(), requireNonNullElse(delivery.providerId(), ""));
+        if (delivery.deliveredAt() != null) {
+            System.out.printf("delivered  %s%n", seconds(delivery.deliveredAt()));
+        }
+        if (delivery.failure() != null) {
+            System.out.printf("failed     %s%n", delivery.failure());
         }
     }
 

@@ -17,6 +17,7 @@ import dev.bookpost.domain.booking.BookingState.Status;
 import dev.bookpost.domain.booking.BookingWindow;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.text.Typed;
 import dev.bookpost.http.Limits;
 import dev.bookpost.http.UseCases;
@@ -24,6 +25,8 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 
 public record BookingApi(UseCases useCases, Limits limits) {
@@ -81,7 +84,8 @@ public record BookingApi(UseCases useCases, Limits limits) {
         routes.post("/api/bookings/{id}/reschedule", this::reschedule);
         routes.get("/api/bookings/{id}/mails", ctx -> {
             Member reader = member(ctx);
-            ctx.json(MailJson.list(reader, useCases.bookings().mails(reader, Request.id(ctx))));
+            List<TrackedMail> mails = useCases.bookings().mails(reader, Request.id(ctx));
+            ctx.json(Map.of("items", MailJson.list(reader, mails, useCases.bookings().transactions())));
         });
     }
 

@@ -2,12 +2,14 @@ package dev.bookpost.http.api;
 
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.bookpost.application.desk.Deliveries;
+import dev.bookpost.domain.Page;
+import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.http.api.internal.EmailJson;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Function;
 
 /** A mail as its owner sees it. */
 record MailJson(
@@ -17,11 +19,15 @@ record MailJson(
         }) TrackedMail mail) {
 
     /** Staff see more. */
-    static Map<String, List<Record>> list(Member reader, List<TrackedMail> mails) {
-        return Map.of("items", mails.stream().map(seenBy(reader)).toList());
+    static List<EmailJson> list(Member reader, List<TrackedMail> mails, Transactions transactions) {
+        return new Deliveries(transactions).of(mails).stream()
+                .map(entry -> reader.role() == Role.MEMBER
+                        ? EmailJson.forStaff(entry).forOwner(new MailJson(entry.mail()))
+                        : EmailJson.forStaff(entry))
+                .toList();
     }
 
-    static Function<TrackedMail, Record> seenBy(Member reader) {
-        return reader.role() == Role.MEMBER ? MailJson::new : StaffMailJson::of;
+    static Page<EmailJson> page(Member reader, Page<TrackedMail> mails, Transactions transactions) {
+        return new Page<>(list(reader, mails.items(), transactions), mails.next());
     }
 }

@@ -77,7 +77,7 @@ public record MemberApi(Members members, Accounts accounts, LimitedMembers limit
         routes.put("/api/members/me/password", this::changePassword);
         routes.get("/api/members/me/mails", ctx -> {
             Member member = caller(ctx);
-            ctx.json(accounts.mails(member, new Request(ctx).longPage()).map(MailJson.seenBy(member)));
+            ctx.json(MailJson.page(member, accounts.mails(member, new Request(ctx).longPage()), accounts.transactions()));
         });
 
         routes.get("/api/members", ctx -> ctx.json(accounts

@@ -3,6 +3,7 @@ package dev.bookpost.http.api;
 import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
+import dev.bookpost.application.desk.Mails;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.EmailAddress;
@@ -11,8 +12,11 @@ import dev.bookpost.domain.outbox.MailPreview.Part;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.References;
+import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.text.Typed;
 import dev.bookpost.http.UseCases;
+import dev.bookpost.http.api.internal.EmailJson;
+import dev.bookpost.http.api.internal.StatsJson;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.time.Instant;
@@ -49,17 +53,17 @@ public record OutboxApi(UseCases useCases) {
 
     public void addTo(RoutesConfig routes) {
         routes.get("/api/outbox", this::list);
-        routes.get("/api/outbox/stats", ctx -> ctx.json(useCases.mails().stats(member(ctx))));
+        routes.get("/api/outbox/stats", ctx -> ctx.json(StatsJson.read(useCases.mails(), member(ctx))));
         routes.post("/api/outbox/pause", ctx -> ctx.json(useCases.mails().setPaused(member(ctx), true)));
         routes.post("/api/outbox/resume", ctx -> ctx.json(useCases.mails().setPaused(member(ctx), false)));
         routes.post("/api/outbox/requeue", this::requeueAll);
         routes.get("/api/outbox/{id}", ctx ->
-                ctx.json(StaffMailJson.of(useCases.mails().story(member(ctx), Request.id(ctx)).mail())));
+                ctx.json(toJson(useCases.mails().story(member(ctx), Request.id(ctx)).mail())));
         routes.get("/api/outbox/{id}/preview", this::preview);
         routes.post("/api/outbox/{id}/requeue", ctx ->
-                ctx.json(StaffMailJson.of(useCases.mails().requeue(member(ctx), Request.id(ctx), false))));
+                ctx.json(toJson(useCases.mails().requeue(member(ctx), Request.id(ctx), false))));
         routes.post("/api/outbox/{id}/discard", ctx ->
-                ctx.json(StaffMailJson.of(useCases.mails().discard(member(ctx), Request.id(ctx)))));
+                ctx.json(toJson(useCases.mails().discard(member(ctx), Request.id(ctx)))));
         routes.get("/api/suppressions", ctx ->
                 ctx.json(useCases.mails().suppressions(member(ctx), new Request(ctx).page())));
         routes.delete("/api/suppressions/{address}", ctx -> {
@@ -75,7 +79,13 @@ public record OutboxApi(UseCases useCases) {
                 ctx.queryParam("kind"),
                 request.query("recipient", typed -> List.of(EmailAddress.parseAnyHost(typed).orElseThrow().value())),
                 reference(request), request.query("since", Typed::instant));
-        ctx.json(useCases.mails().list(member(ctx), states, filter, request.page()).map(StaffMailJson::of));
+        Member reader = member(ctx);
+        Mails mails = useCases.mails();
+        ctx.json(MailJson.page(reader, mails.list(reader, states, filter, request.page()), mails.transactions()));
+    }
+
+    private EmailJson toJson(TrackedMail mail) {
+        return EmailJson.forStaff(useCases.mails().deliveries().of(List.of(mail)).getFirst());
     }
 
     private void preview(Context ctx) {

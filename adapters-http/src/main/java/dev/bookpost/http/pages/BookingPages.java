@@ -3,6 +3,7 @@ package dev.bookpost.http.pages;
 import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.booking.Bookings.Visit;
 import dev.bookpost.application.booking.Resources.Offer;
+import dev.bookpost.application.desk.Deliveries;
 import dev.bookpost.application.studio.internal.BookingSummaries;
 import dev.bookpost.application.waitlist.Waitlists;
 import dev.bookpost.domain.Refusal;
@@ -56,9 +57,9 @@ public record BookingPages(Pages pages) {
      */
     record Booked(
             Form form, Booking booking, Resource resource, Member member, boolean unproved, Look look,
-            List<TrackedMail> mails, BookingSummaries summaries) {
+            List<Deliveries.Entry> mails, BookingSummaries summaries) {
 
-        static Booked of(Pages pages, Form form, Visit visit, List<TrackedMail> mails) {
+        static Booked of(Pages pages, Form form, Visit visit, List<Deliveries.Entry> mails) {
             boolean unproved = pages.useCases().approvals().waitsForAddress(visit.member());
             Booking booking = visit.booking();
             boolean closed = booking.isAhead(form.page().now()) && visit.resource().rules().isClosed(booking.slot());
@@ -202,7 +203,7 @@ public record BookingPages(Pages pages) {
         List<TrackedMail> mails = pages.useCases().bookings().mails(member, visit.booking().id()).stream()
                 .filter(mail -> mail.state() != MailState.WITHDRAWN)
                 .toList();
-        return Booked.of(pages, form, visit, mails);
+        return Booked.of(pages, form, visit, pages.useCases().mails().deliveries().of(mails));
     }
 
     /** @param next what can be had first, for those who have nothing yet */

@@ -2,6 +2,7 @@ package dev.bookpost.http.pages;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.bookpost.application.desk.Deliveries;
 import dev.bookpost.application.desk.Mails;
 import dev.bookpost.application.desk.Mails.Story;
 import dev.bookpost.application.member.Access;
@@ -13,7 +14,8 @@ import dev.bookpost.domain.outbox.MailDesk.Minute;
 import dev.bookpost.domain.outbox.MailFlow;
 import dev.bookpost.domain.outbox.MailPreview.Part;
 import dev.bookpost.domain.outbox.MailboxStatus.Failure;
-import dev.bookpost.domain.outbox.RelayCheck;
+import dev.bookpost.domain.outbox.ProviderCheck;
+import dev.bookpost.domain.outbox.ProviderStatus;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.time.Duration;
@@ -51,7 +53,7 @@ public final class ConsolePages {
         });
         routes.post("/console/relay", ctx -> {
             Page page = pages.page(ctx);
-            pages.render(ctx, "relay.jte", new Relay(page, mails.checkRelay(pages.member(page))));
+            pages.render(ctx, "relay.jte", new Relay(page, mails.checkProviders(pages.member(page))));
         });
         routes.get("/console/relay", ctx -> pages.go(ctx, "/console"));
         routes.get("/console/check", ctx -> pages.go(ctx, "/console/mails?state=DEAD"));
@@ -59,7 +61,9 @@ public final class ConsolePages {
             Page page = pages.page(ctx);
             Member reader = pages.member(page);
             UUID id = ResourcePages.id(ctx);
-            pages.render(ctx, "mail.jte", new MailPage(page, mails.story(reader, id), mails.hidesContents(reader, id)));
+            Story story = mails.story(reader, id);
+            Deliveries.Entry entry = mails.deliveries().of(List.of(story.mail())).getFirst();
+            pages.render(ctx, "mail.jte", new MailPage(page, story, entry, mails.hidesContents(reader, id)));
         });
         routes.post("/console/mails/{id}", this::act);
         routes.get("/console/mails/{id}/preview", ctx -> {
@@ -68,16 +72,22 @@ public final class ConsolePages {
         });
     }
 
-    record Relay(Page page, RelayCheck.Result result) {}
+    record Relay(Page page, List<ProviderCheck> checks) {}
 
-    private record Figures(MailDesk.Overview now, Optional<Failure> mailboxFailure) {}
+    private record Figures(MailDesk.Overview now, Optional<Failure> mailboxFailure, List<ProviderStatus> providers) {}
 
     /** @param acts none when the page only refreshes itself */
-    record Overview(Page page, MailDesk.Overview now, MailFlow flow, Optional<Failure> mailboxFailure, List<Act> acts) {
+    record Overview(
+            Page page, MailDesk.Overview now, MailFlow flow, Optional<Failure> mailboxFailure,
+            List<ProviderStatus> providers, List<Act> acts) {
+
+        boolean usesFallback() {
+            return providers.size() > 1 && providers.getLast().active();
+        }
 
         String tone() {
             return switch (flow) {
-                case FLOWING -> "ok";
+                case FLOWING -> usesFallback() ? "wait" : "ok";
                 case PAUSED, THROTTLED -> "wait";
                 default -> "bad";
             };
@@ -85,7 +95,7 @@ public final class ConsolePages {
 
         String summary() {
             return switch (flow) {
-                case FLOWING -> page.text("console.flows");
+                case FLOWING -> page.text(usesFallback() ? "console.fallback" : "console.flows");
                 case PAUSED -> page.text("console.paused");
                 case THROTTLED -> page.text("console.throttled");
                 default -> page.text("console.stands");
@@ -94,7 +104,8 @@ public final class ConsolePages {
 
         boolean offersRetry() {
             return switch (flow) {
-                case FLOWING, NO_DISPATCHER, THROTTLED, KEY_MISSING -> false;
+                case FLOWING, THROTTLED -> usesFallback() && page.isForOperator();
+                case NO_DISPATCHER, KEY_MISSING -> false;
                 default -> page.isForOperator();
             };
         }
@@ -140,15 +151,16 @@ public final class ConsolePages {
         Access.toRead(reader); // what is kept for others asks nobody who reads it
         Instant midnight =
                 LocalDate.ofInstant(page.now(), page.studio().zone()).atStartOfDay(page.studio().zone()).toInstant();
-        Function<Instant, Figures> read =
-                since -> new Figures(mails.overview(reader, since), mails.mailboxFailure(reader));
+        Function<Instant, Figures> read = since -> new Figures(
+                mails.overview(reader, since), mails.mailboxFailure(reader), mails.deliveries().providers(reader));
         Figures figures = refreshes ? overviews.get(midnight, read) : read.apply(midnight);
         MailDesk.Overview now = figures.now();
         List<Act> acts = refreshes ? List.of() : mails.acts(reader);
-        pages.render(ctx, "console.jte", new Overview(page, now, MailFlow.of(now), figures.mailboxFailure(), acts));
+        pages.render(ctx, "console.jte", new Overview(
+                page, now, MailFlow.of(now), figures.mailboxFailure(), figures.providers(), acts));
     }
 
-    record MailPage(Page page, Story story, boolean hidesContents) {
+    record MailPage(Page page, Story story, Deliveries.Entry entry, boolean hidesContents) {
 
         /** How one attempt looks, and its key in the catalogue. */
         static Map.Entry<Look, String> lookOf(Attempt attempt) {

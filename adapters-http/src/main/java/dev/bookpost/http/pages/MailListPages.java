@@ -3,6 +3,7 @@ package dev.bookpost.http.pages;
 import static java.util.Objects.requireNonNullElse;
 import static java.util.stream.Collectors.joining;
 
+import dev.bookpost.application.desk.Deliveries;
 import dev.bookpost.application.desk.Mails;
 import dev.bookpost.application.desk.Mails.Found;
 import dev.bookpost.application.desk.Mails.Group;
@@ -48,7 +49,7 @@ public record MailListPages(Pages pages, Mails mails) {
     }
 
     /** @param done what somebody has just done with how many mails, in words; null: nothing */
-    record MailList(Page page, Group group, Map<String, String> fields, Found found, String done) {
+    record MailList(Page page, Group group, Map<String, String> fields, Found found, List<Deliveries.Entry> rows, String done) {
 
         /** Of the same search. */
         String link(Group other, String cursor) {
@@ -73,7 +74,8 @@ public record MailListPages(Pages pages, Mails mails) {
                 .map(act -> page.text("console." + act, ctx.queryParamAsClass(act, Integer.class).get()))
                 .findFirst()
                 .orElse(null);
-        pages.render(ctx, "mails.jte", new MailList(page, group, fields, found, done));
+        List<Deliveries.Entry> rows = mails.deliveries().of(found.mails().items());
+        pages.render(ctx, "mails.jte", new MailList(page, group, fields, found, rows, done));
     }
 
     private static Map<String, String> fields(Function<String, String> typed) {

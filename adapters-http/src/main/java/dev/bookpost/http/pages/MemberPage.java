@@ -2,6 +2,7 @@ package dev.bookpost.http.pages;
 
 import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.booking.Bookings.Visit;
+import dev.bookpost.application.desk.Deliveries;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.pass.Passes;
 import dev.bookpost.application.waitlist.Waitlists;
@@ -29,7 +30,7 @@ record MemberPage(Pages pages) {
     private static final int HISTORY_SHOWN = 20;
     private static final int MAX_HISTORY = 1_000;
 
-    record History(List<Booked> upcoming, List<Booked> past, List<TrackedMail> emails, boolean truncated) {}
+    record History(List<Booked> upcoming, List<Booked> past, List<Deliveries.Entry> emails, boolean truncated) {}
 
     record View(
             Form form,
@@ -98,7 +99,7 @@ record MemberPage(Pages pages) {
         return new History(
                 rows(form, bookings.upcoming(member)),
                 rows(form, past.latest()),
-                emails.stream().limit(limit).toList(),
+                pages.useCases().mails().deliveries().of(emails.stream().limit(limit).toList()),
                 past.total() > limit || emails.size() > limit);
     }
 

@@ -20,6 +20,7 @@ import dev.bookpost.http.HttpSettings;
 import dev.bookpost.http.LimitedMembers;
 import dev.bookpost.http.Problem;
 import dev.bookpost.http.UseCases;
+import dev.bookpost.http.internal.WebhookRoutes;
 import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
 import gg.jte.output.StringOutput;
@@ -57,7 +58,7 @@ public record Pages(UseCases useCases, HttpSettings settings, LimitedMembers lim
 
     /** Everything but the API. */
     public static boolean isFor(Context ctx) {
-        return !ctx.path().startsWith("/api/");
+        return !ctx.path().startsWith("/api/") && !WebhookRoutes.isFor(ctx);
     }
 
     /** Who has to sign in first comes back afterwards. */

@@ -7,7 +7,7 @@ import dev.bookpost.application.member.Access;
 import dev.bookpost.application.member.Profile;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.outbox.RelayCheck;
+import dev.bookpost.domain.outbox.ProviderCheck;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.util.List;
@@ -33,13 +33,13 @@ public record SetupPages(Pages pages) {
         }
     }
 
-    record View(Step step, Form form, RelayCheck.@Nullable Result test) {
+    record View(Step step, Form form, @Nullable ProviderCheck test) {
         String text(String suffix) {
             return form.page().text("setup." + step + suffix);
         }
 
         boolean testPassed() {
-            return test != null && test.finding() == RelayCheck.Finding.WORKS;
+            return test != null && test.works();
         }
     }
 
@@ -122,7 +122,8 @@ public record SetupPages(Pages pages) {
     }
 
     private void sendTest(Context ctx, Form form) {
-        RelayCheck.Result result = pages.useCases().mails().checkRelay(pages.member(form.page()));
+        List<ProviderCheck> checks = pages.useCases().mails().checkProviders(pages.member(form.page()));
+        ProviderCheck result = checks.stream().filter(check -> !check.works()).findFirst().orElse(checks.getFirst());
         pages.render(ctx, "setup.jte", new View(Step.EMAIL, form, result));
     }
 

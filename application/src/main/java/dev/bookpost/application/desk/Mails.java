@@ -22,6 +22,7 @@ import dev.bookpost.domain.outbox.MailPreview;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.MessageContent;
+import dev.bookpost.domain.outbox.ProviderCheck;
 import dev.bookpost.domain.outbox.RelayCheck;
 import dev.bookpost.domain.outbox.TrackedMail;
 import java.time.Instant;
@@ -286,6 +287,16 @@ public record Mails(Transactions transactions, MailPreview preview, RelayCheck r
                     : tx.mailDesk().discardDead(ids, act, actor.email()));
         } while (batch.size() == BATCH);
         return new Requeued(matched, done, matched - done);
+    }
+
+    public Deliveries deliveries() {
+        return new Deliveries(transactions);
+    }
+
+    /** Sends the operator a test email through each provider. */
+    public List<ProviderCheck> checkProviders(Member operator) {
+        Access.toChange(operator);
+        return relayCheck.runAll(operator.email());
     }
 
     /** Sends a test mail to the operator. */

@@ -1,5 +1,7 @@
 package dev.bookpost.domain.outbox;
 
+import java.util.List;
+
 /** Sends a test mail past the outbox, for those who set up the relay. */
 public interface RelayCheck {
 
@@ -31,4 +33,9 @@ public interface RelayCheck {
     record Result(Finding finding, Reply reply) {}
 
     Result run(EmailAddress recipient);
+
+    /** Tests the primary provider, and then the fallback if there is one. */
+    default List<ProviderCheck> runAll(EmailAddress recipient) {
+        return List.of(new ProviderCheck(run(recipient), null, null));
+    }
 }

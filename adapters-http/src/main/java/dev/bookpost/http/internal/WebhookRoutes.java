@@ -1,0 +1,36 @@
+package dev.bookpost.http.internal;
+
+import dev.bookpost.application.outbox.internal.ReceiveEventsUseCase;
+import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.Refusal.Code;
+import dev.bookpost.http.HttpExtension;
+import dev.bookpost.http.Limits;
+import io.javalin.config.JavalinConfig;
+import io.javalin.http.Context;
+import org.jspecify.annotations.NullMarked;
+
+/** Receives the delivery events of email providers. They authenticate themselves, so no session or rate limit applies. */
+@NullMarked
+public record WebhookRoutes(ReceiveEventsUseCase events) implements HttpExtension {
+    private static final String PATH = "/webhooks/";
+
+    /** Whether the request is for one of these routes. */
+    public static boolean isFor(Context ctx) {
+        return ctx.path().startsWith(PATH);
+    }
+
+    @Override
+    public void addTo(JavalinConfig config, Limits limits) {
+        config.routes.post(PATH + "{provider}", this::receive);
+    }
+
+    private void receive(Context ctx) {
+        switch (events.receive(ctx.pathParam("provider"), ctx::header, ctx.bodyInputStream())) {
+            case STORED -> ctx.status(200);
+            case NOT_AUTHENTIC -> throw new Refusal(Code.UNAUTHENTICATED);
+            case NOT_CONFIGURED -> throw new Refusal(Code.NOT_FOUND);
+            case TOO_LARGE -> throw new Refusal(Code.PAYLOAD_TOO_LARGE);
+            case UNAVAILABLE -> throw new Refusal(Code.UNAVAILABLE);
+        }
+    }
+}

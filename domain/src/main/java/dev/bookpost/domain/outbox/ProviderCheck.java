@@ -1,0 +1,45 @@
+package dev.bookpost.domain.outbox;
+
+import dev.bookpost.domain.outbox.RelayCheck.Finding;
+import dev.bookpost.domain.text.Texts;
+import java.util.EnumSet;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of a test email through one provider.
+ *
+ * @param provider its name or address; null if it needs no name
+ * @param urlSetting the setting that holds its URL; null if the separate SMTP settings configure it
+ */
+@NullMarked
+public record ProviderCheck(
+        RelayCheck.Result result,
+        @Nullable String provider,
+        @Nullable String urlSetting) {
+    /** The usual advice for these names one of the separate SMTP settings. */
+    private static final Set<Finding> WITH_URL_ADVICE = EnumSet.of(
+            Finding.NAME_UNKNOWN,
+            Finding.PORT_CLOSED,
+            Finding.PORT_WANTS_TLS,
+            Finding.PORT_WANTS_STARTTLS,
+            Finding.NOT_ENCRYPTED,
+            Finding.PASSWORD_REFUSED,
+            Finding.RELAY_DENIED,
+            Finding.OAUTH_REQUIRED);
+
+    public boolean works() {
+        return result.finding() == Finding.WORKS;
+    }
+
+    /** Says what happened, and which setting to change. */
+    public String advice(Texts texts) {
+        String prefix = urlSetting != null && WITH_URL_ADVICE.contains(result.finding()) ? "relay.url." : "relay.";
+        return texts.get(
+                prefix + result.finding(),
+                Objects.requireNonNullElse(provider, texts.get("relay")),
+                String.valueOf(urlSetting));
+    }
+}
