@@ -6,6 +6,7 @@ import dev.bookpost.domain.outbox.BounceReport;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.TrackingCode;
+import dev.bookpost.domain.outbox.internal.BounceDiagnosis;
 import jakarta.mail.MessagingException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -94,10 +95,10 @@ public final class BounceParser {
                 boolean failed = field(block, "Action").matches("(?i)(fail|expired).*");
                 BounceType type =
                         failed ? BounceText.typeOfFailure(recipient, cause, message.explanation()) : BounceType.NONE;
-                reports.add(new BounceReport(recipient, type, BounceText.status(cause), codes));
+                reports.add(new BounceReport(recipient, type, BounceDiagnosis.status(cause), codes));
                 if (failed && original != null && !original.equals(recipient)) {
                     // The address that we sent to exists. It forwards to the one that failed.
-                    reports.add(new BounceReport(original, BounceType.SOFT, BounceText.status(cause), codes));
+                    reports.add(new BounceReport(original, BounceType.SOFT, BounceDiagnosis.status(cause), codes));
                 }
             }
         }
@@ -129,7 +130,7 @@ public final class BounceParser {
         }
         BounceType type =
                 DELAY.matcher(summary).find() ? BounceType.NONE : BounceText.typeOfFailure(recipient.get(), text, text);
-        return List.of(new BounceReport(recipient.get(), type, BounceText.status(text), message.trackingCodes()));
+        return List.of(new BounceReport(recipient.get(), type, BounceDiagnosis.status(text), message.trackingCodes()));
     }
 
     private static @Nullable String firstAddress(String... fields) {

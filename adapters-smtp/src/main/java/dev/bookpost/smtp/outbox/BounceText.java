@@ -3,12 +3,11 @@ package dev.bookpost.smtp.outbox;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.domain.outbox.BounceType;
+import dev.bookpost.domain.outbox.internal.BounceDiagnosis;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** Finds addresses, status codes and the kind of failure in the free text of a bounce. */
 @NullMarked
@@ -16,11 +15,7 @@ final class BounceText {
 
     private static final Pattern ADDRESS =
             Pattern.compile("(?<![\\w.+=-])\\w[\\w.+='&%-]{0,63}@[A-Za-z0-9-]{1,63}(?:\\.[A-Za-z0-9-]{1,63}){1,8}");
-    private static final Pattern STATUS = Pattern.compile("(?<![\\d.])[245]\\.[0-7]\\.\\d{1,3}(?!\\.?\\d)");
     private static final Pattern MISSING_STATUS = Pattern.compile("5\\.1\\.(1|2|6|10)");
-
-    /** Temporary failures, our sender address, a full or disabled mailbox, the content, and policy. */
-    private static final Pattern OTHER_STATUS = Pattern.compile("4\\..*|5\\.1\\.[78]|5\\.[267]\\..*");
 
     private static final Pattern MISSING_WORDS =
             Pattern.compile("(?i)(unknown|invalid|no such) (local )?(user|recipient|mailbox|address|domain|host)"
@@ -36,10 +31,6 @@ final class BounceText {
     private static final Pattern AFTER_DATA =
             Pattern.compile("(?i)end\\s+of\\s+data|after\\s+I\\s+sent\\s+the\\s+message");
 
-    private static final Pattern OTHER_WORDS =
-            Pattern.compile("(?i)mailbox (is )?full|over ?quota|quota exceeded|\\bspam\\b|blocked|blacklist|too many"
-                    + "|sender (address|domain|verif)|domain of sender|after MAIL FROM");
-
     private BounceText() {}
 
     static List<String> addresses(String text) {
@@ -50,22 +41,11 @@ final class BounceText {
                 .toList();
     }
 
-    /** Returns the first specific status. Servers often put a general one, such as 5.0.0, before the real cause. */
-    static @Nullable String status(String text) {
-        List<String> found =
-                STATUS.matcher(text).results().map(MatchResult::group).toList();
-        return found.stream()
-                .filter(status -> !status.endsWith(".0"))
-                .findFirst()
-                .or(() -> found.stream().findFirst())
-                .orElse(null);
-    }
-
     /** A failure is hard only if it says that the address does not exist, and nothing that contradicts this. */
     static BounceType typeOfFailure(String recipient, String text, String explanation) {
         String words = withoutAddresses(text);
-        String status = requireNonNullElse(status(words), "");
-        if (OTHER_STATUS.matcher(status).matches() || OTHER_WORDS.matcher(words).find()) {
+        String status = requireNonNullElse(BounceDiagnosis.status(words), "");
+        if (BounceDiagnosis.namesAnotherCause(words)) {
             return BounceType.SOFT;
         }
         boolean isMissing = MISSING_STATUS.matcher(status).matches()

@@ -12,6 +12,7 @@ import dev.bookpost.smtp.outbox.Relay.Security;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
@@ -35,11 +36,17 @@ public record SmtpRelayCheck(Relay relay, EmailAddress sender, Duration deadline
 
     @Override
     public Result run(EmailAddress recipient) {
+        return run(recipient, SmtpProvider.of(relay));
+    }
+
+    /** Sends the test email with the headers that this provider needs. */
+    public Result run(EmailAddress recipient, SmtpProvider provider) {
         UUID id = UUID.randomUUID();
         Mail mail = new Mail(
                 id, "relay-test", id, recipient.value(), Locale.ENGLISH, "", Instant.EPOCH, null, false, Instant.EPOCH,
                 null, List.of());
-        try (SmtpMailGateway gateway = new SmtpMailGateway(relay, sender, this::compose, deadline, options)) {
+        try (SmtpMailGateway gateway =
+                new SmtpMailGateway(relay, sender, this::compose, deadline, options, provider)) {
             SendOutcome outcome = gateway.send(mail);
             Reply reply = outcome.reply();
             boolean denied = reply != null && RelayDenial.matches(reply);
@@ -90,13 +97,19 @@ public record SmtpRelayCheck(Relay relay, EmailAddress sender, Duration deadline
 
     /** A relay that speaks in clear begins by itself; one that expects encryption waits. */
     private Finding lookCloser(Finding otherwise) {
-        try (Socket socket = new Socket(InetAddress.getByName(relay.host()), relay.port())) {
+        boolean connected = false;
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(InetAddress.getByName(relay.host()), relay.port()), GREETING_MILLIS);
+            connected = true;
             socket.setSoTimeout(GREETING_MILLIS);
             boolean greets = socket.getInputStream().read() >= 0;
             return greets && relay.security() == Security.TLS ? Finding.PORT_WANTS_STARTTLS : otherwise;
         } catch (UnknownHostException e) {
             return Finding.NAME_UNKNOWN;
         } catch (SocketTimeoutException e) {
+            if (!connected) {
+                return Finding.PORT_CLOSED;
+            }
             return relay.security() != Security.TLS ? Finding.PORT_WANTS_TLS : otherwise;
         } catch (IOException e) {
             return Finding.PORT_CLOSED;

@@ -34,7 +34,9 @@ public record ProviderStatus(
      */
     public static List<ProviderStatus> combine(List<ProviderStatus> reports) {
         return Stream.of(false, true)
-                .map(role -> reports.stream().filter(report -> report.fallback() == role).toList())
+                .map(role -> reports.stream()
+                        .filter(report -> report.fallback() == role)
+                        .toList())
                 .filter(alike -> !alike.isEmpty())
                 .map(alike -> Collections.max(alike, BY_SEVERITY)
                         .withActive(alike.stream().anyMatch(ProviderStatus::active)))

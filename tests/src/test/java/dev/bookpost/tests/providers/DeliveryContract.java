@@ -70,7 +70,8 @@ public abstract class DeliveryContract {
 
     private UUID enqueue() throws SQLException {
         MessageContent content = new MessageContent(null, null, null, "Hi", "Hi", null, List.of(), List.of(), null);
-        NewMessage message = new NewMessage(new EmailAddress(ANN), content, "test", null, null, null, null, null, false);
+        NewMessage message =
+                new NewMessage(new EmailAddress(ANN), content, "test", null, null, null, null, null, false);
         try (Connection connection = dataSource().getConnection()) {
             connection.setAutoCommit(false);
             UUID id = store().add(connection, new EncodedEmail(message, 2, () -> "{\"message\":{}}", "{}", null));
@@ -190,7 +191,11 @@ public abstract class DeliveryContract {
 
         assertThat(primary.requests).hasSize(1);
         assertThat(find(id).state()).isEqualTo(MailState.SENT);
-        assertThat(find(id).bounce() == null ? BounceType.NONE : find(id).bounce().type()).isEqualTo(type.bounce());
+        assertThat(
+                        find(id).bounce() == null
+                                ? BounceType.NONE
+                                : find(id).bounce().type())
+                .isEqualTo(type.bounce());
         assertThat(delivery(id).providerId()).isEqualTo("from-event");
         assertThat(endedByEvents).extracting(Mail::id).containsExactly(id);
     }
@@ -293,7 +298,8 @@ public abstract class DeliveryContract {
                 Map.of(UUID.randomUUID(), List.of(working), dispatcher, List.of(failing, standIn));
         reports.forEach(this::reportProviders);
         assertThat(store().providers())
-                .containsExactly(new ProviderStatus("ses", false, RelayState.QUOTA_EXCEEDED, true, NOON, "Quota"), standIn);
+                .containsExactly(
+                        new ProviderStatus("ses", false, RelayState.QUOTA_EXCEEDED, true, NOON, "Quota"), standIn);
 
         reportProviders(dispatcher, List.of());
         assertThat(store().providers()).containsExactly(working);

@@ -77,7 +77,8 @@ class FailoverTest {
     }
 
     private static void await(int emails, String condition) {
-        Eventually.until(() -> DB.fetchSingle("select count(*) from email where " + condition).get(0, int.class) == emails);
+        Eventually.until(() ->
+                DB.fetchSingle("select count(*) from email where " + condition).get(0, int.class) == emails);
     }
 
     private List<String> states() {

@@ -21,7 +21,8 @@ final class ScriptedGateway implements MailGateway {
     static final SendOutcome ACCEPTED = new Delivered(new Reply(200, "OK"), false);
     static final SendOutcome REFUSED_CONNECTION = new Unreachable(new Reply(0, "Connection refused"));
     static final SendOutcome NO_REPLY = new Rejected(new Reply(0, "No reply"), null, false, true);
-    static final SendOutcome DEFERRED = new Rejected(new Reply(451, "Try later"), null, true, false, RejectionCause.OTHER, true);
+    static final SendOutcome DEFERRED =
+            new Rejected(new Reply(451, "Try later"), null, true, false, RejectionCause.OTHER, true);
 
     final List<SendRequest> requests = new CopyOnWriteArrayList<>();
     final List<UUID> accepted = new CopyOnWriteArrayList<>();

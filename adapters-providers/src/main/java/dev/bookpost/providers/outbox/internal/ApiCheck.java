@@ -1,0 +1,59 @@
+package dev.bookpost.providers.outbox.internal;
+
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.RelayCheck;
+import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.SendOutcome;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+
+/** Sends a test email through a provider's API. The reply names the fix. */
+@NullMarked
+record ApiCheck(Supplier<ApiGateway> gateways) implements RelayCheck {
+
+    private static final String CONTENTS = """
+            {"message":{"subject":"Test email from Bookpost","text":"Your email settings work.\\r\\n"}}""";
+
+    @Override
+    public Result run(EmailAddress recipient) {
+        UUID id = UUID.randomUUID();
+        Mail mail = new Mail(
+                id,
+                "relay-test",
+                id,
+                recipient.value(),
+                Locale.ENGLISH,
+                CONTENTS,
+                Instant.EPOCH,
+                null,
+                false,
+                Instant.EPOCH,
+                null,
+                List.of());
+        try (ApiGateway gateway = gateways.get()) {
+            SendOutcome outcome = gateway.send(mail);
+            return new Result(finding(outcome), outcome.reply());
+        }
+    }
+
+    private static Finding finding(SendOutcome outcome) {
+        return switch (outcome) {
+            case SendOutcome.Delivered delivered -> Finding.WORKS;
+            case SendOutcome.Rejected rejected ->
+                switch (rejected.cause()) {
+                    case SENDER -> Finding.SENDER_REFUSED;
+                    case RATE_LIMIT, QUOTA -> Finding.LIMIT_REACHED;
+                    default -> rejected.namesRecipient() ? Finding.RECIPIENT_REFUSED : Finding.OTHER;
+                };
+            case SendOutcome.Unreachable failed
+            when failed.why() == RelayState.PASSWORD_REFUSED -> Finding.PASSWORD_REFUSED;
+            case SendOutcome.Unreachable failed when failed.reply().code() == 0 -> Finding.PORT_CLOSED;
+            default -> Finding.OTHER;
+        };
+    }
+}

@@ -1,0 +1,77 @@
+package dev.bookpost.providers.outbox.internal;
+
+import dev.bookpost.domain.outbox.RelayCheck;
+import dev.bookpost.domain.outbox.internal.ComposedEmails;
+import dev.bookpost.domain.outbox.internal.EventParser;
+import dev.bookpost.domain.outbox.internal.ProviderUrl;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/** Creates what the service and the library need from this module for a provider URL. */
+@NullMarked
+public final class ApiProviders {
+
+    private static final String SDK_CLASS = "software.amazon.awssdk.services.sesv2.SesV2Client";
+
+    private ApiProviders() {}
+
+    /**
+     * Returns a gateway for a URL that is not {@link ProviderUrl#isSmtp SMTP}.
+     *
+     * @param finalReplyTimeout how long the reply to a request may take beyond the deadline, while the dispatcher lets
+     *     the gateway wait; a minute at most
+     * @throws IllegalStateException if the AWS SDK is needed and missing
+     * @throws IllegalArgumentException if {@code HTTPS_PROXY} is invalid
+     */
+    public static ApiGateway gateway(
+            ProviderUrl url, ComposedEmails emails, Duration deadline, Duration finalReplyTimeout) {
+        return gateway(url, emails, new HttpTransport(Proxies.fromEnvironment(), null, deadline, finalReplyTimeout));
+    }
+
+    static ApiGateway gateway(ProviderUrl url, ComposedEmails emails, HttpTransport transport) {
+        if (url.isSmtp()) {
+            throw new IllegalArgumentException(url + " is not the URL of an API");
+        }
+        ProviderApi api = switch (url.provider()) {
+            case SES -> {
+                requireSdk();
+                yield new SesApi(url, emails);
+            }
+            case RESEND -> new ResendApi(url, emails);
+            case POSTMARK -> new PostmarkApi(url, emails);
+            case SMTP -> throw new IllegalArgumentException(url + " has no API");
+        };
+        return new ApiGateway(url, api, transport);
+    }
+
+    private static void requireSdk() {
+        try {
+            Class.forName(SDK_CLASS, false, ApiProviders.class.getClassLoader());
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException(
+                    "A ses:// URL needs the AWS SDK. Add the dependency software.amazon.awssdk:sesv2, and"
+                            + " software.amazon.awssdk:sts for a web identity role.",
+                    e);
+        }
+    }
+
+    /** Returns a check for the URL of an API. The emails must be able to compose an application's payload. */
+    public static RelayCheck check(ProviderUrl url, ComposedEmails emails, Duration deadline) {
+        return new ApiCheck(() -> gateway(url, emails, deadline, Duration.ZERO));
+    }
+
+    /** Returns the parser for a URL of any scheme that has a {@code topicArn} or {@code webhookSecret}. */
+    public static Optional<EventParser> events(ProviderUrl url, Clock clock) {
+        return switch (url.provider()) {
+            case SES ->
+                url.topicArn()
+                        .map(topic -> new SesEvents(
+                                new SnsMessages(topic, url.endpoint(), Proxies.fromEnvironment(), clock)));
+            case RESEND -> url.webhookSecret().map(secret -> new ResendEvents(secret, clock));
+            case POSTMARK -> url.webhookSecret().map(PostmarkEvents::new);
+            case SMTP -> Optional.empty();
+        };
+    }
+}

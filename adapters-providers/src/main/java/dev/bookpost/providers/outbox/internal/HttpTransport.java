@@ -1,0 +1,44 @@
+package dev.bookpost.providers.outbox.internal;
+
+import java.net.http.HttpClient;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The JDK's HTTP client, with proxies and time limits. It keeps connections open, and follows no redirects. */
+@NullMarked
+final class HttpTransport implements AutoCloseable {
+
+    /** Unlike SMTP, HTTP does not notice a dead connection before the email is sent on it. */
+    private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
+
+    private final Proxies proxies;
+    private final Duration deadline;
+    private final Duration finalReplyTimeout;
+    private final HttpClient client;
+
+    /** Without a TLS context, the JVM's default is used. */
+    HttpTransport(Proxies proxies, @Nullable SSLContext tls, Duration deadline, Duration finalReplyTimeout) {
+        this.proxies = proxies;
+        this.deadline = deadline;
+        this.finalReplyTimeout = finalReplyTimeout.compareTo(LONGEST_WAIT) < 0 ? finalReplyTimeout : LONGEST_WAIT;
+        HttpClient.Builder builder = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1) // with HTTP/2, one broken connection makes every send uncertain
+                .followRedirects(HttpClient.Redirect.NEVER)
+                .connectTimeout(deadline)
+                .proxy(proxies);
+        client = (tls == null ? builder : builder.sslContext(tls)).build();
+    }
+
+    /** Starts the clock for one request. */
+    HttpExchange begin(BooleanSupplier mayKeepWaiting) {
+        return new HttpExchange(client, proxies, deadline, finalReplyTimeout, mayKeepWaiting);
+    }
+
+    @Override
+    public void close() {
+        client.shutdownNow();
+    }
+}

@@ -1,0 +1,110 @@
+package dev.bookpost.providers.outbox.internal;
+
+import static dev.bookpost.providers.outbox.internal.ReplyTable.rule;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.SendReceipt;
+import dev.bookpost.domain.outbox.SendRequest;
+import dev.bookpost.domain.outbox.internal.ComposedEmails;
+import dev.bookpost.domain.outbox.internal.ComposedEmails.Attachment;
+import dev.bookpost.domain.outbox.internal.ComposedEmails.UnsendableException;
+import dev.bookpost.domain.outbox.internal.Provider;
+import dev.bookpost.domain.outbox.internal.ProviderUrl;
+import dev.bookpost.domain.outbox.internal.TrackingTag;
+import dev.bookpost.providers.outbox.internal.ReplyTable.Answer;
+import dev.bookpost.providers.outbox.internal.ReplyTable.Meaning;
+import dev.bookpost.providers.outbox.internal.ReplyTable.Rule;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/** Sends through Postmark. Most of its errors have the status 422 and differ in their error code. */
+@NullMarked
+final class PostmarkApi implements ProviderApi {
+
+    private static final int MAX_MEBIBYTES = 10;
+    private static final List<Rule> RULES = List.of(
+            rule(Meaning.BAD_KEY, error("10"), "Put the server's API token, not the account's, in the provider URL."),
+            rule(Meaning.UNAVAILABLE, error("100"), "Sending resumes when Postmark's maintenance ends."),
+            rule(Meaning.QUOTA, error("405|413"), "Check the account's credits and approval in Postmark."),
+            rule(Meaning.SENDER, error("400|401"), "Verify the sender's address or domain in Postmark."),
+            rule(Meaning.SENDER, error("412"), "Ask Postmark to approve the account."),
+            rule(Meaning.SENDER, error("300") + ".*'From'", "Correct the sender's address."),
+            rule(
+                    Meaning.BAD_SETTING,
+                    error("1235|1236"),
+                    "Set stream in the provider URL to the ID of a sending stream."),
+            rule(Meaning.BAD_RECIPIENT, error("406"), "Remove the address from the stream's suppressions in Postmark."),
+            rule(Meaning.BAD_RECIPIENT, error("300") + ".*'To'", "Correct the recipient's address."),
+            rule(Meaning.BAD_MESSAGE, error("300|411"), "Correct the email and enqueue it again."));
+
+    private final ProviderUrl url;
+    private final ComposedEmails emails;
+    private final URI uri;
+    private final ReplyTable replies;
+
+    PostmarkApi(ProviderUrl url, ComposedEmails emails) {
+        this.url = url;
+        this.emails = emails;
+        uri = URI.create(url.endpoint().map(URI::toString).orElse("https://api.postmarkapp.com") + "/email");
+        replies = new ReplyTable(url, RULES);
+    }
+
+    private static String error(String codes) {
+        return "^\\d+ error (" + codes + ")\\b";
+    }
+
+    @Override
+    public SendReceipt send(SendRequest request, HttpExchange exchange) throws UnsendableException, IOException {
+        HttpReply reply = JsonBody.of(toJson(request.mail()), Provider.POSTMARK, MAX_MEBIBYTES)
+                .post(
+                        exchange,
+                        uri,
+                        Map.of("X-Postmark-Server-Token", url.user().orElseThrow()));
+        JsonNode json = reply.json();
+        int code = json.path("ErrorCode").asInt();
+        return replies.receipt(
+                reply,
+                new Answer(
+                        json.path("MessageID").asText(""),
+                        code == 0 ? "" : "error " + code,
+                        json.path("Message").asText("")));
+    }
+
+    private ObjectNode toJson(Mail mail) throws UnsendableException {
+        ComposedEmails.Parts email = emails.parts(mail);
+        ObjectNode json = JsonBody.object()
+                .put("From", email.from())
+                .put("To", email.to())
+                .put("Subject", email.subject());
+        if (!email.replyTo().isEmpty()) {
+            json.put("ReplyTo", String.join(", ", email.replyTo()));
+        }
+        Optional.ofNullable(email.text()).ifPresent(text -> json.put("TextBody", text));
+        Optional.ofNullable(email.html()).ifPresent(html -> json.put("HtmlBody", html));
+        ArrayNode headers = json.putArray("Headers");
+        email.headers()
+                .forEach(
+                        header -> headers.addObject().put("Name", header.name()).put("Value", header.value()));
+        headers.addObject().put("Name", "X-PM-KeepID").put("Value", "true");
+        email.attachments()
+                .forEach(file -> json.withArrayProperty("Attachments").add(toJson(file)));
+        TrackingTag.valueFor(mail).ifPresent(tag -> json.putObject("Metadata").put(TrackingTag.NAME, tag));
+        url.stream().ifPresent(stream -> json.put("MessageStream", stream));
+        return json;
+    }
+
+    private static ObjectNode toJson(Attachment file) {
+        ObjectNode json = JsonBody.object()
+                .put("Name", file.name())
+                .put("Content", file.content())
+                .put("ContentType", file.contentType());
+        return file.contentId() == null ? json : json.put("ContentID", "cid:" + file.contentId());
+    }
+}

@@ -1,0 +1,22 @@
+package dev.bookpost.providers.outbox.internal;
+
+import dev.bookpost.domain.outbox.SendReceipt;
+import dev.bookpost.domain.outbox.SendRequest;
+import dev.bookpost.domain.outbox.internal.ComposedEmails.UnsendableException;
+import java.io.IOException;
+import org.jspecify.annotations.NullMarked;
+
+/** One provider's request mapping and reply table. */
+@NullMarked
+interface ProviderApi extends AutoCloseable {
+
+    /**
+     * Makes at most one request.
+     *
+     * @throws IOException if there is no reply; the exchange knows whether the request was sent
+     */
+    SendReceipt send(SendRequest request, HttpExchange exchange) throws UnsendableException, IOException;
+
+    @Override
+    default void close() {}
+}

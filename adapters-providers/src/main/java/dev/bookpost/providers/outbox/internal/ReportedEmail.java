@@ -1,0 +1,126 @@
+package dev.bookpost.providers.outbox.internal;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.bookpost.domain.outbox.Delivery;
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.Reply;
+import dev.bookpost.domain.outbox.TrackingCode;
+import dev.bookpost.domain.outbox.internal.BounceDiagnosis;
+import dev.bookpost.domain.outbox.internal.DeliveryEvent;
+import dev.bookpost.domain.outbox.internal.DeliveryEvent.Type;
+import dev.bookpost.domain.outbox.internal.TrackingTag;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * What an event says about its email, and the rules that all providers' events share.
+ *
+ * @param providerId empty if the event has none
+ */
+@NullMarked
+record ReportedEmail(List<TrackingCode> codes, String providerId) {
+
+    private static final int MAX_TEXT = 2000;
+
+    /** Other permanent bounces come from the account's own suppression list, which also holds complaints. */
+    private static final Set<String> UNDELIVERABLE_SUBTYPES = Set.of("", "General", "NoEmail", "Suppressed");
+
+    /**
+     * Takes the code from our tag, or else from our header, or else from the Message-ID. Other headers are ignored,
+     * because References can quote the code of another email.
+     */
+    static ReportedEmail of(JsonNode providerId, JsonNode tags, JsonNode headers, JsonNode messageId) {
+        List<TrackingCode> codes = Stream.of(
+                        valueOf(tags, TrackingTag.NAME),
+                        valueOf(headers, TrackingCode.HEADER),
+                        valueOf(headers, "Message-ID"),
+                        messageId.asText(""))
+                .map(TrackingTag::codesIn)
+                .filter(found -> !found.isEmpty())
+                .findFirst()
+                .orElse(List.of());
+        return new ReportedEmail(codes, providerId.asText(""));
+    }
+
+    /** Providers write tags and headers as an object, or as an array of names and values. */
+    private static String valueOf(JsonNode fields, String name) {
+        Stream<Map.Entry<String, JsonNode>> entries = fields.isArray()
+                ? fields.valueStream().map(field -> Map.entry(field.path("name").asText(""), field.path("value")))
+                : fields.propertyStream();
+        return entries.filter(entry -> entry.getKey().equalsIgnoreCase(name))
+                .map(entry -> textOf(entry.getValue()))
+                .findFirst()
+                .orElse("");
+    }
+
+    /** Returns the elements of an array, or else the value itself. */
+    static Stream<JsonNode> each(JsonNode value) {
+        return value.isArray() ? value.valueStream() : Stream.of(value);
+    }
+
+    /** Joins the strings among the values, up to a length that is safe to search. */
+    static String textOf(JsonNode... values) {
+        String text = Stream.of(values)
+                .flatMap(ReportedEmail::each)
+                .filter(JsonNode::isTextual)
+                .map(JsonNode::asText)
+                .collect(Collectors.joining(" "))
+                .strip();
+        return text.substring(0, Math.min(text.length(), MAX_TEXT));
+    }
+
+    /** Judges a bounce by the types of SES, which Resend also uses. */
+    static Type bounceType(JsonNode type, JsonNode subtype, String diagnosis) {
+        return type.asText("").equalsIgnoreCase("Permanent") && UNDELIVERABLE_SUBTYPES.contains(subtype.asText(""))
+                ? permanentBounce(diagnosis)
+                : Type.SOFT_BOUNCE;
+    }
+
+    /** Providers also call a spam block or a full mailbox permanent. Those addresses exist, and must not be suppressed. */
+    static Type permanentBounce(String diagnosis) {
+        return BounceDiagnosis.namesAnotherCause(new Reply(0, diagnosis).withoutAddresses())
+                ? Type.SOFT_BOUNCE
+                : Type.HARD_BOUNCE;
+    }
+
+    /** Returns one event for each valid address. The reason may be empty. */
+    List<DeliveryEvent> events(Type type, JsonNode recipients, JsonNode time, String reason) {
+        boolean isBounce = type == Type.HARD_BOUNCE || type == Type.SOFT_BOUNCE;
+        return each(recipients)
+                .flatMap(recipient -> addressIn(textOf(recipient)).stream())
+                .map(address -> new DeliveryEvent(
+                        type,
+                        codes,
+                        address.value(),
+                        instantOf(time).orElse(null),
+                        Delivery.storableId(providerId),
+                        isBounce ? BounceDiagnosis.status(reason) : null,
+                        reason.isEmpty() ? null : new Reply(0, reason).text()))
+                .toList();
+    }
+
+    private static Optional<EmailAddress> addressIn(String text) {
+        String bare = text.endsWith(">") ? text.substring(text.lastIndexOf('<') + 1, text.length() - 1) : text;
+        return EmailAddress.parseAnyHost(bare.replaceFirst("(?i)^rfc822 ?;", ""));
+    }
+
+    /** Resend writes some times as PostgreSQL does, with a space and a short offset. */
+    static Optional<Instant> instantOf(JsonNode time) {
+        try {
+            OffsetDateTime parsed = OffsetDateTime.parse(textOf(time).replace(' ', 'T'));
+            return Optional.of(parsed)
+                    .filter(at -> at.getYear() >= 1970 && at.getYear() <= 9999)
+                    .map(OffsetDateTime::toInstant);
+        } catch (DateTimeParseException e) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,112 @@
+package dev.bookpost.providers.outbox.internal;
+
+import static dev.bookpost.providers.outbox.internal.ReportedEmail.textOf;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.bookpost.domain.outbox.internal.DeliveryEvent;
+import dev.bookpost.domain.outbox.internal.DeliveryEvent.Type;
+import dev.bookpost.domain.outbox.internal.EventParser;
+import dev.bookpost.domain.outbox.internal.EventParser.NotAuthenticException;
+import dev.bookpost.domain.outbox.internal.Provider;
+import dev.bookpost.domain.outbox.internal.ProviderUrl;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.time.Clock;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Verifies and reads Resend's webhooks, which are signed as Standard Webhooks specifies. */
+@NullMarked
+final class ResendEvents implements EventParser {
+
+    private static final String ALGORITHM = "HmacSHA256";
+    private static final long TOLERANCE_SECONDS = 300;
+
+    private final SecretKeySpec key;
+    private final Clock clock;
+
+    ResendEvents(String secret, Clock clock) {
+        key = new SecretKeySpec(ProviderUrl.signingKeyOf(secret), ALGORITHM);
+        this.clock = clock;
+    }
+
+    @Override
+    public String provider() {
+        return Provider.RESEND.id();
+    }
+
+    @Override
+    public List<DeliveryEvent> parse(Function<String, @Nullable String> header, byte[] body)
+            throws NotAuthenticException {
+        verify(header, body);
+        JsonNode event = JsonBody.read(body);
+        JsonNode data = event.path("data");
+        ReportedEmail email = ReportedEmail.of(
+                data.path("email_id"), data.path("tags"), data.path("headers"), data.path("message_id"));
+        JsonNode to = data.path("to");
+        JsonNode time = event.path("created_at");
+        return switch (event.path("type").asText("")) {
+            case "email.delivered" -> email.events(Type.DELIVERED, to, time, "");
+            case "email.complained" -> email.events(Type.COMPLAINT, to, time, "");
+            case "email.bounced" -> {
+                JsonNode bounce = data.path("bounce");
+                String diagnosis = textOf(bounce.path("diagnosticCode"));
+                String reason = diagnosis.isEmpty() ? textOf(bounce.path("message")) : diagnosis;
+                yield email.events(
+                        ReportedEmail.bounceType(bounce.path("type"), bounce.path("subType"), reason),
+                        to,
+                        time,
+                        reason);
+            }
+            case "email.failed" ->
+                email.events(Type.FAILED, to, time, data.at("/failed/reason").asText("Resend could not send it."));
+            case "email.suppressed" ->
+                email.events(
+                        Type.FAILED,
+                        to,
+                        time,
+                        data.at("/suppressed/message").asText("The address is on Resend's suppression list."));
+            default -> List.of();
+        };
+    }
+
+    private void verify(Function<String, @Nullable String> header, byte[] body) throws NotAuthenticException {
+        String timestamp = required(header, "timestamp");
+        byte[] expected = ("v1," + sign(required(header, "id") + "." + timestamp + ".", body)).getBytes(UTF_8);
+        // There are several signatures while a secret is being replaced.
+        if (Stream.of(required(header, "signature").split(" "))
+                .noneMatch(signature -> MessageDigest.isEqual(expected, signature.getBytes(UTF_8)))) {
+            throw new NotAuthenticException("The signature does not match webhookSecret.");
+        }
+        if (!timestamp.matches("\\d{1,12}")
+                || Math.abs(clock.instant().getEpochSecond() - Long.parseLong(timestamp)) > TOLERANCE_SECONDS) {
+            throw new NotAuthenticException("The timestamp is more than five minutes from this machine's clock.");
+        }
+    }
+
+    private static String required(Function<String, @Nullable String> header, String name)
+            throws NotAuthenticException {
+        return Optional.ofNullable(header.apply("svix-" + name))
+                .or(() -> Optional.ofNullable(header.apply("webhook-" + name)))
+                .orElseThrow(() -> new NotAuthenticException("The header svix-" + name + " is missing."));
+    }
+
+    private String sign(String prefix, byte[] body) {
+        try {
+            Mac mac = Mac.getInstance(ALGORITHM);
+            mac.init(key);
+            mac.update(prefix.getBytes(UTF_8));
+            return Base64.getEncoder().encodeToString(mac.doFinal(body));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("Every JDK has " + ALGORITHM, e);
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package dev.bookpost.providers.outbox.internal;
+
+import static dev.bookpost.providers.outbox.internal.ReportedEmail.each;
+import static dev.bookpost.providers.outbox.internal.ReportedEmail.textOf;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.bookpost.domain.outbox.internal.DeliveryEvent;
+import dev.bookpost.domain.outbox.internal.DeliveryEvent.Type;
+import dev.bookpost.domain.outbox.internal.EventParser;
+import dev.bookpost.domain.outbox.internal.EventParser.NotAuthenticException;
+import dev.bookpost.domain.outbox.internal.Provider;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the events of a configuration set, and the notifications of an identity, that SES publishes to SNS. */
+@NullMarked
+record SesEvents(SnsMessages sns) implements EventParser {
+
+    /** As in a complaint that arrives by email. Most complaints have no type. */
+    private static final Set<String> COMPLAINT_TYPES = Set.of("", "abuse", "fraud", "opt-out");
+
+    @Override
+    public String provider() {
+        return Provider.SES.id();
+    }
+
+    @Override
+    public List<DeliveryEvent> parse(Function<String, @Nullable String> header, byte[] body)
+            throws NotAuthenticException, IOException {
+        JsonNode event = JsonBody.read(sns.open(body).getBytes(UTF_8));
+        JsonNode mail = event.path("mail");
+        ReportedEmail email = ReportedEmail.of(
+                mail.path("messageId"), mail.path("tags"), mail.path("headers"), mail.at("/commonHeaders/messageId"));
+        return switch (event.path("eventType")
+                .asText(event.path("notificationType").asText(""))) {
+            case "Delivery" ->
+                email.events(Type.DELIVERED, event.at("/delivery/recipients"), event.at("/delivery/timestamp"), "");
+            case "Bounce" -> bounces(email, event.path("bounce"));
+            case "Complaint" -> complaints(email, event.path("complaint"));
+            case "Reject" ->
+                email.events(
+                        Type.FAILED,
+                        mail.path("destination"),
+                        mail.path("timestamp"),
+                        event.at("/reject/reason").asText("SES rejected it."));
+            default -> List.of();
+        };
+    }
+
+    private static List<DeliveryEvent> bounces(ReportedEmail email, JsonNode bounce) {
+        JsonNode type = bounce.path("bounceType");
+        JsonNode subtype = bounce.path("bounceSubType");
+        String kind = textOf(type, subtype);
+        List<DeliveryEvent> events = new ArrayList<>();
+        for (JsonNode recipient : bounce.path("bouncedRecipients")) {
+            String diagnosis = textOf(recipient.path("status"), recipient.path("diagnosticCode"));
+            // SES reports an out-of-office reply as a general transient bounce without a delivery report.
+            boolean isAutoReply = kind.equals("Transient General") && diagnosis.isEmpty() && !recipient.has("action");
+            if (!isAutoReply && !recipient.path("action").asText("").equalsIgnoreCase("delayed")) {
+                events.addAll(email.events(
+                        ReportedEmail.bounceType(type, subtype, diagnosis),
+                        recipient.path("emailAddress"),
+                        bounce.path("timestamp"),
+                        diagnosis.isEmpty() ? kind : diagnosis));
+            }
+        }
+        return events;
+    }
+
+    private static List<DeliveryEvent> complaints(ReportedEmail email, JsonNode complaint) {
+        if (!COMPLAINT_TYPES.contains(complaint.path("complaintFeedbackType").asText(""))) {
+            return List.of();
+        }
+        return each(complaint.path("complainedRecipients"))
+                .flatMap(
+                        recipient -> email
+                                .events(Type.COMPLAINT, recipient.path("emailAddress"), complaint.path("timestamp"), "")
+                                .stream())
+                .toList();
+    }
+}

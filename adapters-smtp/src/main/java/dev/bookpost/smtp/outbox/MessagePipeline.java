@@ -1,0 +1,192 @@
+package dev.bookpost.smtp.outbox;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MessageContent;
+import dev.bookpost.domain.outbox.internal.Envelope;
+import dev.bookpost.smtp.outbox.internal.Payloads;
+import jakarta.mail.MessagingException;
+import jakarta.mail.Session;
+import jakarta.mail.internet.MimeMessage;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.Properties;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.simplejavamail.api.email.Email;
+import org.simplejavamail.api.email.EmailPopulatingBuilder;
+import org.simplejavamail.api.mailer.CustomMailer;
+import org.simplejavamail.api.mailer.Mailer;
+import org.simplejavamail.api.mailer.config.OperationalConfig;
+import org.simplejavamail.email.EmailBuilder;
+import org.simplejavamail.mailer.MailerBuilder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Turns an email into a finished message. Simple Java Mail's {@link Mailer} builds it and hands it to a destination. */
+@NullMarked
+final class MessagePipeline implements AutoCloseable {
+
+    static final String FAILURE = "The email could not be composed or addressed. See the log.";
+
+    /** Log filters know this name. */
+    private static final Logger log = LoggerFactory.getLogger("dev.bookpost.smtp.outbox.SmtpMailGateway");
+
+    /** Adds headers before the message is signed. */
+    interface ExtraHeaders {
+        void addTo(MimeMessage message) throws MessagingException;
+    }
+
+    /** Takes the finished message. */
+    interface Destination<T> {
+        T take(AddressedMessage message) throws IOException, MessagingException;
+    }
+
+    private final Composer composer;
+    private final @Nullable EmailAddress sender;
+    private final SmtpOptions options;
+    private final boolean isRepeatable;
+    private final Mailer mailer;
+    private final StreamProviderLoader fastStreams = new StreamProviderLoader();
+
+    /** A {@link CustomMailer} takes no context and returns nothing, but it runs on the caller's thread. */
+    @SuppressWarnings("ThreadLocalUsage") // It is removed after each email.
+    private final ThreadLocal<Transfer<?>> current = new ThreadLocal<>();
+
+    /** @param isRepeatable whether every attempt must have the same bytes; see {@link RepeatableMessage} */
+    MessagePipeline(Composer composer, @Nullable EmailAddress sender, SmtpOptions options, boolean isRepeatable) {
+        this.composer = composer;
+        this.sender = sender;
+        this.options = options;
+        this.isRepeatable = isRepeatable;
+        mailer = MailerBuilder.usingSession(Session.getInstance(new MailerProperties()))
+                .withCustomMailer(new HandingOverMailer())
+                // Ignores a host application's simplejavamail.properties, which could add a Bcc or turn sending off.
+                .withEmailDefaults(EmailBuilder.startingBlank().buildEmail())
+                .withTransportModeLoggingOnly(false)
+                .clearProxy()
+                .clearEmailValidator() // EmailAddress is stricter
+                .disablingAllClientValidation(true) // or a harmless "%0A" in a subject would make the email dead
+                .buildMailer();
+    }
+
+    /** Returns what the destination returns. If the email cannot be composed, it logs why and returns nothing. */
+    <T> Optional<T> run(Mail mail, ExtraHeaders headers, Destination<T> destination) {
+        return fastStreams.call(() -> {
+            try {
+                Transfer<T> transfer = new Transfer<>(mail, headers, destination);
+                compose(mail, transfer);
+                return Optional.ofNullable(transfer.result);
+            } catch (IOException | MessagingException | RuntimeException e) {
+                Throwable cause = requireNonNullElse(e.getCause(), e); // the Mailer's own message can quote the subject
+                log.atWarn()
+                        .addKeyValue("mail", mail.id())
+                        .setCause(cause)
+                        .log("Could not compose email {}", mail.id());
+                return Optional.empty();
+            } finally {
+                current.remove();
+            }
+        });
+    }
+
+    private void compose(Mail mail, Transfer<?> transfer) throws IOException, MessagingException {
+        Optional<MimeMessage> prebuilt =
+                composer instanceof EmailComposer emails ? emails.prebuilt(mail) : Optional.of(composer.compose(mail));
+        if (prebuilt.isPresent()) { // a Mailer cannot send a finished message unchanged
+            MimeMessage message = prebuilt.get();
+            transfer.hasStoredDate = MessageContent.isPayloadOf(mail) && message.getHeader("Date") != null;
+            transfer.hasFixedId = MessageHeaders.saveChanges(message, transfer.envelope.keepsMessageId());
+            transfer.finish(message);
+        } else {
+            EmailPopulatingBuilder described = ((EmailComposer) composer).describe(mail);
+            transfer.body = EncodedBody.takeFrom(described).orElse(null);
+            Email email = described.buildEmail();
+            transfer.hasFixedId = email.getId() != null;
+            current.set(transfer);
+            mailer.sendMail(email, false);
+        }
+    }
+
+    @Override
+    public void close() {
+        mailer.shutdownConnectionPool();
+    }
+
+    /** For every email, the Mailer formats its whole configuration for a debug message, even if that is not logged. */
+    @SuppressWarnings("serial")
+    private static final class MailerProperties extends Properties {
+
+        @Override
+        public synchronized String toString() {
+            return "Bookpost's SMTP connections";
+        }
+    }
+
+    /** One attempt to send one email. */
+    private final class Transfer<T> {
+
+        private final Mail mail;
+        private final EmailAddress recipient;
+        private final Envelope envelope;
+        private final ExtraHeaders headers;
+        private final Destination<T> destination;
+        private boolean hasFixedId;
+        private boolean hasStoredDate;
+        private @Nullable EncodedBody body;
+        private @Nullable T result;
+
+        Transfer(Mail mail, ExtraHeaders headers, Destination<T> destination) throws IOException {
+            this.mail = mail;
+            this.recipient = new EmailAddress(mail.recipient());
+            this.envelope = Payloads.envelopeOf(mail);
+            this.headers = headers;
+            this.destination = destination;
+        }
+
+        void finishBuilt(MimeMessage message) throws IOException, MessagingException {
+            if (body != null) {
+                body.restoreIn(message);
+            } else {
+                MessageHeaders.correct(message, mail);
+                if (isRepeatable) {
+                    RepeatableMessage.replaceRandomValues(message, mail);
+                }
+            }
+            finish(message);
+        }
+
+        void finish(MimeMessage message) throws IOException, MessagingException {
+            if (!hasFixedId) { // a generated id would change with each attempt
+                String domain = (sender == null ? MessageHeaders.from(message) : sender).domain();
+                message.setHeader("Message-ID", MessageHeaders.messageId(mail, domain));
+            }
+            if (isRepeatable && !hasStoredDate) { // a requeue would change it, and providers set their own
+                message.removeHeader("Date");
+            }
+            headers.addTo(message);
+            MimeMessage complete = MessageHeaders.complete(message, mail, sender, options);
+            result = destination.take(new AddressedMessage(complete, recipient, envelope));
+        }
+    }
+
+    private final class HandingOverMailer implements CustomMailer {
+
+        @Override
+        public void sendMessage(OperationalConfig config, Session session, Email email, MimeMessage message) {
+            try {
+                requireNonNull(current.get()).finishBuilt(message);
+            } catch (IOException | MessagingException e) {
+                throw new IllegalStateException(e);
+            }
+        }
+
+        @Override
+        public void testConnection(OperationalConfig config, Session session) {
+            throw new UnsupportedOperationException("Use SmtpRelayCheck, which also tests the sender address");
+        }
+    }
+}

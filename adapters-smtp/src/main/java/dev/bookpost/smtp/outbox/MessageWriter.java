@@ -1,0 +1,51 @@
+package dev.bookpost.smtp.outbox;
+
+import com.fasterxml.jackson.core.util.ByteArrayBuilder;
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.Mail;
+import jakarta.mail.MessagingException;
+import jakarta.mail.internet.MimeMessage;
+import java.io.IOException;
+import org.eclipse.angus.mail.util.CRLFOutputStream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the message that {@link SmtpMailGateway} would send to a provider, for a gateway that does not use SMTP. Every
+ * attempt has the same bytes, so there is no Date header unless the application set one. It is thread-safe.
+ */
+@NullMarked
+public final class MessageWriter {
+
+    private static final String[] OMITTED_HEADERS = {"Bcc", "Content-Length"};
+
+    private final MessagePipeline messages;
+
+    /** @param sender the default sender, or null if every message has its own */
+    public MessageWriter(Composer composer, @Nullable EmailAddress sender, SmtpOptions options) {
+        messages = new MessagePipeline(composer, sender, options, true);
+    }
+
+    /**
+     * Returns what the reader makes of the message's bytes.
+     *
+     * @throws IOException if the email cannot be composed or read; the cause is logged
+     */
+    public <T> T write(Mail mail, Reader<T> reader) throws IOException {
+        return messages.run(mail, message -> {}, addressed -> reader.read(bytesOf(addressed.message())))
+                .orElseThrow(() -> new IOException(MessagePipeline.FAILURE));
+    }
+
+    /** Reads a message. It runs while Jakarta Mail is set up to parse quickly. */
+    public interface Reader<T> {
+        T read(byte[] message) throws IOException, MessagingException;
+    }
+
+    private static byte[] bytesOf(MimeMessage message) throws IOException, MessagingException {
+        ByteArrayBuilder bytes = new ByteArrayBuilder(); // it grows without copying
+        CRLFOutputStream lines = new CRLFOutputStream(bytes);
+        message.writeTo(lines, OMITTED_HEADERS);
+        lines.flush();
+        return bytes.toByteArray();
+    }
+}

@@ -1,0 +1,121 @@
+package dev.bookpost.smtp.outbox;
+
+import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.Reply;
+import dev.bookpost.domain.outbox.SendOutcome;
+import dev.bookpost.domain.outbox.SendReceipt;
+import dev.bookpost.domain.outbox.SendRequest;
+import dev.bookpost.domain.outbox.internal.Provider;
+import dev.bookpost.domain.outbox.internal.TrackingTag;
+import jakarta.mail.MessagingException;
+import jakarta.mail.internet.MimeMessage;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The provider that an SMTP server belongs to. Its headers let delivery events be matched to emails. */
+@NullMarked
+public final class SmtpProvider {
+
+    private static final String SES_TAGS = "X-SES-MESSAGE-TAGS";
+    private static final Pattern TIMEOUT = Pattern.compile("(?i)Cannot connect to \\S+ (connect(ion)? )?timed out");
+
+    /** SES replies "250 Ok ID", and Postmark "250 2.0.0 Ok: queued as ID", which is not the id in its events. */
+    private static final Pattern SES_ID = Pattern.compile("250 Ok (\\S+)");
+
+    private final Provider provider;
+    private final @Nullable String channel;
+
+    private SmtpProvider(Provider provider, @Nullable String channel) {
+        this.provider = provider;
+        this.channel = channel;
+    }
+
+    /** Recognises the provider by the server's host or user name. */
+    public static SmtpProvider of(Relay relay) {
+        return new SmtpProvider(Provider.ofSmtpServer(relay.host(), relay.user()), null);
+    }
+
+    /**
+     * Selects a provider by name.
+     *
+     * @param name {@code ses}, {@code resend}, {@code postmark}, or {@code smtp} for any other server
+     * @param channel the configuration set of SES, or the message stream of Postmark
+     */
+    public static SmtpProvider named(String name, @Nullable String channel) {
+        if (channel != null && !channel.matches("[\\w-]+")) {
+            throw new IllegalArgumentException("A configuration set or stream has only letters, digits, - and _");
+        }
+        return new SmtpProvider(
+                Provider.withId(name).orElseThrow(() -> new IllegalArgumentException("Unknown provider: " + name)),
+                channel);
+    }
+
+    boolean needsRepeatableMessages() {
+        return provider != Provider.SMTP;
+    }
+
+    void addHeaders(MimeMessage message, SendRequest request) throws MessagingException {
+        switch (provider) {
+            case SES -> {
+                String own = message.getHeader(SES_TAGS, ", ");
+                String prefix = (own == null ? "" : own + ",\r\n ") + TrackingTag.NAME + "=";
+                setIfPresent(
+                        message, SES_TAGS, TrackingTag.valueFor(request.mail()).map(tag -> prefix + tag));
+                addChannel(message, "X-SES-CONFIGURATION-SET");
+            }
+            case POSTMARK -> {
+                setIfPresent(message, "X-PM-Metadata-" + TrackingTag.NAME, TrackingTag.valueFor(request.mail()));
+                addChannel(message, "X-PM-Message-Stream");
+                message.setHeader("X-PM-KeepID", "true");
+            }
+            // Resend has no tags over SMTP. Its events quote the tracking header.
+            case RESEND -> message.setHeader("Resend-Idempotency-Key", request.idempotencyKey());
+            case SMTP -> {}
+        }
+    }
+
+    /** An email that names its own keeps it. */
+    private void addChannel(MimeMessage message, String header) throws MessagingException {
+        if (channel != null && message.getHeader(header) == null) {
+            message.setHeader(header, channel);
+        }
+    }
+
+    private static void setIfPresent(MimeMessage message, String header, Optional<String> value)
+            throws MessagingException {
+        if (value.isPresent()) {
+            message.setHeader(header, value.get());
+        }
+    }
+
+    /** Adds the provider's id to an acceptance, and advice to a connection that timed out. */
+    SendReceipt receiptFor(SendOutcome outcome, Relay relay) {
+        if (provider == Provider.SES && outcome instanceof SendOutcome.Delivered delivered) {
+            Matcher id = SES_ID.matcher(delivered.reply().text());
+            return new SendReceipt(outcome, id.matches() ? id.group(1) : null, Duration.ZERO);
+        }
+        if (outcome instanceof SendOutcome.Unreachable(Reply reply, RelayState why)) {
+            Matcher timeout = TIMEOUT.matcher(reply.text());
+            // An unknown server that accepts the connection and stays silent is more likely to be waiting for TLS.
+            if (timeout.matches() && (provider != Provider.SMTP || timeout.group(1) != null)) {
+                String text = reply.text() + ". Some hosts block SMTP ports. " + advice(relay);
+                return new SendReceipt(new SendOutcome.Unreachable(new Reply(0, text), why));
+            }
+        }
+        return new SendReceipt(outcome);
+    }
+
+    private String advice(Relay relay) {
+        if (provider == Provider.SMTP) {
+            return "Ask your provider for another port, such as 2525, or use the API of Amazon SES, Resend or Postmark.";
+        }
+        int sesOrResendPort = relay.security() == Relay.Security.TLS ? 2465 : 2587;
+        int port = provider == Provider.POSTMARK ? 2525 : sesOrResendPort;
+        String api = provider.title() + "'s API, with a provider URL that starts with " + provider.id() + "://.";
+        return relay.port() == port ? "Use " + api : "Try port " + port + ", or use " + api;
+    }
+}

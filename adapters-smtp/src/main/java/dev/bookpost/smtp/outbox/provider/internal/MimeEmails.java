@@ -1,0 +1,96 @@
+package dev.bookpost.smtp.outbox.provider.internal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.internal.ComposedEmails;
+import dev.bookpost.domain.outbox.internal.ComposedEmails.UnsendableException;
+import dev.bookpost.domain.outbox.internal.Envelope;
+import dev.bookpost.smtp.outbox.Composer;
+import dev.bookpost.smtp.outbox.MessageWriter;
+import dev.bookpost.smtp.outbox.SmtpOptions;
+import dev.bookpost.smtp.outbox.internal.HeaderText;
+import dev.bookpost.smtp.outbox.internal.Payloads;
+import jakarta.mail.MessagingException;
+import jakarta.mail.Session;
+import jakarta.mail.internet.InternetAddress;
+import jakarta.mail.internet.MimeMessage;
+import jakarta.mail.util.SharedByteArrayInputStream;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Composes each email as for SMTP, and takes the message apart again for providers that accept no MIME. */
+@NullMarked
+final class MimeEmails implements ComposedEmails {
+
+    private static final Session SESSION = session();
+
+    private final MessageWriter signed;
+    private final MessageWriter unsigned;
+    private final @Nullable EmailAddress envelopeFrom;
+
+    MimeEmails(Composer composer, @Nullable EmailAddress sender, SmtpOptions options) {
+        signed = new MessageWriter(composer, sender, options);
+        unsigned = new MessageWriter(
+                composer, sender, new SmtpOptions(Duration.ZERO, null, options.replyTo(), null, null, List.of()));
+        envelopeFrom = options.envelopeFrom();
+    }
+
+    private static Session session() {
+        Properties properties = new Properties();
+        properties.setProperty("mail.mime.allowutf8", "true");
+        return Session.getInstance(properties);
+    }
+
+    @Override
+    public Mime mime(Mail mail) throws UnsendableException {
+        try {
+            return signed.write(mail, bytes -> {
+                Envelope envelope = Payloads.envelopeOf(mail);
+                InternetAddress from = (InternetAddress) parse(bytes).getFrom()[0];
+                String name = HeaderText.literal(from.getPersonal());
+                String encoded = new InternetAddress(from.getAddress(), name, UTF_8.name()).toString();
+                return new Mime(encoded, envelope.spellingOf(mail.recipient()), returnPath(envelope), bytes);
+            });
+        } catch (IOException e) {
+            throw unsendable(e);
+        }
+    }
+
+    private @Nullable String returnPath(Envelope envelope) {
+        return Optional.ofNullable(envelope.sender())
+                .flatMap(EmailAddress::parseAnyHost)
+                .or(() -> Optional.ofNullable(envelopeFrom))
+                .map(EmailAddress::value)
+                .orElse(null);
+    }
+
+    @Override
+    public Parts parts(Mail mail) throws UnsendableException {
+        try {
+            return unsigned.write(
+                            mail,
+                            bytes -> MessageParts.of(
+                                    parse(bytes), Payloads.envelopeOf(mail).spellingOf(mail.recipient())))
+                    .orElseThrow(() -> new UnsendableException(
+                            "This API rebuilds each message, which would break a signed or encrypted message or a"
+                                    + " delivery report. Send it over SMTP or through Amazon SES."));
+        } catch (IOException e) {
+            throw unsendable(e);
+        }
+    }
+
+    private static UnsendableException unsendable(IOException logged) {
+        return new UnsendableException(String.valueOf(logged.getMessage()));
+    }
+
+    private static MimeMessage parse(byte[] bytes) throws MessagingException {
+        return new MimeMessage(SESSION, new SharedByteArrayInputStream(bytes));
+    }
+}

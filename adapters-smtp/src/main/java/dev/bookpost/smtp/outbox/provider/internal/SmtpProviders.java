@@ -1,0 +1,69 @@
+package dev.bookpost.smtp.outbox.provider.internal;
+
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.RelayCheck;
+import dev.bookpost.domain.outbox.internal.ComposedEmails;
+import dev.bookpost.domain.outbox.internal.ProviderUrl;
+import dev.bookpost.smtp.outbox.Composer;
+import dev.bookpost.smtp.outbox.Relay;
+import dev.bookpost.smtp.outbox.SmtpMailGateway;
+import dev.bookpost.smtp.outbox.SmtpOptions;
+import dev.bookpost.smtp.outbox.SmtpProvider;
+import dev.bookpost.smtp.outbox.SmtpRelayCheck;
+import java.time.Duration;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Creates what the service and the library need from this module for a provider URL. A sender may be null. */
+@NullMarked
+public final class SmtpProviders {
+
+    private SmtpProviders() {}
+
+    /** Returns the server of an {@code smtp} or {@code smtps} URL. */
+    public static Relay relay(ProviderUrl url) {
+        if (!url.isSmtp()) {
+            throw new IllegalArgumentException(url + " is not an SMTP URL");
+        }
+        Relay.Security upgrade = url.isUnencrypted() ? Relay.Security.NONE : Relay.Security.STARTTLS;
+        return new Relay(
+                url.host(),
+                url.port(),
+                url.usesImplicitTls() ? Relay.Security.TLS : upgrade,
+                url.user().orElse(null),
+                url.password().orElse(null));
+    }
+
+    /** Returns a gateway to the server of an SMTP URL. It logs in as the URL says, even if the options have OAuth. */
+    public static SmtpMailGateway gateway(
+            ProviderUrl url, @Nullable EmailAddress sender, Composer composer, Duration deadline, SmtpOptions options) {
+        return new SmtpMailGateway(relay(url), sender, composer, deadline, withoutOAuth(options), providerOf(url));
+    }
+
+    /** Returns a check of the server of an SMTP URL. */
+    public static RelayCheck check(ProviderUrl url, EmailAddress sender, Duration deadline, SmtpOptions options) {
+        SmtpRelayCheck check = new SmtpRelayCheck(relay(url), sender, deadline, withoutOAuth(options));
+        return recipient -> check.run(recipient, providerOf(url));
+    }
+
+    /** Returns the emails for a provider's API. It holds nothing that needs closing. */
+    public static ComposedEmails emails(Composer composer, @Nullable EmailAddress sender, SmtpOptions options) {
+        return new MimeEmails(composer, sender, options);
+    }
+
+    private static SmtpProvider providerOf(ProviderUrl url) {
+        return SmtpProvider.named(
+                url.name(), url.configurationSet().or(url::stream).orElse(null));
+    }
+
+    /** The tokens belong to the server of the SMTP settings, and must not be shown to a fallback. */
+    private static SmtpOptions withoutOAuth(SmtpOptions options) {
+        return new SmtpOptions(
+                options.finalReplyTimeout(),
+                options.envelopeFrom(),
+                options.replyTo(),
+                options.tls(),
+                null,
+                options.dkimKeys());
+    }
+}
