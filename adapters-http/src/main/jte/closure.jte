@@ -8,7 +8,7 @@
   <p class="soft small">${closed.closure().reason()}</p>
   @if(closed.bookings() > 0)
     <p class="small">
-      <span class="state wait">@template.icon(name = "alert")${page.text("settings.closures.booked", closed.bookings())}</span>
+      <span class="state wait">@template.icon(name = "alert")${page.text("settings.closures.booked", closed.bookings())}</span><br>
       <a href="${page.base()}${SettingsPages.bookingsIn(closed)}">${page.text("settings.closures.look")}</a>
     </p>
   @endif

@@ -14,6 +14,7 @@ import dev.bookpost.domain.booking.Closure;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.Studio;
+import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.pass.Pass;
 import dev.bookpost.domain.pass.PassLedger;
@@ -83,15 +84,21 @@ record ClassListPage(Pages pages) {
 
         String headCount() {
             Page page = form().page();
-            String inLine = waiting.isEmpty() ? "" : page.text("waitlist.count", waiting.size());
             if (resource == null || !(isOneSession() || isOneTime())) {
-                return page.join(page.text("schedule.count", roster.booked()), inLine);
+                return page.join(page.text("schedule.count", roster.booked()), waitingText(waiting.size()));
             }
             int overlapping = roster.booked() - roster.atThisTime();
+            long inLine = waiting.stream()
+                    .filter(row -> row.entry().slot().equals(span))
+                    .count();
             return page.join(
                     page.text("timetable.booked", roster.atThisTime(), resource.capacity()),
-                    overlapping <= 0 ? "" : page.text("group.overlapping", overlapping),
-                    inLine);
+                    waitingText(inLine),
+                    overlapping <= 0 ? "" : page.text("group.overlapping", overlapping));
+        }
+
+        private String waitingText(long people) {
+            return people == 0 ? "" : form().page().text("waitlist.count", people);
         }
 
         /** Whether this is one session of a class, at its current time or an earlier one. */
@@ -120,16 +127,20 @@ record ClassListPage(Pages pages) {
                     .covering(span);
         }
 
-        /** Whether this class has another time now, so that its bookings can be moved together. */
+        /** Whether some of these bookings are at an old time of their class, so that they can be moved together. */
         boolean wasRescheduled() {
-            return resource != null
-                    && resource.isClass()
-                    && roster.atThisTime() > 0
-                    && form().page().isForOperator()
-                    && roster.ahead() > closedBookings
-                    && span.start().isAfter(form().page().now())
-                    && !resource.archived()
-                    && !isOpenLesson();
+            Page page = form().page();
+            if (resource == null || !resource.isClass() || resource.archived() || !page.isForOperator()) {
+                return false;
+            }
+            TimeRules rules = resource.rules();
+            return rows.stream()
+                    .map(row -> row.booked().booking())
+                    .filter(booking -> booking.state().isLive())
+                    .map(Booking::slot)
+                    .distinct()
+                    .anyMatch(slot ->
+                            slot.start().isAfter(page.now()) && !rules.isScheduled(slot) && !rules.isClosed(slot));
         }
 
         /** Whether the page shows exactly one date of one resource that the visitor can still change. */

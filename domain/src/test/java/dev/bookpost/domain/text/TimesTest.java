@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class TimesTest {
@@ -26,5 +27,12 @@ class TimesTest {
         Instant midnight = Instant.parse("2026-12-17T15:00:00Z");
         assertThat(times.dayAndSpan(Slot.of(midnight, Duration.ofDays(1)))).isEqualTo("Friday 18 December");
         assertThat(times.dayAndSpan(Slot.of(midnight, Duration.ofDays(3)))).isEqualTo("18 to 20 December");
+    }
+
+    @Test
+    void the_line_below_a_headline_adds_only_what_the_headline_lacks() {
+        Instant now = Instant.parse("2026-12-26T10:00:00Z");
+        assertThat(Stream.of(1, 2, 6).map(days -> times.belowHeadline(now.plus(Duration.ofDays(days)), now)))
+                .containsExactly("Sunday 27 December", "", "2027");
     }
 }

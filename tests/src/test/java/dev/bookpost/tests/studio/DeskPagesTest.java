@@ -190,18 +190,27 @@ class DeskPagesTest extends StudioFixture {
     @Test
     void bookings_at_an_overlapping_old_time_are_counted_and_drawn_apart_from_the_sessions() {
         Stream.of(CLASS, CLASS + 1, CLASS + 1).forEach(hour -> book(holder(), yoga, hour));
-        edit(yoga, "'capacity': 3, 'hours': {'tue': '09:30-11:30'}");
-        holder().client()
-                .post("/api/bookings", request(yoga, CLASS, "").replace(":00:00Z", ":30:00Z"))
-                .expect(201);
+        join(holder(), yoga, CLASS + 1).expect(201);
+        edit(yoga, "'hours': {'tue': '09:30-11:30'}");
         String session = list.replace(":00:00Z", ":30:00Z");
 
         SoftAssertions.assertSoftly(softly -> {
-            softly.assertThat(desk.page(session)).contains("1 of 3 booked · 3 bookings at an overlapping time");
-            softly.assertThat(desk.page(list)).contains("1 of 3 booked", "Move them together");
-            softly.assertThat(columnOnDay()).containsSubsequence(">09:30<", "1 of 3", ">10:30<", "0 of 3");
+            softly.assertThat(desk.page(session))
+                    .contains("0 of 2 booked · 3 bookings at an overlapping time<", "Move them together");
+            softly.assertThat(desk.page(list)).contains("1 of 2 booked", "Move them together");
+            softly.assertThat(columnOnDay()).containsSubsequence(">09:30<", "0 of 2", ">10:30<", "0 of 2");
             softly.assertThat(desk.page(DAY).replace("&amp;", "&")).contains(session, list, classList(yoga, CLASS + 1));
         });
+    }
+
+    @Test
+    void a_booked_session_keeps_its_own_count_beside_an_old_time() {
+        book(holder(), yoga, CLASS);
+        edit(yoga, "'hours': {'tue': '09:30-10:30'}");
+        String half = request(yoga, CLASS, "").replace(":00:00Z", ":30:00Z");
+        holder().client().post("/api/bookings", half).expect(201);
+        assertThat(columnOnDay()).containsSubsequence(">09:30<", "1 of 2").doesNotContain("Move or cancel");
+        assertThat(desk.page(list)).contains("1 of 2 booked · 1 booking at an overlapping time");
     }
 
     @Test
