@@ -25,7 +25,11 @@ public record EncodedEmail(
 
     /** Returns what a claim must return as the email's contents: one object with the members of both parts, in order. */
     public String payload() {
-        String shared = contents.get();
+        return merge(contents.get(), envelopeJson);
+    }
+
+    /** Like {@link #payload}, for a store that has kept the two parts apart. */
+    public static String merge(String shared, String envelopeJson) {
         return envelopeJson.equals("{}")
                 ? shared
                 : shared.substring(0, shared.length() - 1) + "," + envelopeJson.substring(1);

@@ -14,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
  * Sends an email only if the transaction that enqueued it commits. Delivery is at least once. It is thread-safe.
  *
  * <pre>{@code
- * MailOutbox outbox = MailOutbox.builder(dataSource).smtp(server).from("hello@shop.example").start();
+ * MailOutbox outbox = MailOutbox.builder(dataSource).smtp(server).from("hello@shop.example").open();
  * outbox.enqueue(connection, OutgoingEmail.to(address).subject("Welcome").text(body).reference("user:42"));
  * }</pre>
  */
@@ -22,7 +22,7 @@ import org.jspecify.annotations.NullMarked;
 public interface MailOutbox extends AutoCloseable {
 
     /**
-     * Returns a builder for an outbox in this PostgreSQL database. Pass the pool itself, not a proxy that returns the
+     * Returns a builder for an outbox in this PostgreSQL, MySQL, MariaDB or H2 database. Pass the pool itself, not a proxy that returns the
      * current transaction's connection, because the outbox commits the connections that it borrows.
      */
     static MailOutboxBuilder builder(DataSource dataSource) {

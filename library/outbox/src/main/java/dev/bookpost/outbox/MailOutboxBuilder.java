@@ -3,15 +3,12 @@ package dev.bookpost.outbox;
 import static dev.bookpost.outbox.EmailLimits.require;
 
 import dev.bookpost.application.outbox.internal.OutboxOptions;
-import dev.bookpost.db.schema.Migrator;
-import dev.bookpost.db.schema.SchemaPart;
 import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.http.outbox.WebhookAlertChannel;
 import dev.bookpost.persistence.outbox.AesPayloadCipher;
-import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import dev.bookpost.smtp.outbox.MessageComposer;
 import java.net.URI;
 import java.time.Duration;
@@ -20,8 +17,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
-import org.jooq.Log;
-import org.jooq.tools.JooqLogger;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -108,7 +103,7 @@ public final class MailOutboxBuilder {
         return this;
     }
 
-    /** Sets the schema for the outbox's tables. The default is {@code bookpost}. */
+    /** Sets the schema for the outbox's tables, or their prefix if this is not PostgreSQL. The default is {@code bookpost}. */
     public MailOutboxBuilder schema(String schema) {
         require(
                 schema.matches("[a-z_][a-z0-9_]{0,62}"),
@@ -125,7 +120,7 @@ public final class MailOutboxBuilder {
 
     /** Returns whether the schema has all migrations of this version, and this role can use it. Another store always has. */
     public boolean isMigrated() {
-        return dataSource == null || Migrator.isUpToDate(dataSource, schema, SchemaPart.OUTBOX);
+        return dataSource == null || new OutboxDatabase(dataSource, schema).isMigrated();
     }
 
     /** Sets how many emails are sent at once. The default is 4. */
@@ -237,14 +232,23 @@ public final class MailOutboxBuilder {
         return this;
     }
 
-    /** Creates or upgrades the schema and starts sending. The mail server does not have to be available. */
+    /**
+     * Creates or upgrades the tables and starts sending. The mail server does not have to be available.
+     *
+     * @throws UnsupportedDatabaseException if the database or its version is not supported
+     */
+    public JdbcMailOutbox open() {
+        return start();
+    }
+
+    /** The same as {@link #open}, under the earlier name of its result. */
     public PostgresMailOutbox start() {
         PostgresMailOutbox outbox = build();
         outbox.start();
         return outbox;
     }
 
-    /** Creates or upgrades the schema, but does not send until {@link PostgresMailOutbox#start} is called. */
+    /** Creates or upgrades the schema, but does not send until {@link JdbcMailOutbox#start} is called. */
     public PostgresMailOutbox build() {
         OutboxOptions checked = options.build();
         LibraryWiring.Sending sending =
@@ -254,7 +258,7 @@ public final class MailOutboxBuilder {
         }
         return new PostgresMailOutbox(
                 checked,
-                store == null ? openPostgres(Objects.requireNonNull(dataSource)) : store,
+                store == null ? new OutboxDatabase(Objects.requireNonNull(dataSource), schema).open(migrate) : store,
                 new LibraryWiring(
                         sending,
                         kafka,
@@ -265,17 +269,5 @@ public final class MailOutboxBuilder {
                         tracing,
                         List.copyOf(listeners),
                         cipher));
-    }
-
-    private LibraryStore openPostgres(DataSource database) {
-        // Silences our relocated jOOQ, not the host's. It prints a banner, and warns about all but the newest
-        // PostgreSQL.
-        JooqLogger.globalThreshold(Log.Level.ERROR);
-        if (migrate) {
-            Migrator.migrateOutbox(database, schema);
-        } else {
-            Migrator.warnAboutOtherRoles(database, schema);
-        }
-        return new JooqOutboxStore(database, schema);
     }
 }

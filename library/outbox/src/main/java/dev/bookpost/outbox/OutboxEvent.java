@@ -26,7 +26,7 @@ public record OutboxEvent(
         SENT,
         /** It will not be retried unless it is requeued. */
         DEAD,
-        /** It was dropped, because its address is suppressed or by {@link PostgresMailOutbox#discard}. */
+        /** It was dropped, because its address is suppressed or by {@link JdbcMailOutbox#discard}. */
         DISCARDED,
         /** It was dropped, because its time ran out. */
         EXPIRED,

@@ -2,6 +2,7 @@ package dev.bookpost.spring;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutboxMetrics;
@@ -64,11 +65,12 @@ public class MailOutboxAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean(MailOutbox.class)
-    PostgresMailOutbox bookpostMailOutbox(
+    PostgresMailOutbox bookpostMailOutbox( // this type can be injected under either name
             OutboxConnections connections, MailSenders senders, ApplicationContext context) throws SQLException {
         OutboxProperties properties = OutboxProperties.of(context.getEnvironment());
         MailServerSetup mail = new MailServerSetup(SpringMailProperties.of(context.getEnvironment()), senders);
-        MailOutboxBuilder builder = MailOutbox.builder(connections.open(properties.dispatch()));
+        DataSource database = connections.open(properties.dispatch());
+        MailOutboxBuilder builder = MailOutbox.builder(database);
         mail.setAddresses(builder);
         properties.applyTo(builder);
         builder.listener(context::publishEvent);
@@ -76,12 +78,15 @@ public class MailOutboxAutoConfiguration {
                 .orderedStream()
                 .forEach(customizer -> customizer.customize(builder));
         mail.setServerUnlessGiven(builder, context);
+        ApplicationMigrations.runFirst(context, database);
         if (!properties.migrate() && !builder.isMigrated()) {
             throw new OutboxSetupException(
                     "bookpost.outbox.migrate is false, but the outbox's schema is missing or out of date, or this role cannot use it.",
-                    "As its owner, run: bookpost migrate --outbox-schema "
-                            + requireNonNullElse(properties.schema(), "bookpost")
-                            + ". Then check the grants in docs/spring.md.");
+                    ApplicationMigrations.isPostgres(database)
+                            ? "As its owner, run: bookpost migrate --outbox-schema "
+                                    + requireNonNullElse(properties.schema(), "bookpost")
+                                    + ". Then check the grants in docs/spring.md."
+                            : "Create the tables as a user who may do so. See docs/databases.md.");
         }
         return builder.build();
     }
@@ -90,16 +95,16 @@ public class MailOutboxAutoConfiguration {
     @ConditionalOnMissingBean
     TransactionalOutbox bookpostTransactionalOutbox(
             MailOutbox outbox, DataSource dataSource, OutboxConnections connections) {
-        if (outbox instanceof PostgresMailOutbox) {
+        if (outbox instanceof JdbcMailOutbox) {
             connections.prepareSpares();
         }
         return new TransactionalOutbox(outbox, dataSource, connections);
     }
 
     @Bean
-    @ConditionalOnBean(PostgresMailOutbox.class)
+    @ConditionalOnBean(JdbcMailOutbox.class)
     @ConditionalOnProperty(name = "bookpost.outbox.dispatch", havingValue = "true", matchIfMissing = true)
-    OutboxLifecycle bookpostOutboxLifecycle(PostgresMailOutbox outbox, Environment environment) {
+    OutboxLifecycle bookpostOutboxLifecycle(JdbcMailOutbox outbox, Environment environment) {
         return new OutboxLifecycle(outbox, OutboxProperties.of(environment).shutdownWait());
     }
 
@@ -133,7 +138,7 @@ public class MailOutboxAutoConfiguration {
 
         @Bean
         @ConditionalOnAvailableEndpoint
-        MailOutboxEndpoint mailOutboxEndpoint(ObjectProvider<PostgresMailOutbox> outbox) {
+        MailOutboxEndpoint mailOutboxEndpoint(ObjectProvider<JdbcMailOutbox> outbox) {
             return new MailOutboxEndpoint(outbox::getObject);
         }
     }

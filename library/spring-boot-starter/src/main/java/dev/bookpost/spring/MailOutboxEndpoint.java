@@ -8,7 +8,7 @@ import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.outbox.PostgresMailOutbox;
+import dev.bookpost.outbox.JdbcMailOutbox;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
@@ -35,9 +35,9 @@ final class MailOutboxEndpoint {
 
     private static final int DEFAULT_LIMIT = 50;
 
-    private final Supplier<PostgresMailOutbox> outbox;
+    private final Supplier<JdbcMailOutbox> outbox;
 
-    MailOutboxEndpoint(Supplier<PostgresMailOutbox> outbox) {
+    MailOutboxEndpoint(Supplier<JdbcMailOutbox> outbox) {
         this.outbox = outbox;
     }
 
@@ -81,7 +81,7 @@ final class MailOutboxEndpoint {
                 () -> Map.of("done", apply(outbox.get(), action, id, requireNonNullElse(address, ""))));
     }
 
-    private static boolean apply(PostgresMailOutbox outbox, String action, @Nullable String id, String address) {
+    private static boolean apply(JdbcMailOutbox outbox, String action, @Nullable String id, String address) {
         switch (action) {
             case "requeue" -> {
                 return outbox.requeue(uuid(id));

@@ -1,9 +1,7 @@
 package dev.bookpost.spring;
 
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -29,8 +27,6 @@ import org.springframework.util.ClassUtils;
 final class OutboxConnections implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(OutboxConnections.class);
-    private static final String IDENTITY =
-            "select current_database() || extract(epoch from pg_postmaster_start_time())";
     private static final ThreadFactory CLEAN_THREADS =
             Thread.ofVirtual().inheritInheritableThreadLocals(false).factory();
 
@@ -122,7 +118,7 @@ final class OutboxConnections implements AutoCloseable {
 
     /** Whether an email that is enqueued on this connection would be sent. The answer is remembered for each URL. */
     boolean isDispatchedDatabase(Connection connection) throws SQLException {
-        if (!isKnown(connection) && identity(connection).equals(identityOfPrimary())) {
+        if (!isKnown(connection) && new SessionProbe(connection).identity().equals(identityOfPrimary())) {
             urlsOfPrimary().add(connection.getMetaData().getURL());
         }
         return isKnown(connection);
@@ -140,15 +136,7 @@ final class OutboxConnections implements AutoCloseable {
 
     private String identityOfPrimary() throws SQLException {
         try (Connection connection = getConnection()) {
-            return identity(connection);
-        }
-    }
-
-    private static String identity(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet result = statement.executeQuery(IDENTITY)) {
-            result.next();
-            return result.getString(1);
+            return new SessionProbe(connection).identity();
         }
     }
 

@@ -1,7 +1,9 @@
 package dev.bookpost.spring;
 
+import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.PostgresMailOutbox;
+import dev.bookpost.outbox.UnsupportedDatabaseException;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +18,7 @@ import org.springframework.core.env.Environment;
 final class OutboxFailureAnalyzer implements FailureAnalyzer, Ordered {
 
     private static final Set<Class<?>> OUTBOX_BEANS =
-            Set.of(TransactionalOutbox.class, MailOutbox.class, PostgresMailOutbox.class);
+            Set.of(TransactionalOutbox.class, MailOutbox.class, JdbcMailOutbox.class, PostgresMailOutbox.class);
 
     private final Environment environment;
 
@@ -29,6 +31,12 @@ final class OutboxFailureAnalyzer implements FailureAnalyzer, Ordered {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof OutboxSetupException setup) {
                 return new FailureAnalysis(setup.problem(), setup.action(), setup);
+            }
+            if (cause instanceof UnsupportedDatabaseException unsupported) {
+                return new FailureAnalysis(
+                        unsupported.getMessage(),
+                        "Use one of those, or set bookpost.outbox.enabled=false to send without the outbox.",
+                        unsupported);
             }
             if (cause instanceof NoSuchBeanDefinitionException missing && isTurnedOff(missing.getBeanType())) {
                 return new FailureAnalysis(

@@ -1,8 +1,8 @@
 package dev.bookpost.spring;
 
 import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
-import dev.bookpost.outbox.PostgresMailOutbox;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -20,17 +20,17 @@ record OutboxHealth(String status, Map<String, Object> details) {
             "${bookpost.outbox.mail-sender:false} and ${management.health.mail.enabled:${management.health.defaults.enabled:true}}";
 
     static OutboxHealth of(MailOutbox outbox) {
-        if (!(outbox instanceof PostgresMailOutbox postgres)) {
+        if (!(outbox instanceof JdbcMailOutbox jdbc)) {
             return new OutboxHealth("UNKNOWN", Map.of());
         }
-        if (postgres.isStuck()) {
+        if (jdbc.isStuck()) {
             return new OutboxHealth("DOWN", Map.of("dispatcher", "stuck"));
         }
-        if (postgres.isStalled()) {
+        if (jdbc.isStalled()) {
             return new OutboxHealth("DOWN", Map.of("dispatcher", "stalled"));
         }
         try {
-            MailDesk.Stats stats = postgres.stats();
+            MailDesk.Stats stats = jdbc.stats();
             return new OutboxHealth(
                     "UP",
                     Map.of(

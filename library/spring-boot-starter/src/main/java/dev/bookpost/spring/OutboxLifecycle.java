@@ -1,6 +1,6 @@
 package dev.bookpost.spring;
 
-import dev.bookpost.outbox.PostgresMailOutbox;
+import dev.bookpost.outbox.JdbcMailOutbox;
 import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.context.SmartLifecycle;
@@ -9,10 +9,10 @@ import org.springframework.context.SmartLifecycle;
 @NullMarked
 final class OutboxLifecycle implements SmartLifecycle {
 
-    private final PostgresMailOutbox outbox;
+    private final JdbcMailOutbox outbox;
     private final Duration shutdownWait;
 
-    OutboxLifecycle(PostgresMailOutbox outbox, Duration shutdownWait) {
+    OutboxLifecycle(JdbcMailOutbox outbox, Duration shutdownWait) {
         this.outbox = outbox;
         this.shutdownWait = shutdownWait;
     }

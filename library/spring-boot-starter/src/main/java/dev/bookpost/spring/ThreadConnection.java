@@ -41,10 +41,8 @@ record ThreadConnection(DataSource dataSource) {
         }
         Connection connection = DataSourceUtils.getConnection(dataSource);
         try {
-            boolean readOnly = connection.isReadOnly();
-            connection.setReadOnly(readOnly); // changes nothing, but JDBC refuses it during a transaction
-            return readOnly ? Optional.empty() : Optional.of(connection);
-        } catch (SQLException busyOrBroken) {
+            return !connection.isReadOnly() && new SessionProbe(connection).isIdle() ? Optional.of(connection) : Optional.empty();
+        } catch (SQLException broken) {
             return Optional.empty();
         }
     }

@@ -1,8 +1,8 @@
 package dev.bookpost.spring;
 
+import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.OutgoingEmail;
-import dev.bookpost.outbox.PostgresMailOutbox;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -94,8 +94,8 @@ public class TransactionalOutbox {
     /** Spring does not say whose afterCommit callback is running. Uncommitted writes show that it is not ours. */
     private boolean mayHaveOuterWrites() {
         return threadConnection.isNested()
-                && (!(outbox instanceof PostgresMailOutbox)
-                        || jdbc.queryForObject("select pg_current_xact_id_if_assigned()::text", String.class) != null);
+                && (!(outbox instanceof JdbcMailOutbox)
+                        || Boolean.TRUE.equals(jdbc.execute((Connection connection) -> new SessionProbe(connection).mayHaveWrites())));
     }
 
     private boolean isReadOnly() {

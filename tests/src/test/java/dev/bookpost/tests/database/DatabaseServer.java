@@ -83,7 +83,7 @@ public record DatabaseServer(Kind kind, String url) {
         }
     }
 
-    private static boolean isDockerAvailable() {
+    public static boolean isDockerAvailable() {
         // Testcontainers logs the absence of Docker as an error.
         ((Logger) LoggerFactory.getLogger("org.testcontainers.dockerclient")).setLevel(Level.OFF);
         return DockerClientFactory.instance().isDockerAvailable();

@@ -1,0 +1,137 @@
+package dev.bookpost.persistence.outbox.internal.mysql;
+
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.CONTENT;
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.DEDUP;
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.bookpost.domain.outbox.ClaimLimits;
+import dev.bookpost.domain.outbox.EncodedEmail;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.NewMessage;
+import dev.bookpost.domain.outbox.References;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.Record1;
+import org.jooq.exception.DataAccessException;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The writes in an application's transaction, which may be in REPEATABLE READ. There a plain SELECT reads an old
+ * snapshot, and locking a row that does not exist blocks other inserts. Nothing is retried, because a deadlock has rolled
+ * back the application's work too.
+ */
+@NullMarked
+record CallerWrites(DSLContext db) {
+
+    UUID add(EncodedEmail email) {
+        UUID id = RowIds.next();
+        Contents contents = new Contents(db);
+        UUID key = email.contentKey();
+        Optional<Contents.Stored> shared = key == null ? Optional.empty() : contents.lockShared(key);
+        if (shared.isPresent()) {
+            return unlessDuplicate(id, email, () -> insertWith(shared.get(), id, email));
+        }
+        String json = email.contents().get();
+        if (key == null && json.length() <= ClaimLimits.SMALL_BYTES) {
+            String payload = EncodedEmail.merge(json, email.envelopeJson());
+            int bytes = payload.getBytes(UTF_8).length;
+            if (bytes <= ClaimLimits.SMALL_BYTES) {
+                return unlessDuplicate(id, email, () -> insert(id, email, payload, null, bytes));
+            }
+        }
+        String encoded = Contents.encode(json);
+        contents.requireStorable(encoded);
+        return unlessDuplicate(
+                id, email, () -> insertWith(contents.insert(key == null ? id : RowIds.next(), key, encoded), id, email));
+    }
+
+    private UUID unlessDuplicate(UUID id, EncodedEmail email, Runnable insert) {
+        String key = email.message().dedupKey();
+        UUID first = key == null ? id : reserve(key, id);
+        if (first.equals(id)) {
+            try {
+                insert.run();
+            } catch (DataAccessException e) {
+                if (key != null && !String.valueOf(e.sqlState()).matches("(08|40).*")) {
+                    // Only the statement was rolled back. If the application commits, the key must not swallow a retry.
+                    Sql.delete(db, DEDUP.DEDUP_KEY, List.of(key));
+                }
+                throw e;
+            }
+        }
+        return first;
+    }
+
+    /** Waits for a concurrent transaction with the same key, and returns the id of the email that has it. */
+    private UUID reserve(String key, UUID id) {
+        Sql.insertIfAbsent(db.insertInto(DEDUP).set(DEDUP.DEDUP_KEY, key).set(DEDUP.EMAIL_ID, id), DEDUP.DEDUP_KEY);
+        // The row count would not tell who has it, because it depends on the driver's settings.
+        return db.select(DEDUP.EMAIL_ID)
+                .from(DEDUP)
+                .where(DEDUP.DEDUP_KEY.eq(key))
+                .forUpdate()
+                .fetchSingle(DEDUP.EMAIL_ID);
+    }
+
+    private void insertWith(Contents.Stored content, UUID id, EncodedEmail email) {
+        String envelope = Contents.encode(email.envelopeJson());
+        insert(id, email, envelope, content.id(), content.bytes() + envelope.length());
+    }
+
+    private void insert(UUID id, EncodedEmail email, String payload, @Nullable UUID contentId, int bytes) {
+        NewMessage message = email.message();
+        String reference = message.reference();
+        Field<Instant> dueAt =
+                message.dueAt() == null ? Sql.NOW : DSL.greatest(Sql.NOW, DSL.val(message.dueAt(), EMAIL.DUE_AT));
+        db.insertInto(EMAIL)
+                .set(EMAIL.ID, id)
+                .set(EMAIL.KIND, message.kind())
+                .set(EMAIL.VERSION, email.version())
+                .set(EMAIL.REFERENCE, reference == null ? id : References.toId(reference))
+                .set(EMAIL.REFERENCE_TEXT, reference)
+                .set(EMAIL.GROUP_KEY, message.group())
+                .set(EMAIL.DEDUP_KEY, message.dedupKey())
+                .set(EMAIL.RECIPIENT, message.recipient().value())
+                .set(EMAIL.BULK, message.bulk())
+                .set(EMAIL.PAYLOAD, payload)
+                .set(EMAIL.CONTENT_ID, contentId)
+                .set(EMAIL.PAYLOAD_BYTES, bytes)
+                .set(EMAIL.TRACKING_ID, UUID.randomUUID())
+                .set(EMAIL.ENQUEUED_AT, Sql.NOW)
+                .set(EMAIL.DUE_AT, dueAt)
+                .set(EMAIL.NEXT_ATTEMPT_AT, dueAt)
+                .set(EMAIL.EXPIRES_AT, message.expiresAt())
+                .set(EMAIL.STATE, MailState.PENDING.name())
+                .set(EMAIL.LOG, "[]")
+                .execute();
+    }
+
+    /** Shared contents are left to retention, because this transaction's snapshot may not show who else uses them. */
+    boolean withdraw(UUID id) {
+        if (!RowIds.mayExist(id)) {
+            return false; // looking for it would lock the gap where new emails go
+        }
+        Condition isWithdrawable = Lane.IS_WAITING.or(Lane.DEAD.hasEmail());
+        Record1<UUID> content = db.select(EMAIL.CONTENT_ID)
+                .from(Sql.byKey(db, EMAIL))
+                .where(EMAIL.ID.eq(id), isWithdrawable)
+                .forUpdate()
+                .fetchOne();
+        if (content == null) {
+            return false;
+        }
+        Progress.finish(db, MailState.WITHDRAWN, null).where(EMAIL.ID.eq(id)).execute();
+        if (id.equals(content.value1())) {
+            Sql.delete(db, CONTENT.ID, List.of(id));
+        }
+        return true;
+    }
+}

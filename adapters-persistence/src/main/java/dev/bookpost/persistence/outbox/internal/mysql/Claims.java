@@ -1,0 +1,213 @@
+package dev.bookpost.persistence.outbox.internal.mysql;
+
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.CONTROL;
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.SUPPRESSION;
+import static java.util.Objects.requireNonNullElse;
+
+import dev.bookpost.domain.outbox.ClaimLimits;
+import dev.bookpost.domain.outbox.EncodedEmail;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MailProgress;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.NewMail;
+import dev.bookpost.domain.outbox.Publication;
+import dev.bookpost.persistence.outbox.internal.StoredJson;
+import dev.bookpost.persistence.outbox.internal.mysql.generated.tables.Email;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.Record;
+import org.jooq.Record3;
+import org.jooq.Result;
+import org.jooq.SelectJoinStep;
+import org.jooq.Table;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Finds emails with one query and locks them with another. A locking query cannot decide which email is the first of its
+ * group: it reads the latest rows while its subquery reads a snapshot, so it would take two that were just committed.
+ */
+@NullMarked
+record Claims(DSLContext db, ClaimLimits limits, Set<String> skippedDomains) {
+
+    static final Condition HAS_KNOWN_VERSION = EMAIL.VERSION.le(NewMail.VERSION);
+
+    private static final int MAX_CANDIDATES = 500;
+    private static final Field<Instant> READ_AT = Sql.NOW.as("read_at");
+    private static final Field<UUID> SUPPRESSED_BY = DSL.field(DSL.select(SUPPRESSION.EMAIL_ID)
+                    .from(SUPPRESSION)
+                    .where(SUPPRESSION.RECIPIENT.eq(EMAIL.RECIPIENT)))
+            .as("suppressed_by");
+    private static final List<Field<?>> COLUMNS = List.of(
+            EMAIL.ID,
+            EMAIL.SEQ,
+            EMAIL.KIND,
+            EMAIL.REFERENCE,
+            EMAIL.RECIPIENT,
+            EMAIL.PAYLOAD,
+            EMAIL.CONTENT_ID,
+            EMAIL.PAYLOAD_BYTES,
+            EMAIL.TRACKING_ID,
+            EMAIL.DUE_AT,
+            EMAIL.EXPIRES_AT,
+            EMAIL.NEXT_ATTEMPT_AT,
+            EMAIL.STATE,
+            EMAIL.LEASE,
+            EMAIL.ATTEMPT_COUNT,
+            EMAIL.FAILING_SINCE,
+            EMAIL.UNCERTAIN,
+            EMAIL.LOG,
+            EMAIL.PUBLISHED_AT,
+            EMAIL.PUBLISHED_POSITION,
+            EMAIL.REPUBLISH_COUNT);
+
+    /** Selects what {@link #toMail} reads. */
+    static SelectJoinStep<Record> select(DSLContext db) {
+        return db.select(COLUMNS).select(READ_AT, SUPPRESSED_BY).from(Sql.byKey(db, EMAIL));
+    }
+
+    static Condition isFirstOfItsGroup(DSLContext db) {
+        Email first = EMAIL.as("first_email");
+        return EMAIL.GROUP_KEY
+                .isNull()
+                .or(EMAIL.SEQ.eq(DSL.select(first.SEQ)
+                        .from(Sql.through(db, first, "by_group"))
+                        .where(first.GROUP_KEY.eq(EMAIL.GROUP_KEY), first.HOLDS_GROUP.eq(DSL.inline(true)))
+                        .orderBy(first.GROUP_KEY, first.HOLDS_GROUP, first.SEQ)
+                        .limit(DSL.inline(1))));
+    }
+
+    List<Mail> lockDue(int limit) {
+        Condition isReady = skippedDomains.stream()
+                .map(domain -> DSL.not(EMAIL.RECIPIENT.endsWith("@" + domain)))
+                .reduce(isFirstOfItsGroup(db), Condition::and);
+        List<Mail> mails = lock(Lane.index(db), Lane.URGENT.hasEmail().and(Lane.IS_DUE), isReady, limit);
+        mails.addAll(lock(Lane.index(db), Lane.BULK.hasEmail().and(Lane.IS_DUE), isReady, limit - mails.size()));
+        return mails;
+    }
+
+    Optional<Mail> lockLost() {
+        return lock(Lane.index(db), Lane.SENDING.hasEmail().and(Lane.IS_DUE), DSL.noCondition(), 1).stream()
+                .findFirst();
+    }
+
+    List<Mail> lockPublished(Map<UUID, UUID> leases, int limit) {
+        return lock(Sql.byKey(db, EMAIL), isPublished(leases), EMAIL.ID.in(leases.keySet()), limit);
+    }
+
+    /** It does not matter which email has which lease, because all of them belong to publishers. */
+    static Condition isPublished(Map<UUID, UUID> leases) {
+        return EMAIL.STATE.eq(MailState.PUBLISHED.name()).or(EMAIL.LEASE.in(Set.copyOf(leases.values())));
+    }
+
+    /**
+     * Reads further while other transactions are taking the same candidates.
+     *
+     * @param state is checked again under the lock
+     */
+    private List<Mail> lock(Table<?> index, Condition state, Condition filter, int limit) {
+        List<Record> locked = new ArrayList<>();
+        Condition isUnseen = DSL.noCondition();
+        int pageSize = Math.min(limit, MAX_CANDIDATES);
+        while (locked.size() < limit) {
+            Result<Record3<UUID, Instant, Long>> page = candidates(index, DSL.and(state, isUnseen, filter), pageSize);
+            if (page.isNotEmpty()) {
+                locked.addAll(select(db)
+                        .where(EMAIL.ID.in(page.getValues(EMAIL.ID)), state)
+                        .limit(limit - locked.size())
+                        .forUpdate()
+                        .skipLocked()
+                        .fetch());
+            }
+            if (page.size() < pageSize) {
+                break;
+            }
+            Instant time = page.getLast().value2();
+            isUnseen = EMAIL.NEXT_ATTEMPT_AT
+                    .ge(time)
+                    .and(EMAIL.NEXT_ATTEMPT_AT.gt(time).or(EMAIL.SEQ.gt(page.getLast().value3())));
+            pageSize = Math.min(2 * pageSize, MAX_CANDIDATES);
+        }
+        locked.sort(Comparator.comparing((Record row) -> row.get(EMAIL.NEXT_ATTEMPT_AT))
+                .thenComparing(row -> row.get(EMAIL.SEQ)));
+        return load(locked);
+    }
+
+    private Result<Record3<UUID, Instant, Long>> candidates(Table<?> index, Condition condition, int limit) {
+        return db.select(EMAIL.ID, EMAIL.NEXT_ATTEMPT_AT, EMAIL.SEQ)
+                .from(index)
+                .where(condition, HAS_KNOWN_VERSION, EMAIL.PAYLOAD_BYTES.le(limits.maxBytes()))
+                .and(EMAIL.ID.notIn(limits.skippedIds()))
+                .and(DSL.field(DSL.select(CONTROL.PAUSED_SINCE).from(CONTROL)).isNull())
+                .orderBy(EMAIL.NEXT_ATTEMPT_AT, EMAIL.SEQ)
+                .limit(limit)
+                .fetch();
+    }
+
+    private List<Mail> load(List<Record> rows) {
+        List<Mail> mails = new ArrayList<>();
+        for (Record row : rows) {
+            int bytes = row.get(EMAIL.PAYLOAD_BYTES);
+            ClaimLimits.Admission admission = bytes <= ClaimLimits.SMALL_BYTES
+                    ? ClaimLimits.Admission.LOAD
+                    : limits.admit(row.get(EMAIL.ID), bytes);
+            if (admission != ClaimLimits.Admission.LATER) {
+                mails.add(toMail(row, admission == ClaimLimits.Admission.LOAD ? payloadOf(row) : ""));
+            }
+        }
+        return mails;
+    }
+
+    private String payloadOf(Record row) {
+        String own = requireNonNullElse(row.get(EMAIL.PAYLOAD), "{}");
+        UUID contentId = row.get(EMAIL.CONTENT_ID);
+        return contentId == null
+                ? own
+                : new Contents(db)
+                        .load(contentId)
+                        .map(contents -> EncodedEmail.merge(contents, own))
+                        .orElse(own); // a damaged email must fail when it is sent, and not stop the claim
+    }
+
+    static Mail toMail(Record row, String contents) {
+        MailState state = MailState.valueOf(row.get(EMAIL.STATE));
+        Instant publishedAt = row.get(EMAIL.PUBLISHED_AT);
+        return new Mail(
+                row.get(EMAIL.ID),
+                row.get(EMAIL.KIND),
+                row.get(EMAIL.REFERENCE),
+                row.get(EMAIL.RECIPIENT),
+                Locale.ENGLISH,
+                contents,
+                row.get(EMAIL.DUE_AT),
+                row.get(EMAIL.EXPIRES_AT),
+                row.get(SUPPRESSED_BY) != null,
+                row.get(READ_AT),
+                new MailProgress(
+                        state == MailState.PUBLISHED ? MailState.PENDING : state,
+ null,
+ row.get(EMAIL.LEASE),
+                        Duration.ZERO,
+                        row.get(EMAIL.ATTEMPT_COUNT),
+                        row.get(EMAIL.FAILING_SINCE),
+                        row.get(EMAIL.UNCERTAIN)),
+                StoredJson.readLog(row.get(EMAIL.LOG)),
+                row.get(EMAIL.TRACKING_ID),
+                publishedAt == null
+                        ? null
+                        : new Publication(
+                                publishedAt, row.get(EMAIL.PUBLISHED_POSITION), row.get(EMAIL.REPUBLISH_COUNT)));
+    }
+}

@@ -1,0 +1,30 @@
+package dev.bookpost.persistence.outbox.internal.mysql;
+
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
+
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Table;
+import org.jspecify.annotations.NullMarked;
+
+/** The values of the generated column by which emails are indexed. Each lane is ordered by {@code next_attempt_at}. */
+@NullMarked
+enum Lane {
+    URGENT,
+    BULK,
+    SENDING,
+    DEAD,
+    FINISHED;
+
+    static final Condition IS_WAITING = EMAIL.LANE.in(URGENT.name(), BULK.name());
+    static final Condition IS_UNFINISHED = EMAIL.LANE.in(URGENT.name(), BULK.name(), SENDING.name(), DEAD.name());
+    static final Condition IS_DUE = EMAIL.NEXT_ATTEMPT_AT.le(Sql.NOW);
+
+    static Table<?> index(DSLContext db) {
+        return Sql.through(db, EMAIL, "by_lane");
+    }
+
+    Condition hasEmail() {
+        return EMAIL.LANE.eq(name());
+    }
+}

@@ -1,0 +1,35 @@
+package dev.bookpost.persistence.outbox.internal.mysql;
+
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.ALERT;
+
+import dev.bookpost.domain.outbox.AlertRepository;
+import dev.bookpost.persistence.outbox.internal.StoreConventions;
+import java.time.Instant;
+import org.jspecify.annotations.NullMarked;
+
+/** Stores the state of alerts. */
+@NullMarked
+record MysqlAlertRepository(OwnTransactions transactions) implements AlertRepository {
+
+    @Override
+    public boolean reserve(String kind, boolean active) {
+        return transactions.call(db -> {
+            Sql.insertIfAbsent(
+                    db.insertInto(ALERT).set(ALERT.NAME, kind).set(ALERT.RESERVED_UNTIL, Instant.EPOCH), ALERT.NAME);
+            return db.update(ALERT)
+                            .set(ALERT.RESERVED_UNTIL, Sql.after(StoreConventions.ALERT_RESERVATION))
+                            .where(ALERT.NAME.eq(kind), ALERT.ACTIVE.ne(active), ALERT.RESERVED_UNTIL.le(Sql.NOW))
+                            .execute()
+                    > 0;
+        });
+    }
+
+    @Override
+    public void confirm(String kind, boolean active) {
+        transactions.run(db -> db.update(ALERT)
+                .set(ALERT.ACTIVE, active)
+                .set(ALERT.RESERVED_UNTIL, Instant.EPOCH)
+                .where(ALERT.NAME.eq(kind))
+                .execute());
+    }
+}

@@ -1,0 +1,69 @@
+package dev.bookpost.persistence.outbox.internal.mysql;
+
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.BOUNCE;
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
+
+import dev.bookpost.domain.outbox.BounceRepository;
+import dev.bookpost.domain.outbox.BounceType;
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.TrackingCode;
+import dev.bookpost.persistence.outbox.internal.StoreConventions;
+import java.util.Optional;
+import java.util.UUID;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Stores bounces. They are deleted together with their email. */
+@NullMarked
+record MysqlBounceRepository(OwnTransactions transactions) implements BounceRepository {
+
+    @Override
+    public boolean awaits(TrackingCode code, EmailAddress recipient, BounceType type) {
+        return recipientOf(code).equals(Optional.of(recipient))
+                && !transactions.call(db -> isRecorded(db, code.emailId(), type));
+    }
+
+    private static boolean isRecorded(DSLContext db, UUID emailId, BounceType type) {
+        return db.fetchExists(BOUNCE, BOUNCE.EMAIL_ID.eq(emailId), BOUNCE.TYPE.eq(type.name()));
+    }
+
+    @Override
+    public Optional<EmailAddress> recipientOf(TrackingCode code) {
+        return transactions.call(db -> db.select(EMAIL.RECIPIENT)
+                .from(EMAIL)
+                .where(EMAIL.ID.eq(code.emailId()), EMAIL.TRACKING_ID.eq(code.secret()))
+                .fetchOptional(EMAIL.RECIPIENT)
+                .flatMap(EmailAddress::parseAnyHost));
+    }
+
+    @Override
+    public boolean add(UUID emailId, BounceType type, @Nullable String status) {
+        return transactions.call(db -> {
+            // The lock keeps out another reader of the same report, and an erasure that a suppression would undo.
+            String recipient = db.select(EMAIL.RECIPIENT)
+                    .from(EMAIL)
+                    .where(EMAIL.ID.eq(emailId))
+                    .forUpdate()
+                    .fetchOne(EMAIL.RECIPIENT);
+            if (recipient == null || recipient.isEmpty() || isRecorded(db, emailId, type)) {
+                return false;
+            }
+            db.insertInto(BOUNCE)
+                    .set(BOUNCE.EMAIL_ID, emailId)
+                    .set(BOUNCE.TYPE, type.name())
+                    .set(BOUNCE.STATUS, status)
+                    .set(BOUNCE.RECEIVED_AT, Sql.NOW)
+                    .execute();
+            if (type == BounceType.HARD) {
+                new Progress(db).suppress(recipient, emailId, StoreConventions.hardBounceReply(status));
+            }
+            return true;
+        });
+    }
+
+    @Override
+    public int count(BounceType type) {
+        return transactions.call(db -> db.fetchCount(BOUNCE, BOUNCE.TYPE.eq(type.name())));
+    }
+}

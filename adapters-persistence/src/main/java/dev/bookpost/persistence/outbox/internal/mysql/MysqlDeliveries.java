@@ -1,0 +1,116 @@
+package dev.bookpost.persistence.outbox.internal.mysql;
+
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.DELIVERY;
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.PROVIDER;
+import static java.util.Objects.requireNonNull;
+
+import dev.bookpost.domain.outbox.Delivery;
+import dev.bookpost.domain.outbox.DeliveryRepository;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.ProviderStatus;
+import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.persistence.outbox.internal.StoreConventions;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.NullMarked;
+
+/** Stores the providers' records, inside an open transaction. */
+@NullMarked
+record MysqlDeliveries(DSLContext db) implements DeliveryRepository {
+
+    @Override
+    public Map<UUID, Assignment> findAssignments(Collection<UUID> ids) {
+        return db.fetch(DELIVERY, DELIVERY.EMAIL_ID.in(ids))
+                .intoMap(
+                        DELIVERY.EMAIL_ID,
+                        row -> new Assignment(row.getProvider(), row.getKeyGeneration(), row.getAssignedAt()));
+    }
+
+    @Override
+    public Map<UUID, Delivery> find(Collection<UUID> ids) {
+        return db.fetch(DELIVERY, DELIVERY.EMAIL_ID.in(ids))
+                .intoMap(
+                        DELIVERY.EMAIL_ID,
+                        row -> new Delivery(
+                                row.getProvider(), row.getProviderId(), row.getDeliveredAt(), row.getFailure()));
+    }
+
+    @Override
+    public void assign(Map<UUID, Assignment> assignments) {
+        for (List<UUID> ids : Sql.batches(assignments.keySet().stream().sorted().toList())) {
+            var insert = db.insertInto(
+                    DELIVERY, DELIVERY.EMAIL_ID, DELIVERY.PROVIDER, DELIVERY.KEY_GENERATION, DELIVERY.ASSIGNED_AT);
+            for (UUID id : ids) {
+                Assignment to = requireNonNull(assignments.get(id));
+                insert = insert.values(id, to.provider(), to.keyGeneration(), to.since());
+            }
+            insert.onDuplicateKeyUpdate().setNonKeyToExcluded().execute();
+        }
+    }
+
+    @Override
+    public void merge(Map<UUID, Delivery> deliveries) {
+        for (List<UUID> ids : Sql.batches(deliveries.keySet().stream().sorted().toList())) {
+            Instant now = db.fetchValue(Sql.NOW);
+            var insert = db.insertInto(
+                    DELIVERY,
+                    DELIVERY.EMAIL_ID,
+                    DELIVERY.ASSIGNED_AT,
+                    DELIVERY.PROVIDER,
+                    DELIVERY.PROVIDER_ID,
+                    DELIVERY.DELIVERED_AT,
+                    DELIVERY.FAILURE);
+            for (UUID id : ids) {
+                Delivery news = requireNonNull(deliveries.get(id));
+                insert = insert.values(id, now, news.provider(), news.providerId(), news.deliveredAt(), news.failure());
+            }
+            insert.onDuplicateKeyUpdate()
+                    .set(DELIVERY.DELIVERED_AT, DSL.coalesce(DELIVERY.DELIVERED_AT, DSL.excluded(DELIVERY.DELIVERED_AT)))
+                    .set(DELIVERY.PROVIDER_ID, DSL.coalesce(DSL.excluded(DELIVERY.PROVIDER_ID), DELIVERY.PROVIDER_ID))
+                    .set(DELIVERY.FAILURE, DSL.coalesce(DSL.excluded(DELIVERY.FAILURE), DELIVERY.FAILURE))
+                    .execute();
+        }
+    }
+
+    @Override
+    public Optional<Mail> lockUnfinished(UUID id) {
+        return Claims.select(db)
+                .where(EMAIL.ID.eq(id), Lane.IS_UNFINISHED)
+                .forUpdate()
+                .fetchOptional(row -> Claims.toMail(row, ""));
+    }
+
+    @Override
+    public void report(UUID dispatcher, List<ProviderStatus> providers) {
+        db.deleteFrom(PROVIDER).where(PROVIDER.DISPATCHER.eq(dispatcher)).execute();
+        providers.forEach(status -> db.insertInto(PROVIDER)
+                .set(PROVIDER.DISPATCHER, dispatcher)
+                .set(PROVIDER.FALLBACK, status.fallback())
+                .set(PROVIDER.NAME, status.name())
+                .set(PROVIDER.STATE, status.state().name())
+                .set(PROVIDER.ACTIVE, status.active())
+                .set(PROVIDER.STATE_SINCE, status.since())
+                .set(PROVIDER.LAST_ERROR, status.lastError())
+                .set(PROVIDER.SEEN_AT, Sql.NOW)
+                .execute());
+    }
+
+    @Override
+    public List<ProviderStatus> reports() {
+        return db.fetch(PROVIDER, PROVIDER.SEEN_AT.gt(Sql.ago(StoreConventions.REPORT_LIFETIME)))
+                .map(row -> new ProviderStatus(
+                        row.getName(),
+                        row.getFallback(),
+                        RelayState.valueOf(row.getState()),
+                        row.getActive(),
+                        row.getStateSince(),
+                        row.getLastError()));
+    }
+}

@@ -1,0 +1,33 @@
+package dev.bookpost.persistence.outbox.internal.mysql;
+
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.MAILBOX_FAILURE;
+
+import dev.bookpost.domain.outbox.MailboxStatus;
+import dev.bookpost.domain.outbox.Reply;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+
+/** Stores the status of one reader of the bounce mailbox, for operators to query. */
+@NullMarked
+record MysqlMailboxStatus(OwnTransactions transactions, UUID reader) implements MailboxStatus {
+
+    /** Ends every failure, including that of a reader that was replaced. Those still failing report theirs again. */
+    @Override
+    public void recordSuccess() {
+        transactions.run(db -> db.deleteFrom(MAILBOX_FAILURE).execute());
+    }
+
+    @Override
+    public void recordFailure(String error) {
+        String storable = new Reply(0, error).withoutAddresses();
+        transactions.run(db -> db.insertInto(MAILBOX_FAILURE)
+                .set(MAILBOX_FAILURE.READER, reader)
+                .set(MAILBOX_FAILURE.LAST_ERROR, storable)
+                .set(MAILBOX_FAILURE.FAILING_SINCE, Sql.NOW)
+                .set(MAILBOX_FAILURE.SEEN_AT, Sql.NOW)
+                .onDuplicateKeyUpdate()
+                .set(MAILBOX_FAILURE.LAST_ERROR, storable)
+                .set(MAILBOX_FAILURE.SEEN_AT, Sql.NOW)
+                .execute());
+    }
+}

@@ -1,0 +1,138 @@
+package dev.bookpost.persistence.outbox.internal.mysql;
+
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.CONTROL;
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.DISPATCHER;
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
+
+import dev.bookpost.domain.outbox.ClaimLimits;
+import dev.bookpost.domain.outbox.DeliveryRepository;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.OutboxRepository;
+import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.persistence.outbox.internal.StoreConventions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.jooq.DSLContext;
+import org.jooq.Record2;
+import org.jooq.SelectConditionStep;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** What dispatchers do with the outbox, inside one open transaction. */
+@NullMarked
+record MysqlOutboxRepository(DSLContext db, Claims claims) implements OutboxRepository {
+
+    MysqlOutboxRepository(DSLContext db) {
+        this(db, new Claims(db, StoreConventions.NO_LIMITS, Set.of()));
+    }
+
+    @Override
+    public OutboxRepository within(ClaimLimits limits) {
+        return new MysqlOutboxRepository(db, new Claims(db, limits, claims.skippedDomains()));
+    }
+
+    @Override
+    public OutboxRepository skippingDomains(Set<String> domains) {
+        return new MysqlOutboxRepository(db, new Claims(db, claims.limits(), domains));
+    }
+
+    @Override
+    public List<Mail> lockDue(int limit) {
+        return claims.lockDue(limit);
+    }
+
+    @Override
+    public Optional<Mail> lockLost() {
+        return claims.lockLost();
+    }
+
+    @Override
+    public List<Mail> lockPublished(Map<UUID, UUID> leases, int limit) {
+        return claims.lockPublished(leases, limit);
+    }
+
+    @Override
+    public Set<UUID> findPublished(Map<UUID, UUID> leases) {
+        return db.select(EMAIL.ID)
+                .from(Sql.byKey(db, EMAIL))
+                .where(EMAIL.ID.in(leases.keySet()), Claims.isPublished(leases), Claims.HAS_KNOWN_VERSION)
+                .fetchSet(EMAIL.ID);
+    }
+
+    @Override
+    public Map<UUID, UUID> lockLeased(Collection<UUID> ids) {
+        return leased(ids).forUpdate().skipLocked().fetchMap(EMAIL.ID, EMAIL.LEASE);
+    }
+
+    @Override
+    public Set<UUID> findRevoked(Map<UUID, UUID> leases) {
+        Map<UUID, UUID> revoked = new HashMap<>(leases);
+        leased(leases.keySet()).forEach(row -> revoked.remove(row.value1(), row.value2()));
+        return revoked.keySet();
+    }
+
+    private SelectConditionStep<Record2<UUID, UUID>> leased(Collection<UUID> ids) {
+        return db.select(EMAIL.ID, EMAIL.LEASE)
+                .from(Sql.byKey(db, EMAIL))
+                .where(EMAIL.ID.in(ids), EMAIL.LEASE.isNotNull());
+    }
+
+    @Override
+    public void save(Collection<Mail> mails) {
+        new Progress(db).save(mails);
+    }
+
+    @Override
+    public void keepPublished(Collection<Mail> mails, Duration delay) {
+        Sql.batches(mails.stream().map(Mail::id).toList())
+                .forEach(ids -> db.update(Sql.byKey(db, EMAIL))
+                        .set(EMAIL.NEXT_ATTEMPT_AT, Sql.after(delay))
+                        .where(EMAIL.ID.in(ids))
+                        .execute());
+    }
+
+    /** The deduplication key stays, because the email may have been sent. */
+    @Override
+    public boolean deleteWithoutHistory(UUID id) {
+        new Progress(db).delete(List.of(id));
+        return true;
+    }
+
+    @Override
+    public Optional<DeliveryRepository> deliveries() {
+        return Optional.of(new MysqlDeliveries(db));
+    }
+
+    @Override
+    public @Nullable Instant report(UUID dispatcher, RelayState relay, @Nullable String lastError) {
+        int updated = db.update(DISPATCHER) // MySQL assigns from left to right, so the state comes after its use
+                .set(
+                        DISPATCHER.RELAY_SINCE,
+                        DSL.when(DISPATCHER.RELAY_STATE.eq(relay.name()), DISPATCHER.RELAY_SINCE)
+                                .else_(Sql.NOW))
+                .set(DISPATCHER.RELAY_STATE, relay.name())
+                .set(DISPATCHER.LAST_ERROR, lastError)
+                .set(DISPATCHER.SEEN_AT, Sql.NOW)
+                .where(DISPATCHER.ID.eq(dispatcher))
+                .execute();
+        if (updated == 0) {
+            Sql.insertIfAbsent(
+                    db.insertInto(DISPATCHER)
+                            .set(DISPATCHER.ID, dispatcher)
+                            .set(DISPATCHER.RELAY_STATE, relay.name())
+                            .set(DISPATCHER.RELAY_SINCE, Sql.NOW)
+                            .set(DISPATCHER.LAST_ERROR, lastError)
+                            .set(DISPATCHER.SEEN_AT, Sql.NOW),
+                    DISPATCHER.ID);
+        }
+        return db.fetchValue(CONTROL.RETRY_AT);
+    }
+}

@@ -1,0 +1,171 @@
+package dev.bookpost.persistence.outbox.internal.mysql;
+
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.CONTROL;
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.SUPPRESSION;
+
+import dev.bookpost.domain.Page;
+import dev.bookpost.domain.outbox.AlertRepository;
+import dev.bookpost.domain.outbox.BounceRepository;
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.EncodedEmail;
+import dev.bookpost.domain.outbox.LibraryStore;
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.MailboxStatus;
+import dev.bookpost.domain.outbox.OutboxActivity;
+import dev.bookpost.domain.outbox.OutboxRepository;
+import dev.bookpost.domain.outbox.TrackedMail;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import javax.sql.DataSource;
+import org.jooq.SQLDialect;
+import org.jooq.conf.MappedSchema;
+import org.jooq.conf.MappedTable;
+import org.jooq.conf.RenderMapping;
+import org.jooq.conf.RenderNameCase;
+import org.jooq.conf.RenderQuotedNames;
+import org.jooq.conf.Settings;
+import org.jooq.exception.DataAccessException;
+import org.jooq.impl.DSL;
+import org.jooq.impl.DefaultConfiguration;
+import org.jspecify.annotations.NullMarked;
+
+/** The library's outbox in MySQL, MariaDB or H2. {@link Sql} explains how it stays out of the application's way. */
+@NullMarked
+public final class MysqlOutboxStore implements LibraryStore {
+
+    private final OwnTransactions transactions;
+
+    /** Uses the tables with this prefix in the current database of each connection. */
+    public MysqlOutboxStore(DataSource dataSource, SQLDialect dialect, String prefix) {
+        MappedTable prefixed =
+                new MappedTable().withInputExpression(Pattern.compile("^.+$")).withOutput(prefix + "$0");
+        Settings settings = new Settings()
+                .withRenderMapping(new RenderMapping()
+                        .withSchemata(new MappedSchema().withInput("").withTables(prefixed)))
+                // As in the migrations, so that the names match whichever case the database folds them to.
+                .withRenderQuotedNames(RenderQuotedNames.NEVER)
+                .withRenderNameCase(RenderNameCase.LOWER)
+                .withFetchWarnings(false)
+                .withExecuteLogging(false);
+        transactions = new OwnTransactions(
+                dataSource, new DefaultConfiguration().set(dialect).set(settings));
+    }
+
+    @Override
+    public UUID add(Connection connection, EncodedEmail email) throws SQLException {
+        return write(connection, writes -> writes.add(email));
+    }
+
+    @Override
+    public boolean withdraw(Connection connection, UUID id) throws SQLException {
+        return write(connection, writes -> writes.withdraw(id));
+    }
+
+    /** Throws the driver's own exception, so that the application recognises a deadlock. */
+    private <R> R write(Connection connection, Function<CallerWrites, R> work) throws SQLException {
+        try {
+            return work.apply(new CallerWrites(transactions.on(connection)));
+        } catch (DataAccessException e) {
+            throw e.getCause() instanceof SQLException cause ? cause : new SQLException(e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public <R> R call(Function<OutboxRepository, R> work) {
+        return transactions.call(db -> work.apply(new MysqlOutboxRepository(db)));
+    }
+
+    @Override
+    public Optional<TrackedMail> find(UUID id) {
+        return transactions.call(db -> new TrackedEmails(db).oldestFirst(EMAIL.ID.eq(id))).stream()
+                .findFirst();
+    }
+
+    @Override
+    public List<TrackedMail> findByReference(UUID reference) {
+        return transactions.call(db -> new TrackedEmails(db).oldestFirst(EMAIL.REFERENCE.eq(reference)));
+    }
+
+    @Override
+    public Page<TrackedMail> list(Set<MailState> states, Page.Request page) {
+        return transactions.call(db -> new TrackedEmails(db).list(states, page));
+    }
+
+    @Override
+    public boolean requeue(UUID id) {
+        return transactions.call(db -> new TrackedEmails(db).requeue(id));
+    }
+
+    @Override
+    public boolean discard(UUID id) {
+        return transactions.call(db -> new TrackedEmails(db).discard(id));
+    }
+
+    @Override
+    public void setPaused(boolean paused) {
+        transactions.run(db -> db.update(CONTROL)
+                .set(CONTROL.PAUSED_SINCE, paused ? Sql.NOW : DSL.val(null, CONTROL.PAUSED_SINCE))
+                .set(CONTROL.RETRY_AT, Sql.NOW)
+                .where(CONTROL.ID.eq(1))
+                .execute());
+    }
+
+    @Override
+    public boolean liftSuppression(EmailAddress address) {
+        return transactions.call(db -> db.deleteFrom(SUPPRESSION)
+                        .where(SUPPRESSION.RECIPIENT.eq(address.value()))
+                        .execute())
+                > 0;
+    }
+
+    @Override
+    public void erase(EmailAddress address) {
+        transactions.run(db -> new Erasure(db, address).run());
+    }
+
+    @Override
+    public MailDesk.Stats stats() {
+        return transactions.call(db -> new Statistics(db).stats());
+    }
+
+    @Override
+    public OutboxActivity activitySince(Instant since) {
+        return transactions.call(db -> new Statistics(db).activitySince(since));
+    }
+
+    @Override
+    public int applyRetention(Duration retention, int limit) {
+        return transactions.call(db -> new Cleanup(db, db.fetchValue(Sql.ago(retention))).apply(limit));
+    }
+
+    /** Claims step over the emails that wait for their group, at the cost of one index lookup each. */
+    @Override
+    public boolean parkLongGroups() {
+        return false;
+    }
+
+    @Override
+    public BounceRepository bounces() {
+        return new MysqlBounceRepository(transactions);
+    }
+
+    @Override
+    public MailboxStatus mailboxStatus() {
+        return new MysqlMailboxStatus(transactions, UUID.randomUUID());
+    }
+
+    @Override
+    public AlertRepository alerts() {
+        return new MysqlAlertRepository(transactions);
+    }
+}

@@ -1,0 +1,115 @@
+package dev.bookpost.persistence.outbox.internal.mysql;
+
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
+import static java.util.Objects.requireNonNull;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.InsertSetMoreStep;
+import org.jooq.SQLDialect;
+import org.jooq.Table;
+import org.jooq.TableField;
+import org.jooq.exception.IntegrityConstraintViolationException;
+import org.jooq.impl.CustomField;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The SQL that differs between H2 and the other two, and the only ways in which this store locks rows.
+ *
+ * <p>InnoDB locks every row that a statement reads, and waits for the rows that applications are inserting. So rows are
+ * found without locks, and then locked, changed and deleted by their primary key. That index is forced, because the
+ * optimizer would scan a small table.
+ */
+@NullMarked
+final class Sql {
+
+    /** The database's clock. */
+    static final Field<Instant> NOW = CustomField.of(
+            "now",
+            EMAIL.DUE_AT.getDataType(),
+            sql -> sql.sql(
+                    sql.family() == SQLDialect.H2
+                            ? "cast(extract(epoch from current_timestamp) * 1000000 as bigint)"
+                            : "timestampdiff(microsecond, '1970-01-01 00:00:00', utc_timestamp(6))"));
+
+    /** Keeps a statement well below any usual max_allowed_packet, even if each of its emails has a full log. */
+    private static final int ROWS_PER_STATEMENT = 100;
+
+    private static final String DUPLICATE_KEY = "23505";
+
+    private Sql() {}
+
+    static Field<Instant> after(Duration delay) {
+        return DSL.field("({0} + {1})", NOW.getDataType(), NOW, DSL.val(TimeUnit.MICROSECONDS.convert(delay)));
+    }
+
+    static Field<Instant> ago(Duration time) {
+        return after(time.negated());
+    }
+
+    /** Returns a binary column as text in lower case, for searching. */
+    static Field<String> lowerCaseText(DSLContext db, Field<String> binary) {
+        return DSL.lower(DSL.field(isH2(db) ? "utf8tostring({0})" : "convert({0} using utf8mb4)", String.class, binary));
+    }
+
+    static boolean isH2(DSLContext db) {
+        return db.family() == SQLDialect.H2;
+    }
+
+    static Table<?> through(DSLContext db, Table<?> table, String index) {
+        return isH2(db) ? table : table.forceIndex(index);
+    }
+
+    static Table<?> byKey(DSLContext db, Table<?> table) {
+        return through(db, table, "primary");
+    }
+
+    /** Locks those of the rows that still meet the condition and that nobody else has locked, and returns their keys. */
+    static <K> List<K> lock(DSLContext db, TableField<?, K> key, Collection<K> keys, Condition condition) {
+        return keys.isEmpty()
+                ? List.of()
+                : db.select(key)
+                        .from(byKey(db, requireNonNull(key.getTable())))
+                        .where(key.in(keys), condition)
+                        .forUpdate()
+                        .skipLocked()
+                        .fetch(key);
+    }
+
+    static <K> void delete(DSLContext db, TableField<?, K> key, List<K> keys) {
+        // Only the multiple-table form of DELETE takes an index hint.
+        String sql = isH2(db) ? "delete from {0} where {1}" : "delete {0} from {0} force index (primary) where {1}";
+        batches(keys).forEach(batch -> db.execute(sql, requireNonNull(key.getTable()), key.in(batch)));
+    }
+
+    /** Leaves an existing row as it is. Unlike INSERT IGNORE, it hides no other error. */
+    static <K> void insertIfAbsent(InsertSetMoreStep<?> insert, Field<K> key) {
+        if (!isH2(requireNonNull(insert.configuration()).dsl())) {
+            insert.onDuplicateKeyUpdate().set(key, key).execute();
+            return;
+        }
+        try {
+            insert.execute();
+        } catch (IntegrityConstraintViolationException e) {
+            if (!DUPLICATE_KEY.equals(e.sqlState())) { // H2's MERGE fails the same way after waiting for another insert
+                throw e;
+            }
+        }
+    }
+
+    static <T> List<List<T>> batches(List<T> rows) {
+        List<List<T>> batches = new ArrayList<>();
+        for (int start = 0; start < rows.size(); start += ROWS_PER_STATEMENT) {
+            batches.add(rows.subList(start, Math.min(start + ROWS_PER_STATEMENT, rows.size())));
+        }
+        return batches;
+    }
+}

@@ -1,0 +1,109 @@
+package dev.bookpost.persistence.outbox.internal.mysql;
+
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.CONTROL;
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.DISPATCHER;
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
+
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OutboxActivity;
+import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.persistence.outbox.internal.StoreConventions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.Record3;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.NullMarked;
+
+/** Counts the queue. The counts read nothing but the index of lanes, and none of the history in it. */
+@NullMarked
+record Statistics(DSLContext db) {
+
+    /** After a long outage very many emails are due, but the oldest is among those that are sent next. */
+    private static final int SAMPLE = 1_000;
+
+    MailDesk.Stats stats() {
+        Field<Integer> due = DSL.count(DSL.when(Lane.IS_WAITING.and(Lane.IS_DUE), DSL.inline(1)));
+        Map<MailState, Integer> counts = new EnumMap<>(MailState.class);
+        int allDue = 0;
+        for (Record3<String, Integer, Integer> row : db.select(EMAIL.STATE, DSL.count(), due)
+                .from(Lane.index(db))
+                .where(Lane.IS_UNFINISHED)
+                .groupBy(EMAIL.STATE)) {
+            counts.put(MailState.valueOf(row.value1()), row.value2());
+            allDue += row.value3();
+        }
+        Instant pausedSince = db.fetchValue(CONTROL.PAUSED_SINCE);
+        return new MailDesk.Stats(
+                counts.getOrDefault(MailState.PENDING, 0),
+                allDue,
+                counts.getOrDefault(MailState.SENDING, 0),
+                counts.getOrDefault(MailState.PUBLISHED, 0),
+                counts.getOrDefault(MailState.DEAD, 0),
+                oldestDueSeconds(counts.containsKey(MailState.PUBLISHED)),
+                pausedSince != null,
+                relay(),
+                pausedSince);
+    }
+
+    private int oldestDueSeconds(boolean anyPublished) {
+        Condition isNext = Lane.IS_DUE.and(Claims.isFirstOfItsGroup(db));
+        List<Instant> dueTimes = new ArrayList<>();
+        for (Lane lane : List.of(Lane.URGENT, Lane.BULK)) {
+            dueTimes.addAll(dueTimes(lane.hasEmail().and(isNext), SAMPLE));
+            if (anyPublished) {
+                dueTimes.addAll(dueTimes(lane.hasEmail().and(EMAIL.STATE.eq(MailState.PUBLISHED.name())), SAMPLE));
+            }
+        }
+        return secondsSinceFirst(dueTimes);
+    }
+
+    private MailDesk.Relay relay() {
+        return StoreConventions.worstOf(db.selectFrom(DISPATCHER)
+                .where(DISPATCHER.SEEN_AT.gt(Sql.ago(StoreConventions.REPORT_LIFETIME)))
+                .fetch(row -> new MailDesk.Relay(
+                        RelayState.valueOf(row.getRelayState()), row.getRelaySince(), row.getLastError())));
+    }
+
+    OutboxActivity activitySince(Instant since) {
+        // No rejected email waits for longer than an hour, so the scheduled ones after that need not be read.
+        Condition hasBeenDue = EMAIL.DUE_AT.le(Sql.NOW).and(EMAIL.NEXT_ATTEMPT_AT.lt(Sql.after(Duration.ofHours(1))));
+        List<Instant> waiting = Stream.of(Lane.URGENT, Lane.BULK, Lane.SENDING)
+                .flatMap(lane -> dueTimes(lane.hasEmail().and(hasBeenDue), MailDesk.MOST_COUNTED).stream())
+                .toList();
+        int sent = db.fetchCount(DSL.select(EMAIL.SEQ)
+                .from(Lane.index(db))
+                .where(Lane.FINISHED.hasEmail(), EMAIL.NEXT_ATTEMPT_AT.ge(since), EMAIL.STATE.eq(MailState.SENT.name()))
+                .limit(MailDesk.MOST_COUNTED));
+        Instant lastDeath = db.select(DSL.max(EMAIL.NEXT_ATTEMPT_AT))
+                .from(Lane.index(db))
+                .where(Lane.DEAD.hasEmail())
+                .fetchSingle()
+                .value1();
+        return new OutboxActivity(stats(), waiting.size(), secondsSinceFirst(waiting), sent, lastDeath);
+    }
+
+    private List<Instant> dueTimes(Condition inOneLane, int limit) {
+        return db.select(EMAIL.DUE_AT)
+                .from(Lane.index(db))
+                .where(inOneLane)
+                .orderBy(EMAIL.NEXT_ATTEMPT_AT)
+                .limit(limit)
+                .fetch(EMAIL.DUE_AT);
+    }
+
+    private int secondsSinceFirst(List<Instant> times) {
+        return times.isEmpty()
+                ? 0
+                : (int) Duration.between(Collections.min(times), db.fetchValue(Sql.NOW)).toSeconds();
+    }
+}

@@ -1,0 +1,128 @@
+package dev.bookpost.persistence.outbox.internal.mysql;
+
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.BOUNCE;
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.SUPPRESSION;
+
+import dev.bookpost.domain.Page;
+import dev.bookpost.domain.outbox.Bounce;
+import dev.bookpost.domain.outbox.BounceType;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.persistence.outbox.internal.StoreConventions;
+import dev.bookpost.persistence.outbox.internal.StoredJson;
+import dev.bookpost.persistence.outbox.internal.mysql.generated.tables.Email;
+import dev.bookpost.persistence.outbox.internal.mysql.generated.tables.records.EmailRecord;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.Result;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Looks up, requeues and discards emails for an application, inside an open transaction. */
+@NullMarked
+record TrackedEmails(DSLContext db) {
+
+    private static final List<Field<?>> COLUMNS = Stream.of(EMAIL.fields())
+            .filter(column -> !column.equals(EMAIL.PAYLOAD))
+            .toList();
+
+    List<TrackedMail> oldestFirst(Condition condition) {
+        return track(db.select(COLUMNS).from(EMAIL).where(condition).orderBy(EMAIL.SEQ).fetchInto(EMAIL));
+    }
+
+    Page<TrackedMail> list(Set<MailState> states, Page.Request page) {
+        List<TrackedMail> mails = track(db.select(COLUMNS)
+                .from(EMAIL)
+                .where(EMAIL.STATE.in(states.stream().map(MailState::name).toList()))
+                // Lets the optimizer skip the history.
+                .and(states.stream().anyMatch(Progress::isFinal) ? DSL.noCondition() : Lane.IS_UNFINISHED)
+                .and(page.after() == null ? DSL.noCondition() : EMAIL.SEQ.lt(StoreConventions.parseCursor(page.after())))
+                .orderBy(EMAIL.SEQ.desc())
+                .limit(page.limit() + 1)
+                .fetchInto(EMAIL));
+        return Page.of(mails, page, mail -> String.valueOf(mail.seq()));
+    }
+
+    private List<TrackedMail> track(Result<EmailRecord> rows) {
+        Map<UUID, Bounce> worst = new HashMap<>();
+        Sql.batches(rows.getValues(EMAIL.ID))
+                .forEach(ids -> db.fetch(BOUNCE, BOUNCE.EMAIL_ID.in(ids))
+                        .forEach(row -> worst.merge(
+                                row.getEmailId(),
+                                new Bounce(BounceType.valueOf(row.getType()), row.getStatus(), row.getReceivedAt()),
+                                BinaryOperator.maxBy(Comparator.comparing(Bounce::type)))));
+        return rows.map(row -> track(row, worst.get(row.getId())));
+    }
+
+    private static TrackedMail track(EmailRecord row, @Nullable Bounce bounce) {
+        MailState state = MailState.valueOf(row.getState());
+        boolean isWaiting = state == MailState.PENDING || state == MailState.PUBLISHED;
+        return new TrackedMail(
+                row.getId(),
+                row.getSeq(),
+                row.getKind(),
+                row.getReference(),
+                row.getGroupKey(),
+                row.getRecipient(),
+                Locale.ENGLISH,
+                state,
+                row.getReason() == null ? null : Reason.valueOf(row.getReason()),
+                row.getAttemptCount(),
+                row.getUncertain(),
+                row.getEnqueuedAt(),
+                isWaiting ? row.getNextAttemptAt() : null,
+                Progress.isFinal(state) ? row.getNextAttemptAt() : null,
+                StoredJson.readLog(row.getLog()),
+                bounce,
+                row.getDueAt(),
+                row.getReferenceText());
+    }
+
+    boolean requeue(UUID id) {
+        Email later = EMAIL.as("later_email");
+        Condition hasNoObjection = DSL.and(
+                EMAIL.EXPIRES_AT.isNull().or(EMAIL.EXPIRES_AT.ge(Sql.NOW)),
+                DSL.notExists(
+                        DSL.selectOne().from(later).where(later.GROUP_KEY.eq(EMAIL.GROUP_KEY), later.SEQ.gt(EMAIL.SEQ))),
+                DSL.notExists(DSL.selectOne().from(SUPPRESSION).where(SUPPRESSION.RECIPIENT.eq(EMAIL.RECIPIENT))));
+        return db.fetchExists(EMAIL, EMAIL.ID.eq(id), hasNoObjection)
+                && Progress.enter(db, MailState.PENDING, null)
+                                .set(EMAIL.ATTEMPT_COUNT, 0)
+                                .setNull(EMAIL.FAILING_SINCE)
+                                .set(EMAIL.DUE_AT, Sql.NOW)
+                                .set(EMAIL.NEXT_ATTEMPT_AT, Sql.NOW)
+                                .where(EMAIL.ID.eq(id), Lane.DEAD.hasEmail())
+                                .execute()
+                        > 0;
+    }
+
+    /** An email whose lease has expired can be discarded too, but it may have arrived. */
+    boolean discard(UUID id) {
+        EmailRecord row = db.select(EMAIL.LEASE)
+                .from(Sql.byKey(db, EMAIL))
+                .where(EMAIL.ID.eq(id), Lane.IS_UNFINISHED, EMAIL.LEASE.isNull().or(Lane.IS_DUE))
+                .forUpdate()
+                .fetchOneInto(EMAIL);
+        if (row == null) {
+            return false;
+        }
+        if (row.getLease() != null) {
+            db.update(EMAIL).set(EMAIL.UNCERTAIN, true).where(EMAIL.ID.eq(id)).execute();
+        }
+        new Progress(db).discard(List.of(id), Reason.OPERATOR);
+        return true;
+    }
+}

@@ -1,0 +1,231 @@
+package dev.bookpost.outbox;
+
+import static dev.bookpost.outbox.EmailLimits.require;
+
+import dev.bookpost.application.outbox.DispatchObserver;
+import dev.bookpost.application.outbox.RecordBounceUseCase;
+import dev.bookpost.application.outbox.internal.OutboxAdapters;
+import dev.bookpost.application.outbox.internal.OutboxOptions;
+import dev.bookpost.application.outbox.internal.OutboxRuntime;
+import dev.bookpost.application.outbox.internal.Running;
+import dev.bookpost.domain.Page;
+import dev.bookpost.domain.outbox.BounceReport;
+import dev.bookpost.domain.outbox.BounceType;
+import dev.bookpost.domain.outbox.LibraryStore;
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.References;
+import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.smtp.outbox.BounceParser;
+import java.io.IOException;
+import java.io.InputStream;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The outbox in PostgreSQL, MySQL, MariaDB or H2, or in the store that its builder was given. Any number of processes can
+ * share one. It adds lifecycle and operations to the interface.
+ */
+@NullMarked
+public abstract sealed class JdbcMailOutbox implements MailOutbox permits PostgresMailOutbox {
+
+    private static final int MAX_PAGE = 200;
+
+    private final InstantSource clock = InstantSource.system();
+    private final OutboxOptions options;
+    private final LibraryStore store;
+    private final LibraryWiring wiring;
+    private final OutboxRuntime runtime;
+    private final RecordBounceUseCase recordBounce;
+    private final DispatchObserver observer;
+    private final Listeners listeners;
+    private final EmailEncoder encoder;
+    private final Running running = new Running();
+    private volatile boolean started;
+
+    JdbcMailOutbox(OutboxOptions options, LibraryStore store, LibraryWiring wiring) {
+        this.options = options;
+        this.store = store;
+        this.wiring = wiring;
+        runtime = new OutboxRuntime(options, store, clock);
+        encoder = new EmailEncoder(wiring.sending(), wiring.cipher());
+        listeners = new Listeners(wiring.listeners(), store);
+        recordBounce = new RecordBounceUseCase(
+                store.bounces(),
+                address -> wiring.onComplaint().accept(address.value()),
+                (id, type) -> listeners.publish(
+                        type == BounceType.COMPLAINT ? OutboxEvent.Type.COMPLAINED : OutboxEvent.Type.BOUNCED, id));
+        OutboxMetrics metrics = wiring.metrics();
+        observer = listeners.observing(
+                metrics == null ? new DispatchObserver() {} : metrics.observe(runtime, store, clock));
+    }
+
+    /** Starts sending in the background, unless it is already running. It can be started again after {@link #close}. */
+    public synchronized void start() {
+        if (started) {
+            return;
+        }
+        try {
+            OutboxAdapters adapters = wiring.open(options, observer, recordBounce, clock, running);
+            running.add(runtime).start(adapters);
+        } catch (RuntimeException e) {
+            running.close();
+            throw e;
+        }
+        started = true;
+    }
+
+    @Override
+    public UUID enqueue(Connection connection, OutgoingEmail email) throws SQLException {
+        List<Submission> submissions = email.submissions();
+        if (connection.getAutoCommit()) {
+            throw new IllegalStateException(
+                    "The connection is in auto-commit mode, so the email would be sent even if your"
+                            + " other changes fail. Call setAutoCommit(false), and enqueue on the connection that makes them.");
+        }
+        OutboxTracing tracing = wiring.tracing();
+        return tracing == null
+                ? add(connection, submissions, Map.of())
+                : tracing.enqueue(
+                        submissions.getFirst().message().kind(), trace -> add(connection, submissions, trace));
+    }
+
+    private UUID add(Connection connection, List<Submission> submissions, Map<String, String> trace)
+            throws SQLException {
+        List<UUID> ids = new ArrayList<>();
+        for (Submission submission : submissions) {
+            ids.add(store.add(connection, encoder.encode(submission, trace)));
+        }
+        return ids.getFirst();
+    }
+
+    @Override
+    public boolean withdraw(Connection connection, UUID id) throws SQLException {
+        return store.withdraw(connection, id);
+    }
+
+    @Override
+    public Optional<TrackedMail> status(UUID id) {
+        return store.find(id);
+    }
+
+    @Override
+    public List<TrackedMail> findByReference(String reference) {
+        return store.findByReference(References.toId(reference));
+    }
+
+    @Override
+    public boolean requeue(UUID id) {
+        return store.requeue(id);
+    }
+
+    /**
+     * Returns emails in any of the states, newest first, without their contents.
+     *
+     * @param after the {@code next} of the previous page, or null for the first
+     * @param limit from 1 to 200
+     */
+    public Page<TrackedMail> list(Set<MailState> states, @Nullable String after, int limit) {
+        require(limit >= 1 && limit <= MAX_PAGE, "limit must be from 1 to " + MAX_PAGE);
+        return store.list(states, new Page.Request(after, limit));
+    }
+
+    /** Ends a queued or dead email without sending it. Returns false if it is in flight, finished or unknown. */
+    public boolean discard(UUID id) {
+        boolean discarded = store.discard(id);
+        if (discarded) {
+            listeners.publish(OutboxEvent.Type.DISCARDED, id);
+        }
+        return discarded;
+    }
+
+    /** Stops sending in all processes, until {@link #resume}. Emails are still enqueued. */
+    public void pause() {
+        store.setPaused(true);
+    }
+
+    /** Ends a pause. */
+    public void resume() {
+        store.setPaused(false);
+        wakeUp();
+    }
+
+    /**
+     * Waits until the due emails have been sent, for a program that is about to exit. It returns early if sending is
+     * paused or the mail server is unavailable, and logs a warning with the number of emails that are left.
+     */
+    public void drain(Duration timeout) {
+        runtime.drain(started ? timeout : Duration.ZERO);
+    }
+
+    /** Allows emails to an address that was reported not to exist. Returns false if it was not suppressed. */
+    public boolean liftSuppression(String address) {
+        return store.liftSuppression(EmailLimits.address("address", address));
+    }
+
+    /**
+     * Deletes the queued emails to this address, and removes it from the history, bounces and suppressions. It runs in a
+     * transaction of its own. An email that is in flight may still arrive.
+     */
+    public void erase(String address) {
+        store.erase(EmailLimits.address("address", address));
+    }
+
+    /** Reads one incoming message, and returns whether it was a new bounce or complaint about one of our emails. */
+    public boolean readBounce(InputStream message) throws IOException {
+        boolean recorded = false;
+        for (BounceReport report : BounceParser.parse(message)) {
+            recorded |= recordBounce.record(report);
+        }
+        return recorded;
+    }
+
+    /** Returns the size of the queue and the state of the mail server, across all processes. */
+    public MailDesk.Stats stats() {
+        return store.stats();
+    }
+
+    /** Whether this process is sending in the background. */
+    public boolean isRunning() {
+        return started;
+    }
+
+    /** Whether a call to the database has been blocking the dispatcher for more than 20 seconds. */
+    public boolean isStuck() {
+        return runtime.isStuck();
+    }
+
+    /** Whether emails are waiting while this process has made no progress for a minute, for no known reason. */
+    public boolean isStalled() {
+        return runtime.isStalled();
+    }
+
+    @Override
+    public void wakeUp() {
+        runtime.wakeUp();
+    }
+
+    @Override
+    public int sendDue() {
+        try (Running once = new Running()) {
+            return runtime.sendDue(wiring.gateway(options, once), observer);
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        started = false;
+        running.close();
+        listeners.flush();
+    }
+}

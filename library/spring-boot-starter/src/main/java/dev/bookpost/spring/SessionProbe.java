@@ -1,0 +1,81 @@
+package dev.bookpost.spring;
+
+import static java.util.Objects.requireNonNull;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Answers the questions about a connection that JDBC cannot, in the SQL of its database. */
+@NullMarked
+record SessionProbe(Connection connection) {
+
+    private static final String TRANSACTION_IN_PROGRESS = "25001";
+
+    boolean isPostgres() throws SQLException {
+        return product().equals("PostgreSQL");
+    }
+
+    /** Returns text that is the same for all connections to one database, whatever their URLs. */
+    String identity() throws SQLException {
+        return requireNonNull(query(
+                switch (product()) {
+                    case "PostgreSQL" -> "select current_database() || extract(epoch from pg_postmaster_start_time())";
+                    case "H2" -> "select coalesce(database_path(), current_catalog) || '/' || current_schema";
+                    default -> "select concat_ws('/', @@hostname, @@port, @@server_id, @@datadir, database())";
+                }));
+    }
+
+    /** Whether a commit could include earlier work. MySQL and MariaDB do not tell reads from writes. */
+    boolean mayHaveWrites() throws SQLException {
+        return switch (product()) {
+            case "PostgreSQL" -> query("select pg_current_xact_id_if_assigned()::text") != null;
+            case "H2" ->
+                query("select max(1) from INFORMATION_SCHEMA.SESSIONS"
+                                + " where SESSION_ID = session_id() and CONTAINS_UNCOMMITTED")
+                        != null;
+            default -> isMysqlTransactionOpen();
+        };
+    }
+
+    /** Whether a transaction of ours can start and commit without including any of the application's work. */
+    boolean isIdle() throws SQLException {
+        if (!isPostgres()) {
+            return !mayHaveWrites();
+        }
+        try {
+            connection.setReadOnly(connection.isReadOnly()); // changes nothing, but is refused during a transaction
+            return true;
+        } catch (SQLException busy) {
+            return false;
+        }
+    }
+
+    /** MySQL has no variable for this, but it refuses the statement during a transaction. */
+    private boolean isMysqlTransactionOpen() throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(connection.isReadOnly() ? "set transaction read only" : "set transaction read write");
+            return false;
+        } catch (SQLException e) {
+            if (TRANSACTION_IN_PROGRESS.equals(e.getSQLState())) {
+                return true;
+            }
+            throw e;
+        }
+    }
+
+    private String product() throws SQLException {
+        return connection.getMetaData().getDatabaseProductName();
+    }
+
+    private @Nullable String query(String sql) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet result = statement.executeQuery(sql)) {
+            result.next();
+            return result.getString(1);
+        }
+    }
+}

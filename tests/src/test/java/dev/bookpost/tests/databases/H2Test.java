@@ -1,0 +1,69 @@
+package dev.bookpost.tests.databases;
+
+import java.util.UUID;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
+
+class H2Test {
+
+    private static String inMemory(String settings) {
+        return "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1" + settings;
+    }
+
+    @Nested
+    class Claims extends ClaimContract {
+        @Override
+        String createDatabase() {
+            return inMemory("");
+        }
+    }
+
+    @Nested
+    class Library extends LibraryContract {
+        @Override
+        String createDatabase() {
+            return inMemory("");
+        }
+    }
+
+    @Nested
+    class Migrations extends MigrationContract {
+        @Override
+        String createDatabase() {
+            return inMemory("");
+        }
+    }
+
+    @Nested
+    class Starter extends StarterContract {
+        @Override
+        String createDatabase() {
+            return inMemory("");
+        }
+    }
+
+    @Nested
+    class InPostgresMode extends LibraryContract {
+        @Override
+        String createDatabase() {
+            return inMemory(";MODE=PostgreSQL;DATABASE_TO_LOWER=TRUE;DEFAULT_NULL_ORDERING=HIGH");
+        }
+    }
+
+    @Nested
+    class InMysqlMode extends LibraryContract {
+        @Override
+        String createDatabase() {
+            return inMemory(";MODE=MySQL;DATABASE_TO_LOWER=TRUE;CASE_INSENSITIVE_IDENTIFIERS=TRUE");
+        }
+    }
+
+    @Nested
+    @Tag("full")
+    class WithoutCaseFolding extends LibraryContract {
+        @Override
+        String createDatabase() {
+            return inMemory(";MODE=MariaDB;DATABASE_TO_UPPER=FALSE;IGNORECASE=TRUE");
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package dev.bookpost.tests.databases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.outbox.MailOutboxBuilder;
+import dev.bookpost.testkit.FakeGateway;
+import java.sql.Connection;
+import java.sql.SQLException;
+import org.flywaydb.core.api.FlywayException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Creating the tables beside the application's own, where DDL cannot be rolled back. */
+abstract class MigrationContract {
+
+    private HikariDataSource pool;
+
+    abstract String createDatabase();
+
+    @BeforeEach
+    void open() {
+        pool = Jdbc.pool(createDatabase(), 4);
+    }
+
+    @AfterEach
+    void close() {
+        pool.close();
+    }
+
+    private void assertWorks(MailOutboxBuilder builder) throws SQLException {
+        try (MailOutbox outbox = builder.gateway(new FakeGateway()).from("hello@shop.example").build();
+                Connection connection = Jdbc.begin(pool)) {
+            outbox.enqueue(connection, StoreFixture.welcome(StoreFixture.ANN).dedupKey("once"));
+            connection.commit();
+            assertThat(outbox.sendDue()).isEqualTo(1);
+            assertThat(builder.isMigrated()).isTrue();
+        }
+    }
+
+    @Test
+    void two_outboxes_with_different_prefixes_share_nothing_with_each_other_or_the_application() throws SQLException {
+        Jdbc.query(pool, "create table email (theirs int)");
+        assertThat(MailOutbox.builder(pool).isMigrated()).isFalse();
+
+        assertWorks(MailOutbox.builder(pool));
+        assertWorks(MailOutbox.builder(pool).schema("x".repeat(40)));
+
+        assertThatThrownBy(() -> MailOutbox.builder(pool).schema("x".repeat(41)).build())
+                .hasMessageContaining("at most 40 characters");
+    }
+
+    @Test
+    void a_migration_that_was_interrupted_continues() throws SQLException {
+        MailOutbox.builder(pool).build().close();
+        Jdbc.query(pool, "drop table bookpost_alert");
+        Jdbc.query(pool, "delete from " + history());
+
+        assertWorks(MailOutbox.builder(pool));
+        assertThat(Jdbc.count(pool, "bookpost_alert")).isZero();
+    }
+
+    @Test
+    void a_migration_that_failed_continues_once_the_cause_is_fixed() throws SQLException {
+        Jdbc.query(pool, "create table bookpost_control (in_the_way int)");
+        assertThatThrownBy(() -> MailOutbox.builder(pool).build()).isInstanceOf(FlywayException.class);
+        assertThat(MailOutbox.builder(pool).isMigrated()).isFalse();
+
+        Jdbc.query(pool, "drop table bookpost_control");
+
+        assertWorks(MailOutbox.builder(pool));
+    }
+
+    private String history() {
+        return pool.getJdbcUrl().startsWith("jdbc:h2") ? "\"bookpost_flyway\"" : "bookpost_flyway";
+    }
+}

@@ -1,0 +1,12 @@
+package dev.bookpost.tests.databases;
+
+import org.junit.jupiter.api.Tag;
+
+@Tag("full")
+class MySqlTest extends MysqlContracts {
+
+    @Override
+    MysqlServer server() {
+        return MysqlServer.shared(MysqlServer.Product.MYSQL);
+    }
+}

@@ -1,0 +1,64 @@
+package dev.bookpost.tests.databases;
+
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
+
+/** All contracts in one class, so that they run in one JVM and need only one server. */
+abstract class MysqlContracts {
+
+    abstract MysqlServer server();
+
+    @Nested
+    class Claims extends ClaimContract {
+        @Override
+        String createDatabase() {
+            return server().createDatabase();
+        }
+    }
+
+    @Nested
+    class Library extends LibraryContract {
+        @Override
+        String createDatabase() {
+            return server().createDatabase();
+        }
+    }
+
+    @Nested
+    class Migrations extends MigrationContract {
+        @Override
+        String createDatabase() {
+            return server().createDatabase();
+        }
+    }
+
+    @Nested
+    class Starter extends StarterContract {
+        @Override
+        String createDatabase() {
+            return server().createDatabase();
+        }
+    }
+
+    @Nested
+    class Guest extends GuestContract {
+        @Override
+        MysqlServer server() {
+            return MysqlContracts.this.server();
+        }
+    }
+
+    /** Either driver works with either server. These settings change how values are sent and rows are counted. */
+    @Nested
+    @Tag("full")
+    class WithUnusualDriverSettings extends LibraryContract {
+        @Override
+        String createDatabase() {
+            return server().createDatabase()
+                            .replace("jdbc:mariadb:", "jdbc:mysql:")
+                            .replace("sslMode=disable&", "sslMode=DISABLED&")
+                    + "&characterEncoding=ISO-8859-1&useAffectedRows=true&useServerPrepStmts=true"
+                    + "&connectionTimeZone=America/New_York";
+        }
+    }
+}

@@ -1,0 +1,24 @@
+package dev.bookpost.tests.databases;
+
+import dev.bookpost.tests.TestDatabase;
+import org.junit.jupiter.api.Nested;
+
+/** The contracts hold on PostgreSQL, so they describe the library and not one store. */
+class PostgresStoreTest {
+
+    @Nested
+    class Claims extends ClaimContract {
+        @Override
+        String createDatabase() {
+            return TestDatabase.createEmpty("claim_contract");
+        }
+    }
+
+    @Nested
+    class Library extends LibraryContract {
+        @Override
+        String createDatabase() {
+            return TestDatabase.createEmpty("library_contract");
+        }
+    }
+}

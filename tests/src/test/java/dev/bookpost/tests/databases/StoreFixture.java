@@ -1,0 +1,113 @@
+package dev.bookpost.tests.databases;
+
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.MessageContent;
+import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.Reply;
+import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.outbox.JdbcMailOutbox;
+import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.outbox.MailOutboxBuilder;
+import dev.bookpost.outbox.OutgoingEmail;
+import dev.bookpost.smtp.outbox.MessageComposer;
+import dev.bookpost.testkit.FakeGateway;
+import dev.bookpost.testkit.OutboxContract;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.TestInstance;
+
+/** Gives each test an empty outbox, whose emails go to a fake gateway. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class StoreFixture {
+
+    static final String ANN = "ann@mail.example";
+
+    StoreUnderTest database;
+    FakeGateway gateway;
+    JdbcMailOutbox outbox;
+
+    /** Returns the URL of a new database. */
+    abstract String createDatabase();
+
+    @BeforeAll
+    void create() {
+        database = new StoreUnderTest(createDatabase());
+    }
+
+    @BeforeEach
+    void open() {
+        database.empty();
+        gateway = new FakeGateway();
+        outbox = builder().build();
+    }
+
+    @AfterEach
+    void close() {
+        outbox.close();
+    }
+
+    @AfterAll
+    void drop() {
+        database.close();
+    }
+
+    MailOutboxBuilder builder() {
+        return MailOutbox.builderFor(database.store).gateway(gateway).from("hello@shop.example");
+    }
+
+    static OutgoingEmail welcome(String address) {
+        return OutgoingEmail.to(address).subject("Welcome").text("Hello");
+    }
+
+    Connection begin() throws SQLException {
+        return Jdbc.begin(database.pool);
+    }
+
+    UUID commit(OutgoingEmail email) {
+        try (Connection connection = begin()) {
+            UUID id = outbox.enqueue(connection, email);
+            connection.commit();
+            return id;
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    TrackedMail status(UUID id) {
+        return outbox.status(id).orElseThrow();
+    }
+
+    List<MessageContent> sent() {
+        return gateway.given().stream().map(StoreFixture::read).toList();
+    }
+
+    private static MessageContent read(Mail mail) {
+        try {
+            return MessageComposer.read(mail);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Enqueues an email that the mail server then refuses for good. */
+    UUID dead(OutgoingEmail email, Reason reason, String reply) {
+        UUID id = commit(email);
+        database.store.call(tx -> {
+            tx.save(tx.lockDue(100).stream()
+                    .filter(mail -> mail.id().equals(id))
+                    .map(mail -> mail.with(OutboxContract.ended(MailState.DEAD, reason), new Reply(550, reply)))
+                    .toList());
+            return id;
+        });
+        return id;
+    }
+}

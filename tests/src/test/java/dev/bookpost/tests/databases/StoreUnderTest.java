@@ -1,0 +1,67 @@
+package dev.bookpost.tests.databases;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.domain.outbox.LibraryStore;
+import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.persistence.outbox.JooqOutboxStore;
+import dev.bookpost.persistence.outbox.internal.mysql.MysqlOutboxStore;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jooq.SQLDialect;
+import org.jooq.tools.jdbc.JDBCUtils;
+
+/** An outbox in a new database of any kind, and what tests must do behind its back. */
+final class StoreUnderTest implements AutoCloseable {
+
+    final String url;
+    final HikariDataSource pool;
+    final LibraryStore store;
+    private final boolean isPostgres;
+
+    StoreUnderTest(String url) {
+        this.url = url;
+        pool = Jdbc.pool(url, 10);
+        MailOutbox.builder(pool).build().close();
+        SQLDialect dialect = dialect(pool);
+        isPostgres = dialect == SQLDialect.POSTGRES;
+        store = isPostgres ? new JooqOutboxStore(pool, "bookpost") : new MysqlOutboxStore(pool, dialect, "bookpost_");
+    }
+
+    private static SQLDialect dialect(HikariDataSource database) {
+        // Only MariaDB reads this comment, whichever driver connects to it.
+        boolean isMariaDb = Jdbc.query(database, "select 1 /*M! + 1 */").equals(List.of("2"));
+        return isMariaDb ? SQLDialect.MARIADB : JDBCUtils.dialect(database.getJdbcUrl());
+    }
+
+    void empty() {
+        List<String> tables = isPostgres
+                ? List.of(
+                        ".email_outbox", ".email_history", ".email_dedup", ".email_suppression", ".email_bounce",
+                        ".outbox_dispatcher", ".outbox_alert")
+                : List.of("_email", "_content", "_dedup", "_suppression", "_bounce", "_dispatcher", "_alert", "_delivery", "_provider");
+        tables.forEach(table -> Jdbc.query(pool, "delete from bookpost" + table));
+        store.setPaused(false);
+    }
+
+    void passTime(Duration time) {
+        if (isPostgres) {
+            String earlier = " - interval '" + time + "'";
+            Jdbc.query(pool, "update bookpost.email_outbox set next_attempt_at = next_attempt_at" + earlier + ", due_at = due_at" + earlier);
+            Jdbc.query(pool, "update bookpost.email_history set finished_at = finished_at" + earlier);
+        } else {
+            String earlier = " - " + TimeUnit.MICROSECONDS.convert(time);
+            Jdbc.query(pool, "update bookpost_email set next_attempt_at = next_attempt_at" + earlier + ", due_at = due_at" + earlier);
+        }
+    }
+
+    /** Counts the copies of contents that are stored apart from their emails. */
+    long contents() {
+        return Jdbc.count(pool, isPostgres ? "bookpost.email_content" : "bookpost_content");
+    }
+
+    @Override
+    public void close() {
+        pool.close();
+    }
+}

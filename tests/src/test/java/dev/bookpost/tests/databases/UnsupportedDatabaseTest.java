@@ -1,0 +1,60 @@
+package dev.bookpost.tests.databases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.db.schema.internal.DatabaseKind;
+import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.outbox.UnsupportedDatabaseException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.Optional;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class UnsupportedDatabaseTest {
+
+    @ParameterizedTest
+    @CsvSource({
+        "PostgreSQL, 15.4 (Debian 15.4-1), POSTGRESQL",
+        "PostgreSQL, 19beta1, POSTGRESQL",
+        "MySQL, 8.0.mysql_aurora.3.04.0, MYSQL",
+        "MySQL, 5.5.5-10.11.6-MariaDB-log, MARIADB",
+        "MySQL, 11.4.2-MariaDB, MARIADB",
+        "MariaDB, 10.11.19-MariaDB-0+deb12u1, MARIADB",
+        "H2, 2.2.224 (2023-09-17), H2",
+        "PostgreSQL, 13.9,",
+        "MySQL, 8.0.18,",
+        "MySQL, 5.7.44-log,",
+        "MySQL, 5.5.5-10.6.18-MariaDB,",
+        "MariaDB, 10.6.18-MariaDB,",
+        "H2, 2.1.214 (2022-06-13),",
+        "Oracle, Oracle Database 19c,"
+    })
+    void the_database_is_recognised_by_what_its_driver_reports(String product, String version, DatabaseKind kind) {
+        assertThat(DatabaseKind.of(product, version)).isEqualTo(Optional.ofNullable(kind));
+    }
+
+    @Test
+    void the_error_names_the_supported_databases() {
+        try (HikariDataSource h2 = Jdbc.pool("jdbc:h2:mem:", 1)) {
+            assertThatThrownBy(() -> MailOutbox.builder(renamed(DataSource.class, h2)).open())
+                    .isInstanceOf(UnsupportedDatabaseException.class)
+                    .hasMessageStartingWith("The outbox cannot use SQLite 2.")
+                    .hasMessageContaining("PostgreSQL 15, MySQL 8.0.19, MariaDB 10.11, H2 2.2");
+        }
+    }
+
+    /** Makes a real database report another name. */
+    private static <T> T renamed(Class<T> type, Object target) {
+        InvocationHandler handler = (proxy, method, arguments) -> switch (method.getName()) {
+            case "getConnection", "getMetaData" -> renamed(method.getReturnType(), method.invoke(target, arguments));
+            case "getDatabaseProductName" -> "SQLite";
+            default -> method.invoke(target, arguments);
+        };
+        return type.cast(Proxy.newProxyInstance(UnsupportedDatabaseTest.class.getClassLoader(), new Class<?>[] {type}, handler));
+    }
+}

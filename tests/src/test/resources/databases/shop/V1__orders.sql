@@ -1,0 +1,1 @@
+create table shop_order (id int primary key);
