@@ -84,6 +84,9 @@ packages_for() {
     apt-get:dovecot) echo dovecot-imapd ;;
     apt-get:dkimverify) echo python3-dkim python3-nacl ;;
     dnf:dkimverify) echo python3-dkimpy python3-pynacl ;;
+    apt-get:mariadbd) echo mariadb-server-core mariadb-client-core ;;
+    dnf:mariadbd) echo mariadb-server ;;
+    *:mariadbd) echo mariadb ;;
     *:ps) echo procps ;;
     apt-get:psql) echo postgresql-client ;;
     *:psql) echo postgresql ;;
@@ -97,7 +100,7 @@ is_installed() {
   if [ "$1" = pg_basebackup ] && has apt-get; then # Debian has that program without the server, too.
     compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null
   else
-    has "$1" || [ -x "/usr/sbin/$1" ]
+    has "$1" || [ -x "/usr/sbin/$1" ] || [ -x "/usr/libexec/$1" ]
   fi
 }
 
@@ -109,6 +112,11 @@ require() {
   done
   # shellcheck disable=SC2086 # A list of words.
   [ -z "$packages" ] || install_packages $packages
+}
+
+# Takes mariadb or mysql, and Maven's options. Succeeds if the tests get that server from an option or from Docker.
+has_test_server() {
+  [[ " $* " = *" -Dtest.$1="* ]] || docker info >/dev/null 2>&1
 }
 
 sha256() {

@@ -27,6 +27,14 @@ class H2Test {
     }
 
     @Nested
+    class Providers extends ProviderContract {
+        @Override
+        String createDatabase() {
+            return inMemory("");
+        }
+    }
+
+    @Nested
     class Migrations extends MigrationContract {
         @Override
         String createDatabase() {

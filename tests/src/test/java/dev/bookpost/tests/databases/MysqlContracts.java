@@ -25,6 +25,14 @@ abstract class MysqlContracts {
     }
 
     @Nested
+    class Providers extends ProviderContract {
+        @Override
+        String createDatabase() {
+            return server().createDatabase();
+        }
+    }
+
+    @Nested
     class Migrations extends MigrationContract {
         @Override
         String createDatabase() {
