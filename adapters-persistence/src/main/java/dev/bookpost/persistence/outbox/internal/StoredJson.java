@@ -3,19 +3,20 @@ package dev.bookpost.persistence.outbox.internal;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import dev.bookpost.domain.outbox.Attempt;
-import dev.bookpost.persistence.Json;
 import java.util.HexFormat;
 import java.util.List;
-import org.jooq.JSONB;
 import org.jspecify.annotations.NullMarked;
 
 /** Converts the JSON that every store keeps. */
 @NullMarked
 public final class StoredJson {
 
-    private static final TypeReference<List<Attempt>> ATTEMPTS = new TypeReference<>() {};
+    private static final ObjectReader ATTEMPTS = JsonMapper.builder().addModule(new JavaTimeModule()).build().readerForListOf(Attempt.class);
     private static final int ESCAPE_LENGTH = 6;
 
     private StoredJson() {}
@@ -26,8 +27,8 @@ public final class StoredJson {
             return List.of();
         }
         try {
-            return Json.read(JSONB.valueOf(json), ATTEMPTS);
-        } catch (IllegalArgumentException e) {
+            return ATTEMPTS.readValue(json);
+        } catch (JsonProcessingException e) {
             return List.of();
         }
     }

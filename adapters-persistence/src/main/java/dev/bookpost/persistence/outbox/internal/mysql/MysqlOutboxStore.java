@@ -16,6 +16,7 @@ import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.OutboxActivity;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.persistence.outbox.internal.mysql.generated.DefaultSchema;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -25,7 +26,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.jooq.SQLDialect;
 import org.jooq.conf.MappedSchema;
@@ -47,8 +47,9 @@ public final class MysqlOutboxStore implements LibraryStore {
 
     /** Uses the tables with this prefix in the current database of each connection. */
     public MysqlOutboxStore(DataSource dataSource, SQLDialect dialect, String prefix) {
-        MappedTable prefixed =
-                new MappedTable().withInputExpression(Pattern.compile("^.+$")).withOutput(prefix + "$0");
+        List<MappedTable> prefixed = DefaultSchema.DEFAULT_SCHEMA.getTables().stream()
+                .map(table -> new MappedTable().withInput(table.getName()).withOutput(prefix + table.getName()))
+                .toList();
         Settings settings = new Settings()
                 .withRenderMapping(new RenderMapping()
                         .withSchemata(new MappedSchema().withInput("").withTables(prefixed)))
