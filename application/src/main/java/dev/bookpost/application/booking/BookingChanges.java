@@ -138,7 +138,7 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
 
     private void refuseUnlessAhead(Member actor, Booking booking) {
         boolean begun = !booking.slot().start().isAfter(clock.instant());
-        if (!booking.isAhead(clock.instant()) || begun && !actor.role().runsDesk()) {
+        if (!booking.isAhead(clock.instant()) || (begun && !actor.role().runsDesk())) {
             throw new Refusal(Code.WRONG_STATE);
         }
     }
