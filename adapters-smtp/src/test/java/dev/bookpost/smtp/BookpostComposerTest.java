@@ -25,7 +25,10 @@ import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.NewMail;
+import dev.bookpost.domain.outbox.internal.ComposedEmails;
 import dev.bookpost.domain.text.Localized;
+import dev.bookpost.smtp.outbox.SmtpOptions;
+import dev.bookpost.smtp.outbox.provider.internal.SmtpProviders;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
@@ -241,6 +244,18 @@ class BookpostComposerTest {
 
     private Email compose(NewMail mail) throws IOException, MessagingException {
         return EmailConverter.mimeMessageToEmail(composer.compose(claimed(mail)));
+    }
+
+    @Test
+    void a_json_api_gets_the_logo_inline_and_the_invitation_once() throws Exception {
+        ComposedEmails.Parts parts = SmtpProviders.emails(composer, composer.sender(), SmtpOptions.DEFAULT)
+                .parts(claimed(mail("confirmed", member(Locale.KOREAN, "민지"))));
+        assertThat(parts.from()).isEqualTo("한강 스튜디오 <studio@hangang.example>");
+        assertThat(parts.html()).contains("민지 님", "cid:logo.png");
+        assertThat(parts.attachments())
+                .extracting(file -> file.name() + " " + file.contentType() + " " + file.contentId())
+                .containsExactly(
+                        "logo.png image/png logo.png", "booking.ics text/calendar; charset=UTF-8; method=REQUEST null");
     }
 
     /** As it comes back from the outbox. */

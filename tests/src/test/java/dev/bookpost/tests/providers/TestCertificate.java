@@ -55,13 +55,15 @@ public record TestCertificate(PrivateKey key, String pem) {
         return pem("PRIVATE KEY", key.getEncoded());
     }
 
+    public Certificate certificate() throws GeneralSecurityException {
+        return CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(pem.getBytes(UTF_8)));
+    }
+
     /** Returns a context that presents this certificate and trusts no other. */
     public SSLContext tls() throws GeneralSecurityException, IOException {
-        Certificate certificate = CertificateFactory.getInstance("X.509")
-                .generateCertificate(new ByteArrayInputStream(pem.getBytes(UTF_8)));
         KeyStore store = KeyStore.getInstance("JKS");
         store.load(null, null);
-        store.setKeyEntry("own", key, new char[0], new Certificate[] {certificate});
+        store.setKeyEntry("own", key, new char[0], new Certificate[] {certificate()});
         KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(store, new char[0]);
         TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());

@@ -1,0 +1,260 @@
+package dev.bookpost.tests.providers;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.bookpost.domain.outbox.TrackingCode;
+import dev.bookpost.domain.outbox.internal.DeliveryEvent;
+import dev.bookpost.domain.outbox.internal.DeliveryEvent.Type;
+import dev.bookpost.domain.outbox.internal.EventParser;
+import dev.bookpost.domain.outbox.internal.EventParser.NotAuthenticException;
+import dev.bookpost.domain.outbox.internal.ProviderUrl;
+import dev.bookpost.providers.outbox.internal.ApiProviders;
+import dev.bookpost.tests.providers.StandIn.Email;
+import dev.bookpost.tests.providers.StandIn.Event;
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Verifying and reading the providers' webhooks. */
+class EventParsersTest {
+
+    private static final Instant NOW = Instant.parse("2026-12-15T00:12:00Z");
+    private static final TrackingCode CODE = new TrackingCode(UUID.randomUUID(), UUID.randomUUID());
+    private static final Email EMAIL = new Email("id-1", Emails.ANN, CODE.text().replace('.', '_'));
+
+    private StandIn standIn;
+    private EventParser parser;
+
+    private void use(String provider) {
+        standIn = StandIn.of(provider);
+        parser = parserFor(standIn.url()).orElseThrow();
+    }
+
+    private static Optional<EventParser> parserFor(String url) {
+        return ApiProviders.events(ProviderUrl.parse(url), Clock.fixed(NOW, ZoneOffset.UTC));
+    }
+
+    @AfterEach
+    void stop() {
+        standIn.close();
+    }
+
+    private List<DeliveryEvent> parse(Webhook webhook) throws NotAuthenticException, IOException {
+        return parser.parse(webhook::header, webhook.bytes());
+    }
+
+    private List<DeliveryEvent> parse(String event) throws NotAuthenticException, IOException {
+        return parse(standIn.sign(event, NOW));
+    }
+
+    private String json(Event event) {
+        return standIn.eventJson(event, EMAIL, NOW).toString();
+    }
+
+    private void assertRefused(Webhook webhook) {
+        assertThatThrownBy(() -> parse(webhook)).as(webhook.toString()).isInstanceOf(NotAuthenticException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ses", "resend", "postmark"})
+    void every_kind_of_event_is_read_also_with_an_smtp_url(String provider) throws Exception {
+        use(provider);
+        parser = parserFor("smtp://mail.example?" + standIn.eventParameters()).orElseThrow();
+        assertThat(parser.provider()).isEqualTo(provider);
+        for (Event event : Event.values()) {
+            assertThat(parse(json(event)))
+                    .extracting(DeliveryEvent::type, DeliveryEvent::codes, DeliveryEvent::recipient, DeliveryEvent::at, DeliveryEvent::providerId)
+                    .containsExactly(tuple(Type.valueOf(event.name()), List.of(CODE), Emails.ANN, NOW, "id-1"));
+        }
+        assertThat(parse(json(Event.HARD_BOUNCE)).getFirst().status()).isEqualTo("5.1.1");
+        assertThat(parse(json(Event.FAILED)).getFirst().reason()).isNotBlank();
+        assertThat(parse(json(Event.DELIVERED).replace(Emails.ANN, "Kim, Ann <ANN@mail.example>")).getFirst().recipient()).isEqualTo(Emails.ANN);
+        assertThat(parserFor("smtp://mail.example?provider=" + provider)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ses      | HARD_BOUNCE | 5.1.1        | 5.7.1                    | SOFT_BOUNCE
+            ses      | HARD_BOUNCE | 5.1.1        | 5.3.0                    | HARD_BOUNCE
+            ses      | HARD_BOUNCE | General      | OnAccountSuppressionList | SOFT_BOUNCE
+            ses      | HARD_BOUNCE | Permanent    | Undetermined             | SOFT_BOUNCE
+            ses      | HARD_BOUNCE | user unknown | spam@mail.example        | HARD_BOUNCE
+            ses      | SOFT_BOUNCE | failed       | delayed                  |
+            ses      | DELIVERED   | eventType    | notificationType         | DELIVERED
+            ses      | DELIVERED   | Delivery     | DeliveryDelay            |
+            ses      | COMPLAINT   | "timestamp"  | "complaintFeedbackType":"not-spam","t" |
+            resend   | HARD_BOUNCE | user unknown | blocked as spam          | SOFT_BOUNCE
+            resend   | HARD_BOUNCE | General      | Suppressed               | HARD_BOUNCE
+            resend   | FAILED      | email.failed | email.suppressed         | FAILED
+            resend   | DELIVERED   | delivered    | delivery_delayed         |
+            postmark | HARD_BOUNCE | 5.1.1        | 5.2.2                    | SOFT_BOUNCE
+            postmark | HARD_BOUNCE | HardBounce   | Blocked                  | SOFT_BOUNCE
+            postmark | HARD_BOUNCE | HardBounce   | Transient                |
+            postmark | HARD_BOUNCE | HardBounce   | AutoResponder            |
+            """)
+    void only_a_missing_address_is_a_hard_bounce_and_a_notice_is_no_event(
+            String provider, Event event, String usual, String instead, Type expected) throws Exception {
+        use(provider);
+        assertThat(json(event)).contains(usual);
+        assertThat(parse(json(event).replace(usual, instead)))
+                .extracting(DeliveryEvent::type)
+                .containsExactlyElementsOf(Stream.ofNullable(expected).toList());
+    }
+
+    @Test
+    void ses_reports_each_recipient_and_no_automatic_reply() throws Exception {
+        use("ses");
+        String bounce = """
+                {"notificationType": "Bounce", "bounce": {"bounceType": "%s", "bounceSubType": "General",
+                 "bouncedRecipients": [{"emailAddress": "ann@mail.example"}, {"emailAddress": "bob@mail.example"}]}}""";
+        assertThat(parse(bounce.formatted("Permanent"))).extracting(DeliveryEvent::recipient).containsExactly(Emails.ANN, "bob@mail.example");
+        assertThat(parse(bounce.formatted("Transient"))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ses, mail", "resend, data"})
+    void without_a_tag_the_code_comes_from_our_header_and_never_from_another(String provider, String field) throws Exception {
+        use(provider);
+        ObjectNode event = standIn.eventJson(Event.DELIVERED, new Email("id-1", Emails.ANN, ""), NOW);
+        ArrayNode headers = event.withObjectProperty(field).putArray("headers");
+        headers.addObject().put("name", "References").put("value", "<" + UUID.randomUUID() + "." + UUID.randomUUID() + "@shop.example>");
+        assertThat(parse(event.toString()).getFirst().codes()).isEmpty();
+        headers.addObject().put("name", "x-bookpost-id").put("value", CODE.text());
+        assertThat(parse(event.toString()).getFirst().codes()).containsExactly(CODE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ses", "resend", "postmark"})
+    void an_authentic_but_malformed_event_throws_nothing(String provider) throws Exception {
+        use(provider);
+        for (String text : List.of("", "null", "[]", "7", "Successfully validated SNS topic", "[".repeat(5000), json(Event.DELIVERED).substring(0, 40))) {
+            assertThat(parse(text)).isEmpty();
+        }
+        for (String value : List.of("null", "7", "{}", "[[]]", "\"\\u0000\"", "\"+999999-01-01T00:00:00Z\"")) {
+            String event = json(Event.HARD_BOUNCE);
+            for (MatchResult text : Pattern.compile("(?<=[:\\[])\"[^\"]*\"(?!:)").matcher(event).results().toList()) {
+                assertThat(parse(event.substring(0, text.start()) + value + event.substring(text.end())))
+                        .allMatch(read -> read.recipient().equals(Emails.ANN))
+                        .allMatch(read -> read.at() == null || read.at().equals(NOW))
+                        .noneMatch(read -> read.toString().contains("\0"));
+            }
+        }
+    }
+
+    @Test
+    void resend_needs_a_recent_signature_of_the_whole_request() throws Exception {
+        use("resend");
+        Webhook genuine = standIn.sign(json(Event.DELIVERED), NOW.minusSeconds(300));
+        assertThat(parse(genuine.withHeader("svix-signature", "v1,b2xk " + genuine.header("svix-signature")))).hasSize(1);
+        assertRefused(genuine.withBody(genuine.body() + " "));
+        for (String header : List.of("svix-id", "svix-timestamp", "svix-signature")) {
+            for (String value : Arrays.asList(null, "", "v1,", String.valueOf(NOW.getEpochSecond()))) {
+                assertRefused(genuine.withHeader(header, value));
+            }
+        }
+        assertRefused(standIn.sign(genuine.body(), NOW.minusSeconds(301)));
+        assertRefused(standIn.sign(genuine.body(), NOW.plusSeconds(301)));
+        parser = parserFor("resend://key@default?webhookSecret=whsec_b3RoZXI=").orElseThrow();
+        assertRefused(genuine);
+    }
+
+    @Test
+    void postmark_needs_the_whole_password() {
+        use("postmark");
+        Webhook genuine = standIn.sign(json(Event.DELIVERED), NOW);
+        String secret = PostmarkStandIn.WEBHOOK_SECRET;
+        for (String login : List.of(secret, secret + ":", "a:" + secret + "x", "a:" + secret.substring(0, 4), ":")) {
+            assertRefused(genuine.withHeader("Authorization", "Basic " + Base64.getEncoder().encodeToString(login.getBytes(UTF_8))));
+        }
+        for (String header : Arrays.asList(null, "", "Basic", "Basic !!!", "Bearer " + secret)) {
+            assertRefused(genuine.withHeader("Authorization", header));
+        }
+    }
+
+    private SesStandIn ses() {
+        use("ses");
+        return (SesStandIn) standIn;
+    }
+
+    @Test
+    void sns_needs_a_signature_of_every_field() throws Exception {
+        SesStandIn ses = ses();
+        Supplier<ObjectNode> message = () -> ses.envelope("Notification", json(Event.DELIVERED), NOW.minusSeconds(3600));
+        assertThat(parse(ses.sign(message.get().put("SignatureVersion", "1").putNull("Subject")))).hasSize(1);
+        Webhook genuine = ses.sign(message.get());
+        for (String field : List.of("Message", "MessageId", "Subject", "Type", "Signature", "SignatureVersion")) {
+            assertRefused(genuine.withBody(((ObjectNode) StandIn.read(genuine.bytes())).put(field, "1").toString()));
+        }
+        for (String body : List.of("", "[]", "{", json(Event.DELIVERED))) {
+            assertRefused(genuine.withBody(body));
+        }
+        assertThat(ses.fetched).containsExactly(SesStandIn.CERTIFICATE_PATH);
+    }
+
+    @Test
+    void nothing_is_fetched_for_another_topic_another_host_or_an_old_message() {
+        SesStandIn ses = ses();
+        try (SesStandIn other = (SesStandIn) StandIn.of("ses")) {
+            assertRefused(ses.sign(ses.confirmation(NOW).put("TopicArn", SesStandIn.TOPIC + "2")));
+            assertRefused(ses.sign(ses.confirmation(NOW.minus(Duration.ofHours(3)))));
+            for (String field : List.of("SigningCertURL", "SubscribeURL")) {
+                String url = ses.confirmation(NOW).path(field).asText();
+                for (String origin : List.of(other.origin(), ses.origin() + other.origin().replace("http://", "@"), "")) {
+                    assertRefused(ses.sign(ses.confirmation(NOW).put(field, url.replace(ses.origin(), origin))));
+                }
+            }
+            parser = parserFor("ses://KEY:SECRET@us-east-1?topicArn=" + SesStandIn.TOPIC).orElseThrow();
+            assertThatThrownBy(() -> parse(ses.sign(ses.confirmation(NOW))))
+                    .hasMessage("SigningCertURL is not an address of https://sns.us-east-1.amazonaws.com.");
+            assertThat(ses.fetched).isEmpty();
+            assertThat(other.fetched).isEmpty();
+        }
+    }
+
+    @Test
+    void only_an_authentic_subscription_is_confirmed() throws Exception {
+        SesStandIn ses = ses();
+        Webhook genuine = ses.sign(ses.confirmation(NOW));
+        assertRefused(genuine.withBody(genuine.body().replace("abc123", "forged")));
+        assertThat(parse(ses.sign(ses.confirmation(NOW).put("Type", "UnsubscribeConfirmation")))).isEmpty();
+        assertThat(ses.fetched).containsExactly(SesStandIn.CERTIFICATE_PATH);
+        assertThat(parse(genuine)).isEmpty();
+        assertThat(ses.fetched).last().asString().startsWith("/?Action=ConfirmSubscription").endsWith("Token=abc123");
+    }
+
+    @Test
+    void certificates_are_cached_up_to_a_limit_and_an_outage_is_not_a_forgery() throws Exception {
+        SesStandIn ses = ses();
+        ses.stop();
+        assertThatThrownBy(() -> parse(json(Event.DELIVERED))).isInstanceOf(IOException.class);
+        ses.start();
+        parse(json(Event.DELIVERED));
+        assertRefused(ses.sign(ses.envelope("Notification", "", NOW).put("SigningCertURL", ses.origin() + "/missing.pem")));
+        for (int i = 0; i < 16; i++) {
+            parse(ses.sign(ses.envelope("Notification", "", NOW).put("SigningCertURL", ses.origin() + "/SimpleNotificationService-" + i + ".pem")));
+        }
+        parse(json(Event.DELIVERED));
+        assertThat(ses.fetched).filteredOn(SesStandIn.CERTIFICATE_PATH::equals).hasSize(2);
+    }
+}
