@@ -31,6 +31,7 @@ final class PostmarkApi implements ProviderApi {
     private static final int MAX_MEBIBYTES = 10;
     private static final List<Rule> RULES = List.of(
             rule(Meaning.BAD_KEY, error("10"), "Put the server's API token, not the account's, in the provider URL."),
+            rule(Meaning.BAD_KEY, error("1480"), "Allow this machine's IP address in Postmark."),
             rule(Meaning.UNAVAILABLE, error("100"), "Sending resumes when Postmark's maintenance ends."),
             rule(Meaning.QUOTA, error("405|413"), "Check the account's credits and approval in Postmark."),
             rule(Meaning.SENDER, error("400|401"), "Verify the sender's address or domain in Postmark."),
