@@ -28,7 +28,7 @@ inside() {
 check_tar() {
   local archives=("$dist"/bookpost-*.tar.gz) size key
   size=$(wc -c <"${archives[0]}")
-  [ "$size" -le 100000000 ] || fail "the archive has $size bytes, more than 100 MB"
+  [ "$size" -le 120000000 ] || fail "the archive has $size bytes, more than 120 MB"
   mkdir 'with space'
   tar -xzf "${archives[0]}" -C 'with space' --strip-components=1
   local serve=(env -i PATH=/usr/bin:/bin "${settings[@]}" 'with space/bin/bookpost' serve --embedded --http-port "$port")

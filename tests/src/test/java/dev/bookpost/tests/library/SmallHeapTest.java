@@ -13,6 +13,7 @@ import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.database.Sql;
 import dev.bookpost.tests.delivery.MockProvider;
+import dev.bookpost.tests.providers.StandIn;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
 import java.io.ByteArrayInputStream;
@@ -31,6 +32,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Anything that enqueue accepts can be sent by {@code serve} in a small heap. */
@@ -40,6 +42,7 @@ class SmallHeapTest {
     private static final int MIB = 1024 * 1024;
     private static final String SECRET_KEY = "0123456789abcdef0123456789abcdef";
     private static final int EMAILS = Integer.getInteger("large.emails", 200);
+    private static final int API_EMAILS = EMAILS / 10;
 
     /** The shapes of the largest emails. */
     enum Largest {
@@ -76,37 +79,61 @@ class SmallHeapTest {
     void a_backlog_of_the_largest_emails_is_sent_in_154_megabytes(Largest shape, @TempDir Path folder)
             throws IOException, MessagingException, SQLException, GeneralSecurityException {
         Sql database = Sql.sampleDatabase();
-        enqueue(database, shape);
+        enqueue(database, shape, EMAILS);
         Path log = folder.resolve("log");
         try (MockProvider provider = new MockProvider()) {
             provider.script = (stage, argument) -> {
                 provider.accepted.clear(); // they would fill this JVM's heap
                 return null;
             };
-            ProcessBuilder serve = Cli.process(
-                    "154m",
-                    "serve",
-                    "--db-url=" + database.url(),
-                    "--http-port=0",
-                    "--public-url=https://shop.example",
-                    "--smtp-host=127.0.0.1",
-                    "--smtp-port=" + provider.relay().port(),
-                    "--smtp-security=none",
-                    "--mail-from=hello@shop.example",
-                    "--secret-key=" + SECRET_KEY,
-                    "--dkim-selector=test",
-                    "--dkim-key=" + writeKey(folder));
-            serve.command().addAll(1, List.of("-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError"));
-            Process service = serve.redirectOutput(log.toFile()).start();
-            try {
-                Eventually.within(Duration.ofMinutes(10), () -> !service.isAlive() || isDrained(database, service));
-            } finally {
-                service.destroyForcibly();
-            }
+            serve(database, folder, "--smtp-host=127.0.0.1", "--smtp-port=" + provider.relay().port(), "--smtp-security=none");
         }
         assertThat(database.count("email_history where state = 'SENT' and attempt_count = 0"))
                 .as(Files.readString(log))
                 .isEqualTo(EMAILS + 1);
+    }
+
+    /** Postmark refuses the emails with control characters, whose JSON is over its limit. */
+    @ParameterizedTest
+    @CsvSource({
+        "ses, ENCRYPTED_CONTROL_CHARACTERS_AND_ATTACHMENT",
+        "ses, COMPLETE_MESSAGE",
+        "resend, ENCRYPTED_CONTROL_CHARACTERS_AND_ATTACHMENT",
+        "resend, COMPLETE_MESSAGE",
+        "postmark, KOREAN_TEXT_AND_ATTACHMENT"
+    })
+    void they_are_also_sent_through_an_api(String name, Largest shape, @TempDir Path folder)
+            throws IOException, MessagingException, SQLException, GeneralSecurityException {
+        Sql database = Sql.sampleDatabase();
+        enqueue(database, shape, API_EMAILS);
+        try (StandIn provider = StandIn.of(name)) {
+            provider.keepsRequests = false;
+            serve(database, folder, "--mail-url=" + provider.url());
+        }
+        assertThat(database.count("email_history where state = 'SENT' and attempt_count = 0"))
+                .as(Files.readString(folder.resolve("log")))
+                .isEqualTo(API_EMAILS + 1);
+    }
+
+    private static void serve(Sql database, Path folder, String... provider) throws IOException, GeneralSecurityException {
+        ProcessBuilder serve = Cli.process(
+                "154m",
+                "serve",
+                "--db-url=" + database.url(),
+                "--http-port=0",
+                "--public-url=https://shop.example",
+                "--mail-from=hello@shop.example",
+                "--secret-key=" + SECRET_KEY,
+                "--dkim-selector=test",
+                "--dkim-key=" + writeKey(folder));
+        serve.command().addAll(List.of(provider));
+        serve.command().addAll(1, List.of("-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError"));
+        Process service = serve.redirectOutput(folder.resolve("log").toFile()).start();
+        try {
+            Eventually.within(Duration.ofMinutes(10), () -> !service.isAlive() || isDrained(database, service));
+        } finally {
+            service.destroyForcibly();
+        }
     }
 
     private static boolean isDrained(Sql database, Process service) {
@@ -114,7 +141,7 @@ class SmallHeapTest {
         return database.count("email_outbox where not dead") == 0;
     }
 
-    private static void enqueue(Sql database, Largest shape) throws SQLException, IOException, MessagingException {
+    private static void enqueue(Sql database, Largest shape, int count) throws SQLException, IOException, MessagingException {
         try (HikariDataSource pool = TestDatabase.pool(database.url());
                 PostgresMailOutbox outbox = shape.configure(MailOutbox.builder(pool))
                         .schema("public")
@@ -128,7 +155,7 @@ class SmallHeapTest {
             database.execute("""
                     insert into email_outbox (kind, version, reference, recipient, locale, payload)
                     select kind, version, reference, recipient, locale, payload
-                    from email_outbox, generate_series(2, %d)""".formatted(EMAILS));
+                    from email_outbox, generate_series(2, %d)""".formatted(count));
             outbox.enqueue(connection, HostApplication.welcome(HostApplication.ANN));
             connection.commit();
         }

@@ -122,6 +122,13 @@ class EventParsersTest {
                 .containsExactlyElementsOf(Stream.ofNullable(expected).toList());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"2026-12-14T19:12:00.0000000-05:00", "2026-12-15T09:12:00+0900", "2026-12-15 00:12:00+00"})
+    void a_time_may_have_any_form_of_offset(String time) throws Exception {
+        use("postmark");
+        assertThat(parse(json(Event.DELIVERED).replace(NOW.toString(), time)).getFirst().at()).isEqualTo(NOW);
+    }
+
     @Test
     void ses_reports_each_recipient_and_no_automatic_reply() throws Exception {
         use("ses");

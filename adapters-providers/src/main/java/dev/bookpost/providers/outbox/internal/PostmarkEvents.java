@@ -45,7 +45,7 @@ final class PostmarkEvents implements EventParser {
         if (!MessageDigest.isEqual(passwordIn(header.apply("Authorization")), secret)) {
             throw new NotAuthenticException("The Basic password is missing or does not match webhookSecret.");
         }
-        JsonNode event = JsonBody.read(body);
+        JsonNode event = ReportedEmail.read(Provider.POSTMARK, body);
         JsonNode none = MissingNode.getInstance();
         ReportedEmail email = ReportedEmail.of(event.path("MessageID"), event.path("Metadata"), none, none);
         return switch (event.path("RecordType").asText("")) {

@@ -8,6 +8,7 @@ import dev.bookpost.domain.outbox.TrackingCode;
 import dev.bookpost.domain.outbox.internal.BounceDiagnosis;
 import dev.bookpost.domain.outbox.internal.DeliveryEvent;
 import dev.bookpost.domain.outbox.internal.DeliveryEvent.Type;
+import dev.bookpost.domain.outbox.internal.Provider;
 import dev.bookpost.domain.outbox.internal.TrackingTag;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -19,6 +20,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What an event says about its email, and the rules that all providers' events share.
@@ -28,10 +31,20 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record ReportedEmail(List<TrackingCode> codes, String providerId) {
 
+    private static final Logger log = LoggerFactory.getLogger(ReportedEmail.class);
     private static final int MAX_TEXT = 2000;
 
     /** Other permanent bounces come from the account's own suppression list, which also holds complaints. */
     private static final Set<String> UNDELIVERABLE_SUBTYPES = Set.of("", "General", "NoEmail", "Suppressed");
+
+    /** Reads an authentic event. Asking for an unreadable one again would not help, so it is only logged. */
+    static JsonNode read(Provider provider, byte[] event) {
+        JsonNode json = JsonBody.read(event);
+        if (!json.isObject()) {
+            log.warn("Ignored a message from {} that is not a JSON event", provider.title());
+        }
+        return json;
+    }
 
     /**
      * Takes the code from our tag, or else from our header, or else from the Message-ID. Other headers are ignored,
@@ -115,7 +128,7 @@ record ReportedEmail(List<TrackingCode> codes, String providerId) {
     /** Resend writes some times as PostgreSQL does, with a space and a short offset. */
     static Optional<Instant> instantOf(JsonNode time) {
         try {
-            OffsetDateTime parsed = OffsetDateTime.parse(textOf(time).replace(' ', 'T'));
+            OffsetDateTime parsed = OffsetDateTime.parse(textOf(time).replace(' ', 'T').replaceFirst("([+-]\\d\\d)(\\d\\d)$", "$1:$2"));
             return Optional.of(parsed)
                     .filter(at -> at.getYear() >= 1970 && at.getYear() <= 9999)
                     .map(OffsetDateTime::toInstant);

@@ -47,7 +47,7 @@ final class ResendEvents implements EventParser {
     public List<DeliveryEvent> parse(Function<String, @Nullable String> header, byte[] body)
             throws NotAuthenticException {
         verify(header, body);
-        JsonNode event = JsonBody.read(body);
+        JsonNode event = ReportedEmail.read(Provider.RESEND, body);
         JsonNode data = event.path("data");
         ReportedEmail email = ReportedEmail.of(
                 data.path("email_id"), data.path("tags"), data.path("headers"), data.path("message_id"));

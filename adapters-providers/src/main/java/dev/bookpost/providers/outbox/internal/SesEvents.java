@@ -33,7 +33,12 @@ record SesEvents(SnsMessages sns) implements EventParser {
     @Override
     public List<DeliveryEvent> parse(Function<String, @Nullable String> header, byte[] body)
             throws NotAuthenticException, IOException {
-        JsonNode event = JsonBody.read(sns.open(body).getBytes(UTF_8));
+        return sns.open(body)
+                .map(text -> eventsIn(ReportedEmail.read(Provider.SES, text.getBytes(UTF_8))))
+                .orElse(List.of());
+    }
+
+    private static List<DeliveryEvent> eventsIn(JsonNode event) {
         JsonNode mail = event.path("mail");
         ReportedEmail email = ReportedEmail.of(
                 mail.path("messageId"), mail.path("tags"), mail.path("headers"), mail.at("/commonHeaders/messageId"));

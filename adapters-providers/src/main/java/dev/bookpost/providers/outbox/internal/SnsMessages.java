@@ -71,8 +71,8 @@ final class SnsMessages {
                         + (topic.startsWith("arn:aws-cn:") ? ".cn" : ""));
     }
 
-    /** Returns the text of an authentic notification, which is empty for any other type of message. */
-    String open(byte[] body) throws NotAuthenticException, IOException {
+    /** Returns the text of an authentic notification, and nothing for any other type of message. */
+    Optional<String> open(byte[] body) throws NotAuthenticException, IOException {
         JsonNode message = JsonBody.read(body);
         require(topic.equals(message.path("TopicArn").asText("")), "The message is not from the topic in topicArn.");
         String type = message.path("Type").asText("");
@@ -92,7 +92,7 @@ final class SnsMessages {
         } else if (!isNotification) {
             log.warn("The subscription to {} has ended, so no more delivery events will arrive", topic);
         }
-        return isNotification ? message.path("Message").asText("") : "";
+        return isNotification ? Optional.of(message.path("Message").asText("")) : Optional.empty();
     }
 
     private URI atSns(JsonNode message, String field, String path) throws NotAuthenticException {
