@@ -7,7 +7,7 @@
     @template.consolenav(page = page, overview = true)
     @for(int i = 0; i < checks.size(); i++)
       !{var check = checks.get(i);}
-      !{var sentences = check.advice(page.texts()).split("(?<=[.]) ", 2);}
+      !{var sentences = page.advice(check).split("(?<=[.]) ", 2);}
       <div class="${check.works() ? "panel ok stack" : "panel bad stack"}"><p class="state">@template.icon(name = check.works() ? "ok" : "alert")${page.text(i == 0 ? "relay.tested" : "relay.tested.fallback")}</p>
         @if(i == 0)<h1>${sentences[0]}</h1>@else<h2>${sentences[0]}</h2>@endif
         @if(sentences.length > 1)<p>${sentences[1]}</p>@endif

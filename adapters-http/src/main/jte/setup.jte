@@ -15,7 +15,7 @@
         <p><strong>${page.member().get().email().value()}</strong></p>
         @if(view.test() != null)
           <div class="panel stack ${view.testPassed() ? "ok" : "bad"}" role="status">
-            <p>${view.test().advice(page.texts())}</p>
+            <p>${page.advice(view.test())}</p>
             <pre>${view.test().result().reply().text()}</pre>
           </div>
         @endif

@@ -7,7 +7,6 @@ import dev.bookpost.http.api.MemberApi;
 import dev.bookpost.http.api.OutboxApi;
 import dev.bookpost.http.api.ResourceApi;
 import dev.bookpost.http.api.StudioApi;
-import dev.bookpost.http.internal.WebhookRoutes;
 import dev.bookpost.http.pages.AccountPages;
 import dev.bookpost.http.pages.BookingPages;
 import dev.bookpost.http.pages.BrandPages;
@@ -69,7 +68,7 @@ public final class HttpServer implements AutoCloseable {
             config.routes.before(ctx -> setSecurityHeaders(ctx, settings.https()));
             config.routes.before(ctx -> ctx.res().addHeader("Vary", "Accept-Encoding"));
             config.routes.before(ctx -> {
-                if (!WebhookRoutes.isFor(ctx)) { // a provider retries only a few times
+                if (!Pages.isWebhook(ctx)) { // a provider retries only a few times
                     limits.count(ctx, Limit.REQUESTS);
                 }
             });

@@ -5,7 +5,6 @@ import static java.util.stream.Collectors.toMap;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.http.internal.TransferFailure;
-import dev.bookpost.http.internal.WebhookRoutes;
 import dev.bookpost.http.pages.Pages;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
@@ -78,7 +77,7 @@ record Refusals(Pages pages) {
             ctx.header("Connection", "close"); // the body may be unread, so the connection cannot be reused
         }
         if (refusal.code() == Code.UNAUTHENTICATED && !Pages.isFor(ctx)) {
-            ctx.header("WWW-Authenticate", (WebhookRoutes.isFor(ctx) ? "Basic" : "Bearer") + " realm=\"bookpost\"");
+            ctx.header("WWW-Authenticate", (Pages.isWebhook(ctx) ? "Basic" : "Bearer") + " realm=\"bookpost\"");
         }
         if (Pages.isFor(ctx)) {
             pages.refuse(ctx, refusal);

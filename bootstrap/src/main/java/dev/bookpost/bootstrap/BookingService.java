@@ -24,6 +24,7 @@ import dev.bookpost.http.HttpServer;
 import dev.bookpost.http.HttpSettings;
 import dev.bookpost.http.Monitoring;
 import dev.bookpost.http.UseCases;
+import dev.bookpost.http.internal.WebhookRoutes;
 import dev.bookpost.http.legacy.LegacyRoutes;
 import dev.bookpost.http.legacy.LegacyServerSettings;
 import dev.bookpost.http.pages.InboxPages;
@@ -80,10 +81,11 @@ final class BookingService {
     }
 
     /** Starts answering requests. Call it last, when everything else is ready. */
-    HttpServer serve(Monitoring monitoring, InboxPages.@Nullable Inbox inbox) {
+    HttpServer serve(Monitoring monitoring, InboxPages.@Nullable Inbox inbox, WebhookRoutes webhooks) {
         var legacy = settings.legacy;
         HttpSettings http = legacy.metrics ? settings.http().withPublicMetrics() : settings.http();
         List<HttpExtension> extensions = List.of(
+                webhooks,
                 new LegacyRoutes(useCases),
                 new LegacyServerSettings(legacy.corsOrigins, legacy.httpMaxRequests, legacy.httpMaxConnections));
         if (settings.outboxSchema != null) {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.application.outbox.RecordBounceUseCase;
 import dev.bookpost.application.outbox.internal.OutboxAdapters;
 import dev.bookpost.application.outbox.internal.OutboxRuntime;
 import dev.bookpost.application.outbox.internal.Running;
@@ -16,6 +17,7 @@ import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.http.HttpServer;
 import dev.bookpost.http.Monitoring;
 import dev.bookpost.http.internal.DispatcherHealth;
+import dev.bookpost.http.internal.WebhookRoutes;
 import dev.bookpost.http.pages.InboxPages.Inbox;
 import dev.bookpost.metrics.outbox.internal.MicrometerMetrics;
 import dev.bookpost.persistence.Database;
@@ -70,10 +72,12 @@ public final class Bookpost implements AutoCloseable {
         OutboxStore storage = store == null ? new JooqOutboxStore(pool, database.schema()) : store;
         OutboxWiring wiring = new OutboxWiring(settings, running);
         OutboxRuntime outbox = new OutboxRuntime(wiring.options(), storage, clock);
-        OutboxAdapters adapters = wiring.adapters(
-                gateway == null ? wiring.smtpGateway(composer) : gateway,
-                new MicrometerMetrics(registry, outbox, storage.bounces(), clock),
-                BounceCommands.useCase(database, storage.bounces(), clock), clock);
+        ProviderWiring providers = new ProviderWiring(settings);
+        MicrometerMetrics metrics = new MicrometerMetrics(registry, outbox, storage.bounces(), clock);
+        RecordBounceUseCase bounces = BounceCommands.useCase(database, storage.bounces(), clock);
+        OutboxAdapters adapters = wiring.adapters(providers.open(composer, gateway, running), metrics, bounces, clock);
+        WebhookRoutes webhooks =
+                new WebhookRoutes(outbox.events(providers.eventParsers(clock), bounces, metrics, delivered -> {}));
         running.add(outbox);
         Transactions transactions = new LimitedTransactions(
                 database.transactions(outbox::wakeUp, new AesPayloadCipher(settings.secretKey)), settings.dbPoolSize);
@@ -91,7 +95,7 @@ public final class Bookpost implements AutoCloseable {
                 () -> outbox.stats().isPresent() && writable.get(database), registry,
                 new DispatcherHealth(outbox::isStuck, outbox::isStalled, outbox::hasUnwrittenResults,
                         settings.roles.contains(ProcessRole.HTTP)));
-        answer(settings, bookings, monitoring, inbox);
+        answer(settings, bookings, monitoring, inbox, webhooks);
         outbox.start(adapters);
     }
 
@@ -106,13 +110,14 @@ public final class Bookpost implements AutoCloseable {
     }
 
     /** Comes last: a process that answers must be complete. */
-    private void answer(Settings settings, BookingService bookings, Monitoring monitoring, Inbox inbox) {
+    private void answer(
+            Settings settings, BookingService bookings, Monitoring monitoring, Inbox inbox, WebhookRoutes webhooks) {
         if (settings.managementPort != null) {
             String host = requireNonNullElse(settings.legacy.managementHost, settings.httpHost);
             running.add(monitoring.serve(host, settings.managementPort));
         }
         if (settings.roles.contains(ProcessRole.HTTP)) {
-            http = bookings.serve(monitoring, inbox);
+            http = bookings.serve(monitoring, inbox, webhooks);
         }
     }
 

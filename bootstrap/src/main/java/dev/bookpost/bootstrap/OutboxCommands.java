@@ -21,7 +21,7 @@ import dev.bookpost.domain.outbox.MailPreview;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.http.Json;
-import dev.bookpost.http.api.internal.EmailJson;
+import dev.bookpost.http.api.EmailJson;
 import dev.bookpost.http.api.internal.StatsJson;
 import java.io.IOException;
 import java.time.Instant;

@@ -2,6 +2,7 @@ package dev.bookpost.bootstrap;
 
 import dev.bookpost.application.outbox.DecryptingGateway;
 import dev.bookpost.application.outbox.DispatchObserver;
+import dev.bookpost.application.outbox.Providers;
 import dev.bookpost.application.outbox.RecordBounceUseCase;
 import dev.bookpost.application.outbox.internal.OutboxAdapters;
 import dev.bookpost.application.outbox.internal.OutboxAdapters.Role;
@@ -9,15 +10,13 @@ import dev.bookpost.application.outbox.internal.OutboxOptions;
 import dev.bookpost.application.outbox.internal.Running;
 import dev.bookpost.bootstrap.Settings.ProcessRole;
 import dev.bookpost.domain.outbox.AlertChannel;
-import dev.bookpost.domain.outbox.MailGateway;
+import dev.bookpost.domain.outbox.PayloadCipher;
 import dev.bookpost.http.outbox.WebhookAlertChannel;
 import dev.bookpost.kafka.outbox.KafkaMailConsumer;
 import dev.bookpost.kafka.outbox.KafkaMailPublisher;
 import dev.bookpost.kafka.outbox.Topic;
 import dev.bookpost.persistence.outbox.AesPayloadCipher;
-import dev.bookpost.smtp.outbox.Composer;
 import dev.bookpost.smtp.outbox.ImapBounceSource;
-import dev.bookpost.smtp.outbox.SmtpMailGateway;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import java.net.URI;
 import java.time.Clock;
@@ -69,13 +68,8 @@ final class OutboxWiring {
         return options.build();
     }
 
-    MailGateway smtpGateway(Composer composer) {
-        return running.add(new SmtpMailGateway(
-                settings.relay(), settings.mailFrom, composer, settings.outboxSendDeadline, smtpOptions));
-    }
-
     OutboxAdapters adapters(
-            MailGateway gateway, DispatchObserver metrics, RecordBounceUseCase recordBounce, Clock clock) {
+            Providers providers, DispatchObserver metrics, RecordBounceUseCase recordBounce, Clock clock) {
         OutboxAdapters.Mailbox mailbox = settings.delivery
                 .bounceServer()
                 .map(server -> new ImapBounceSource(server, settings.delivery.bounceImapFolder, smtpOptions, clock))
@@ -86,26 +80,26 @@ final class OutboxWiring {
                 webhook == null ? null : new WebhookAlertChannel(URI.create(webhook), settings.publicUrl + "/console");
         // A console alone leaves retention to the application, whose period may be longer than ours.
         boolean isConsoleOnly = settings.outboxSchema != null && settings.roles.equals(Set.of(ProcessRole.HTTP));
-        return new OutboxAdapters(gateways(gateway), metrics, mailbox, alerts, !isConsoleOnly);
+        return new OutboxAdapters(byRole(providers), metrics, mailbox, alerts, !isConsoleOnly);
     }
 
-    private Map<Role, MailGateway> gateways(MailGateway gateway) {
-        MailGateway sender =
-                new DecryptingGateway(gateway, new AesPayloadCipher(settings.secretKey), settings.outboxRetryDelay);
-        Map<Role, MailGateway> gateways = new EnumMap<>(Role.class);
+    private Map<Role, Providers> byRole(Providers providers) {
+        PayloadCipher cipher = new AesPayloadCipher(settings.secretKey);
+        Providers senders = providers.wrapAll(next -> new DecryptingGateway(next, cipher, settings.outboxRetryDelay));
+        Map<Role, Providers> byRole = new EnumMap<>(Role.class);
         if (settings.roles.contains(ProcessRole.DISPATCHER)) {
-            gateways.put(Role.DISPATCHER, sender);
+            byRole.put(Role.DISPATCHER, senders);
         }
         if (settings.useKafka()) {
             Topic topic = running.add(settings.topic());
             if (settings.roles.contains(ProcessRole.PUBLISHER)) {
                 Duration checkAfter = options.rules().checkPublicationAfter();
-                gateways.put(Role.PUBLISHER, running.add(new KafkaMailPublisher(topic, checkAfter)));
+                byRole.put(Role.PUBLISHER, Providers.unnamed(running.add(new KafkaMailPublisher(topic, checkAfter))));
             }
             if (settings.roles.contains(ProcessRole.CONSUMER)) {
-                gateways.put(Role.CONSUMER, running.add(new KafkaMailConsumer(topic, sender)));
+                byRole.put(Role.CONSUMER, senders.wrapPrimary(next -> running.add(new KafkaMailConsumer(topic, next))));
             }
         }
-        return gateways;
+        return byRole;
     }
 }

@@ -1,33 +1,40 @@
 package dev.bookpost.bootstrap;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.RelayCheck.Finding;
-import dev.bookpost.domain.outbox.RelayCheck.Result;
+import dev.bookpost.domain.outbox.ProviderCheck;
 import dev.bookpost.domain.text.Texts;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "relay", description = "Check the mail server settings.")
+@Command(name = "relay", description = "Check the settings of the mail server or provider.")
 final class RelayCommands {
 
-    @Command(description = "Send a test email. If that fails, name the setting to change.")
+    @Command(description = "Send a test email through each provider. If that fails, name the setting to change.")
     int test(@Parameters(paramLabel = "ADDRESS") EmailAddress recipient, @Mixin Settings settings) {
-        if (settings.smtpHost == null || settings.mailFrom == null) {
-            System.err.println("bookpost: Set BOOKPOST_SMTP_HOST and BOOKPOST_MAIL_FROM first.");
+        if (!settings.hasProvider() || settings.mailFrom == null) {
+            System.err.println("bookpost: Set BOOKPOST_SMTP_HOST and BOOKPOST_MAIL_FROM first. For an API, set BOOKPOST_MAIL_URL instead of the host.");
             return ExitCode.USAGE;
         }
-        List<String> errors = settings.delivery.errors(settings);
+        List<String> errors = Stream.concat(settings.delivery.errors(settings).stream(), settings.providers.errors(settings).stream()).toList();
         if (!errors.isEmpty()) {
             errors.forEach(error -> System.err.println("bookpost: " + error));
             return ExitCode.USAGE;
         }
-        Result result = settings.relayCheck().run(recipient);
-        System.out.println(new Texts(Locale.ENGLISH).get("relay." + result.finding(), settings.relay()));
-        System.out.println("Details: " + result.reply().text());
-        return result.finding() == Finding.WORKS ? ExitCode.OK : ExitCode.SOFTWARE;
+        List<ProviderCheck> checks = settings.relayCheck().runAll(recipient);
+        for (int i = 0; i < checks.size(); i++) {
+            ProviderCheck check = checks.get(i);
+            String advice = new Texts(Locale.ENGLISH)
+.get(check.adviceKey(), requireNonNullElse(check.provider(), settings.relay()), check.urlSetting());
+            System.out.println(i == 0 ? advice : "Fallback: " + advice);
+            System.out.println("Details: " + check.result().reply().text());
+        }
+        return checks.stream().allMatch(ProviderCheck::works) ? ExitCode.OK : ExitCode.SOFTWARE;
     }
 }

@@ -44,7 +44,7 @@ final class Service {
         service.loadSecretKey(externalDatabase);
         service.choosePorts();
         if (settings.embedded) {
-            settings.lacksMailServer = settings.smtpHost == null && !sample;
+            settings.lacksMailServer = !settings.hasProvider() && !sample;
             service.embedInbox();
         }
         return service.run();
@@ -97,11 +97,11 @@ final class Service {
     }
 
     private void embedInbox() {
-        if (settings.mailFrom == null && settings.smtpHost != null) {
+        if (settings.mailFrom == null && settings.hasProvider()) {
             System.err.println("bookpost: Set BOOKPOST_MAIL_FROM. Mail servers will reject the sample sender.");
         }
         settings.applyEmbeddedDefaults();
-        if (settings.smtpHost == null) {
+        if (!settings.hasProvider()) {
             Inbox server = running.add(new Inbox());
             settings.smtpHost = "localhost";
             settings.smtpPort = server.port();
@@ -135,9 +135,11 @@ final class Service {
         running.add(new Bookpost(settings, inbox));
         System.out.printf("%nTime zones: tzdb %s%n", timeZones.version());
         System.out.printf("PostgreSQL at %s%n", DatabaseUrl.parse(settings.dbUrl).orElseThrow().address());
-        if (!settings.lacksMailServer || settings.embedded) {
+        if (settings.smtpHost != null && (!settings.lacksMailServer || settings.embedded)) {
             System.out.printf("SMTP relay at %s%n", settings.relay());
         }
+        settings.providers.primary().ifPresent(url -> System.out.printf("Provider   at %s%n", url));
+        settings.providers.fallback().ifPresent(url -> System.out.printf("Fallback   at %s%n", url));
         if (settings.useKafka()) {
             System.out.printf("Kafka at %s%n", settings.kafkaBootstrap);
         }

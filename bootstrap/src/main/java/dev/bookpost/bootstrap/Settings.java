@@ -11,14 +11,12 @@ import dev.bookpost.bootstrap.settings.SettingsFile;
 import dev.bookpost.domain.member.Passwords;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.RelayCheck;
-import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.internal.Loopback;
 import dev.bookpost.http.HttpSettings;
 import dev.bookpost.kafka.outbox.Topic;
 import dev.bookpost.kafka.outbox.TopicLayout;
 import dev.bookpost.smtp.outbox.Relay;
 import dev.bookpost.smtp.outbox.Relay.Security;
-import dev.bookpost.smtp.outbox.SmtpRelayCheck;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -135,6 +133,9 @@ public final class Settings extends DatabaseSettings {
     public DeliverySettings delivery = new DeliverySettings();
 
     @Mixin
+    public ProviderSettings providers = new ProviderSettings();
+
+    @Mixin
     public LegacySettings legacy = new LegacySettings();
 
     /** Whether emails go to the embedded inbox although this is not a demo. */
@@ -193,8 +194,8 @@ public final class Settings extends DatabaseSettings {
         }
         publicUrl = requireNonNullElse(publicUrl, "http://localhost:" + httpPort);
         if (roles.equals(Set.of(ProcessRole.HTTP))) {
-            lacksMailServer = smtpHost == null;
-            smtpHost = requireNonNullElse(smtpHost, "localhost");
+            lacksMailServer = !hasProvider();
+            smtpHost = lacksMailServer ? "localhost" : smtpHost;
             mailFrom = requireNonNullElse(mailFrom, new EmailAddress("preview@localhost.localdomain"));
         }
     }
@@ -209,21 +210,11 @@ public final class Settings extends DatabaseSettings {
     }
 
     RelayCheck relayCheck() {
-        if (!lacksMailServer) {
-            return smtpCheck();
-        }
-        Reply reply = new Reply(0, embedded ? NO_MAIL_SERVER : "BOOKPOST_SMTP_HOST is not set.");
-        return recipient -> {
-            if (embedded) {
-                smtpCheck().run(recipient);
-            }
-            // The test inbox accepts the email, but the operator must not think that sending works.
-            return new RelayCheck.Result(RelayCheck.Finding.NOT_CONFIGURED, reply);
-        };
+        return new ProviderWiring(this);
     }
 
-    private RelayCheck smtpCheck() {
-        return new SmtpRelayCheck(relay(), mailFrom, outboxSendDeadline, delivery.smtpOptions(this));
+    boolean hasProvider() {
+        return smtpHost != null || providers.mailUrl != null;
     }
 
     /** Compares identity on purpose: a configured 20 s bounds the whole send, and the default does not. */
@@ -260,7 +251,8 @@ public final class Settings extends DatabaseSettings {
                 secretKey != null && secretKey.length() < SecretKeyFile.MIN_LENGTH);
         faults.put("BOOKPOST_ROLES must name at least one role.", roles.isEmpty());
         legacy.errors().forEach(error -> faults.put(error, true));
-        faults.put("BOOKPOST_SMTP_HOST is missing.", smtpHost == null && !embedded);
+        faults.put("BOOKPOST_SMTP_HOST is missing. Set it, or BOOKPOST_MAIL_URL.", !hasProvider() && !embedded);
+        providers.errors(this).forEach(error -> faults.put(error, true));
         faults.put("BOOKPOST_MAIL_FROM is missing.", mailFrom == null && !embedded);
         faults.put("BOOKPOST_PUBLIC_URL is missing.", publicUrl == null && !embedded);
         faults.put("BOOKPOST_PUBLIC_URL must start with http:// or https:// and have no query or fragment.",

@@ -8,7 +8,6 @@ import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.http.api.internal.EmailJson;
 import java.util.List;
 
 /** A mail as its owner sees it. */

@@ -15,7 +15,6 @@ import dev.bookpost.domain.outbox.References;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.text.Typed;
 import dev.bookpost.http.UseCases;
-import dev.bookpost.http.api.internal.EmailJson;
 import dev.bookpost.http.api.internal.StatsJson;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;

@@ -12,16 +12,9 @@ import org.jspecify.annotations.NullMarked;
 /** Receives the delivery events of email providers. They authenticate themselves, so no session or rate limit applies. */
 @NullMarked
 public record WebhookRoutes(ReceiveEventsUseCase events) implements HttpExtension {
-    private static final String PATH = "/webhooks/";
-
-    /** Whether the request is for one of these routes. */
-    public static boolean isFor(Context ctx) {
-        return ctx.path().startsWith(PATH);
-    }
-
     @Override
     public void addTo(JavalinConfig config, Limits limits) {
-        config.routes.post(PATH + "{provider}", this::receive);
+        config.routes.post("/webhooks/{provider}", this::receive);
     }
 
     private void receive(Context ctx) {

@@ -164,7 +164,10 @@ public final class ConsolePages {
 
         /** How one attempt looks, and its key in the catalogue. */
         static Map.Entry<Look, String> lookOf(Attempt attempt) {
+            // An SMTP reply starts with its code. An HTTP status does not say whether a failure is permanent.
+            boolean isFromApi = attempt.code() > 0 && !String.valueOf(attempt.text()).matches("\\d.*");
             return attempt.code() / 100 == 2 ? Map.entry(Look.SENT, "accepted")
+                    : isFromApi ? Map.entry(Look.WAITING, "error")
                     : attempt.code() >= 500 ? Map.entry(Look.REFUSED, "refused")
                     : Map.entry(Look.WAITING, attempt.code() > 0 ? "later" : "silent");
         }

@@ -1,11 +1,14 @@
 package dev.bookpost.http.pages;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.booking.Studio.Letterhead;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.ProviderCheck;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.text.Localized;
 import dev.bookpost.domain.text.Texts;
@@ -152,5 +155,9 @@ record Page(
     /** Joins the parts that are not empty with a middle dot. */
     String join(String... parts) {
         return Stream.of(parts).filter(part -> !part.isEmpty()).collect(Collectors.joining(" · "));
+    }
+
+    String advice(ProviderCheck check) {
+        return text(check.adviceKey(), requireNonNullElse(check.provider(), text("relay")), check.urlSetting());
     }
 }

@@ -20,7 +20,6 @@ import dev.bookpost.http.HttpSettings;
 import dev.bookpost.http.LimitedMembers;
 import dev.bookpost.http.Problem;
 import dev.bookpost.http.UseCases;
-import dev.bookpost.http.internal.WebhookRoutes;
 import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
 import gg.jte.output.StringOutput;
@@ -58,7 +57,12 @@ public record Pages(UseCases useCases, HttpSettings settings, LimitedMembers lim
 
     /** Everything but the API. */
     public static boolean isFor(Context ctx) {
-        return !ctx.path().startsWith("/api/") && !WebhookRoutes.isFor(ctx);
+        return !ctx.path().startsWith("/api/") && !isWebhook(ctx);
+    }
+
+    /** Whether the request comes from an email provider. */
+    public static boolean isWebhook(Context ctx) {
+        return ctx.path().startsWith("/webhooks/");
     }
 
     /** Who has to sign in first comes back afterwards. */

@@ -28,7 +28,7 @@ public final class Dispatcher implements AutoCloseable {
     private static final Duration TIME_TO_SETTLE = Duration.ofSeconds(3);
 
     private final ClaimEmailsUseCase claim;
-    private final Lanes lanes;
+    private final ProviderLanes lanes;
     private final SettleEmailsUseCase settle;
     private final DispatcherSettings settings;
     private final Duration renewWhenLeft;
@@ -61,7 +61,7 @@ public final class Dispatcher implements AutoCloseable {
         MailGateway gateway = providers.primary().gateway();
         this.settings = settings;
         claim = new ClaimEmailsUseCase(transactions, gateway, rules, observer, () -> MemoryBudget.PROCESS);
-        lanes = new Lanes(providers, rules, settings, observer);
+        lanes = new ProviderLanes(providers, rules, settings, observer);
         settle = new SettleEmailsUseCase(transactions, observer);
         settlements = new Settlements(settle, this::forget);
         schedule = new DispatchSchedule(settings, System::nanoTime);
@@ -73,7 +73,7 @@ public final class Dispatcher implements AutoCloseable {
     public void start() {
         // Platform threads: before JDK 24 the mail client's synchronized methods pin virtual ones.
         Thread.Builder senders = Thread.ofPlatform().daemon().name("outbox-sender-", 1);
-        for (Lane lane : lanes.all()) {
+        for (ProviderLane lane : lanes.all()) {
             for (int i = 0; i < lane.queue().maxConnections(); i++) {
                 senders.start(() -> sendUntilClosed(lane));
             }
@@ -200,7 +200,7 @@ public final class Dispatcher implements AutoCloseable {
             return false;
         }
         claimAbandoned();
-        Lanes.Demand demand = lanes.demand();
+        ProviderLanes.Demand demand = lanes.demand();
         SendQueue queue = demand.lane().queue();
         int wanted = demand.emails();
         if (wanted == 0) {
@@ -219,13 +219,13 @@ public final class Dispatcher implements AutoCloseable {
         return lastBatchWasFull || !results.isEmpty() || settlements.hasBackgroundWrite();
     }
 
-    private ProviderAssignments assignTo(Lane lane) {
+    private ProviderAssignments assignTo(ProviderLane lane) {
         return new ProviderAssignments(lanes.all(), lane, maxAttempts);
     }
 
     /** An uncertain email can belong to another provider than the rest of its batch. */
-    private Map<Lane, List<ClaimedEmail>> hold(ClaimEmailsUseCase.Batch batch) {
-        Map<Lane, List<ClaimedEmail>> byLane = batch.leased().stream().collect(Collectors.groupingBy(lanes::of));
+    private Map<ProviderLane, List<ClaimedEmail>> hold(ClaimEmailsUseCase.Batch batch) {
+        Map<ProviderLane, List<ClaimedEmail>> byLane = batch.leased().stream().collect(Collectors.groupingBy(lanes::of));
         byLane.forEach((lane, emails) -> lane.held().addAll(emails));
         return byLane;
     }
@@ -239,7 +239,7 @@ public final class Dispatcher implements AutoCloseable {
     }
 
     /** Returns emails that cannot start soon to the outbox, which makes room for others. */
-    private void releaseBlocked(Lane lane) {
+    private void releaseBlocked(ProviderLane lane) {
         SendQueue queue = lane.queue();
         Set<String> busyDomains = queue.busyDomains();
         release(queue.removeIf(email -> !lane.send().mayStart(email)), Duration.ZERO);
@@ -290,7 +290,7 @@ public final class Dispatcher implements AutoCloseable {
         return !lastAbandoned.isEmpty() && results.stream().anyMatch(result -> lastAbandoned.contains(result.claim()));
     }
 
-    private void sendUntilClosed(Lane lane) {
+    private void sendUntilClosed(ProviderLane lane) {
         try {
             while (sendNext(lane)) {
                 schedule.onProgress();
@@ -301,7 +301,7 @@ public final class Dispatcher implements AutoCloseable {
     }
 
     /** A method of its own, so that an idle sender does not keep its last email in memory. */
-    private boolean sendNext(Lane lane) throws InterruptedException {
+    private boolean sendNext(ProviderLane lane) throws InterruptedException {
         SendQueue queue = lane.queue();
         ClaimedEmail email = queue.take();
         if (email == null) {

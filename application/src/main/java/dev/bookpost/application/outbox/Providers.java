@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The providers through which a dispatcher sends. The primary's gateway also chooses the emails to claim. */
 @NullMarked
-public record Providers(Provider primary, @Nullable Provider fallback) {
+public record Providers(NamedGateway primary, @Nullable NamedGateway fallback) {
     /** Gives the fallback a name of its own if both are of one kind, because stored emails refer to it by name. */
     public Providers {
         if (fallback != null && fallback.name().equals(primary.name())) {
-            fallback = new Provider(fallback.name() + "-fallback", fallback.gateway());
+            fallback = new NamedGateway(fallback.name() + "-fallback", fallback.gateway());
         }
     }
 
@@ -20,22 +20,22 @@ public record Providers(Provider primary, @Nullable Provider fallback) {
      *
      * @param name empty if nothing should be stored about it, as for a gateway that publishes to Kafka
      */
-    public record Provider(String name, MailGateway gateway) {}
+    public record NamedGateway(String name, MailGateway gateway) {}
 
     /** Returns a single gateway about which nothing is stored. */
     public static Providers unnamed(MailGateway gateway) {
-        return new Providers(new Provider("", gateway), null);
+        return new Providers(new NamedGateway("", gateway), null);
     }
 
     /** Returns these providers with both gateways wrapped. */
     public Providers wrapAll(UnaryOperator<MailGateway> wrap) {
         return new Providers(
                 wrapPrimary(wrap).primary(),
-                fallback == null ? null : new Provider(fallback.name(), wrap.apply(fallback.gateway())));
+                fallback == null ? null : new NamedGateway(fallback.name(), wrap.apply(fallback.gateway())));
     }
 
     /** Returns these providers with the primary's gateway wrapped. */
     public Providers wrapPrimary(UnaryOperator<MailGateway> wrap) {
-        return new Providers(new Provider(primary.name(), wrap.apply(primary.gateway())), fallback);
+        return new Providers(new NamedGateway(primary.name(), wrap.apply(primary.gateway())), fallback);
     }
 }

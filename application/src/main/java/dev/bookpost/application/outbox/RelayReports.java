@@ -22,14 +22,14 @@ final class RelayReports {
 
     private final UUID dispatcher = UUID.randomUUID();
     private final OutboxTransactions transactions;
-    private final Lanes lanes;
+    private final ProviderLanes lanes;
     private RelayState told;
     private int toldSlowSends;
     private List<ProviderStatus> toldProviders = List.of();
     private long toldAt;
     private Instant retryAt;
 
-    RelayReports(OutboxTransactions transactions, Lanes lanes) {
+    RelayReports(OutboxTransactions transactions, ProviderLanes lanes) {
         this.transactions = transactions;
         this.lanes = lanes;
     }

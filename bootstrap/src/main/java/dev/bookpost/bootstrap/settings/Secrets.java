@@ -8,7 +8,7 @@ import org.jspecify.annotations.NullMarked;
 public final class Secrets {
 
     private static final Pattern DATABASE_URL = Pattern.compile("BOOKPOST_DB_(MIGRATE_)?URL");
-    private static final Pattern SECRET = Pattern.compile(".*_(PASSWORD|SECRET|SECRET_KEY|TOKEN|WEBHOOK_URL)");
+    private static final Pattern SECRET = Pattern.compile(".*_(PASSWORD|SECRET|SECRET_KEY|TOKEN|WEBHOOK_URL|MAIL_URL|FALLBACK_URL)");
 
     private Secrets() {}
 
@@ -27,6 +27,6 @@ public final class Secrets {
 
     /** Masks the credentials of any URL in the text. */
     public static String maskUrls(String text) {
-        return text.replaceAll("(?<=://)\\S*@", "***@").replaceAll("(?i)(?<=password=)[^&\\s]*", "***");
+        return text.replaceAll("(?<=://)\\S*@", "***@").replaceAll("(?i)(?<=password=|secret=)[^&\\s]*", "***");
     }
 }

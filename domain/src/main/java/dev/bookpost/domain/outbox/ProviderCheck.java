@@ -1,9 +1,7 @@
 package dev.bookpost.domain.outbox;
 
 import dev.bookpost.domain.outbox.RelayCheck.Finding;
-import dev.bookpost.domain.text.Texts;
 import java.util.EnumSet;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -34,12 +32,9 @@ public record ProviderCheck(
         return result.finding() == Finding.WORKS;
     }
 
-    /** Says what happened, and which setting to change. */
-    public String advice(Texts texts) {
-        String prefix = urlSetting != null && WITH_URL_ADVICE.contains(result.finding()) ? "relay.url." : "relay.";
-        return texts.get(
-                prefix + result.finding(),
-                Objects.requireNonNullElse(provider, texts.get("relay")),
-                String.valueOf(urlSetting));
+    /** Returns the key of the text that says what to change. That text takes the provider's name and the setting. */
+    public String adviceKey() {
+        return (urlSetting != null && WITH_URL_ADVICE.contains(result.finding()) ? "relay.url." : "relay.")
+                + result.finding();
     }
 }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param cipher null if contents are stored unencrypted
  */
 @NullMarked
-record EmailEncoder(LibraryWiring.Sending sending, @Nullable AesPayloadCipher cipher) {
+record EmailEncoder(Sending sending, @Nullable AesPayloadCipher cipher) {
 
     EncodedEmail encode(Submission submission, Map<String, String> trace) {
         MessageContent content = withSender(submission.message().content());
@@ -58,12 +58,12 @@ record EmailEncoder(LibraryWiring.Sending sending, @Nullable AesPayloadCipher ci
             throw new IllegalArgumentException(
                     "The email has no sender. Set from(...) on the email, or a default sender on the outbox");
         }
-        if (sending.usesSmtp()) {
+        if (sending.composesEmails()) {
             return content;
         }
         return new MessageContent(
                 from.value(),
-                sending.fromName(),
+                sending.senders().fromName(),
                 content.replyTo(),
                 content.subject(),
                 content.text(),

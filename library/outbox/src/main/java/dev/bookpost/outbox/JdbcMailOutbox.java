@@ -7,13 +7,16 @@ import dev.bookpost.application.outbox.RecordBounceUseCase;
 import dev.bookpost.application.outbox.internal.OutboxAdapters;
 import dev.bookpost.application.outbox.internal.OutboxOptions;
 import dev.bookpost.application.outbox.internal.OutboxRuntime;
+import dev.bookpost.application.outbox.internal.ReceiveEventsUseCase;
 import dev.bookpost.application.outbox.internal.Running;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.BounceReport;
 import dev.bookpost.domain.outbox.BounceType;
+import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.References;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.smtp.outbox.BounceParser;
@@ -24,11 +27,13 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +53,7 @@ public abstract sealed class JdbcMailOutbox implements MailOutbox permits Postgr
     private final OutboxRuntime runtime;
     private final RecordBounceUseCase recordBounce;
     private final DispatchObserver observer;
+    private final ReceiveEventsUseCase events;
     private final Listeners listeners;
     private final EmailEncoder encoder;
     private final Running running = new Running();
@@ -68,6 +74,11 @@ public abstract sealed class JdbcMailOutbox implements MailOutbox permits Postgr
         OutboxMetrics metrics = wiring.metrics();
         observer = listeners.observing(
                 metrics == null ? new DispatchObserver() {} : metrics.observe(runtime, store, clock));
+        events = runtime.events(
+                wiring.sending().eventParsers(),
+                recordBounce,
+                observer,
+                id -> listeners.publish(OutboxEvent.Type.DELIVERED, id));
     }
 
     /** Starts sending in the background, unless it is already running. It can be started again after {@link #close}. */
@@ -190,6 +201,37 @@ public abstract sealed class JdbcMailOutbox implements MailOutbox permits Postgr
         return recorded;
     }
 
+    /**
+     * Verifies and stores the delivery events in a provider's webhook request. It needs a {@code webhookSecret} or
+     * {@code topicArn} in that provider's URL, and works whether or not this process sends.
+     *
+     * @param provider {@code ses}, {@code resend} or {@code postmark}
+     * @param header looks up a request header by name, ignoring case, and returns null if there is none
+     * @param body the request's body, exactly as it arrived
+     * @return the HTTP status to answer with: 200 once stored, 401 if the request is not authentic, 404 if the provider
+     *     has no webhook, 413 above 1 MiB, or 503 if the provider should try again
+     */
+    public int receiveWebhook(String provider, Function<String, @Nullable String> header, InputStream body) {
+        return events.receive(provider, header, body).httpStatus();
+    }
+
+    /** Returns the email's provider, its id there and when it arrived. Plain SMTP usually leaves no such record. */
+    public Optional<Delivery> delivery(UUID id) {
+        return Optional.ofNullable(deliveries(List.of(id)).get(id));
+    }
+
+    /** Like {@link #delivery}, for up to 200 emails at once. */
+    public Map<UUID, Delivery> deliveries(Collection<UUID> ids) {
+        require(ids.size() <= MAX_PAGE, "At most " + MAX_PAGE + " emails can be read at once");
+        return store.call(
+                outbox -> outbox.deliveries().map(stored -> stored.find(ids)).orElse(Map.of()));
+    }
+
+    /** Returns the state of the primary provider and then of the fallback, or nothing while no process sends. */
+    public List<ProviderStatus> providers() {
+        return store.providers();
+    }
+
     /** Returns the size of the queue and the state of the mail server, across all processes. */
     public MailDesk.Stats stats() {
         return store.stats();
@@ -218,7 +260,7 @@ public abstract sealed class JdbcMailOutbox implements MailOutbox permits Postgr
     @Override
     public int sendDue() {
         try (Running once = new Running()) {
-            return runtime.sendDue(wiring.gateway(options, once), observer);
+            return runtime.sendDue(wiring.providers(options, once), observer);
         }
     }
 

@@ -1,9 +1,9 @@
 package dev.bookpost.outbox;
 
+import dev.bookpost.application.outbox.Providers;
 import dev.bookpost.application.outbox.internal.OutboxAdapters;
 import dev.bookpost.application.outbox.internal.OutboxOptions;
 import dev.bookpost.application.outbox.internal.Running;
-import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.kafka.outbox.KafkaMailConsumer;
 import dev.bookpost.kafka.outbox.KafkaMailPublisher;
 import dev.bookpost.kafka.outbox.Topic;
@@ -39,18 +39,19 @@ public final class KafkaTransport {
         this.mode = mode;
     }
 
-    /** Returns the gateways for this mode. Those that need closing are added to {@code running}. */
-    Map<OutboxAdapters.Role, MailGateway> gateways(
-            Supplier<MailGateway> sender, OutboxOptions options, Running running) {
+    /** Returns what each role of this mode sends through. Gateways that need closing are added to {@code running}. */
+    Map<OutboxAdapters.Role, Providers> providers(Supplier<Providers> sender, OutboxOptions options, Running running) {
         Topic topic = running.add(
                 new Topic(topicName, clientConfig, options.dispatching().sendDeadline()));
-        Map<OutboxAdapters.Role, MailGateway> gateways = new EnumMap<>(OutboxAdapters.Role.class);
+        Map<OutboxAdapters.Role, Providers> byRole = new EnumMap<>(OutboxAdapters.Role.class);
         if (mode != Mode.CONSUME) {
-            gateways.put(OutboxAdapters.Role.PUBLISHER, running.add(new KafkaMailPublisher(topic)));
+            byRole.put(OutboxAdapters.Role.PUBLISHER, Providers.unnamed(running.add(new KafkaMailPublisher(topic))));
         }
         if (mode != Mode.PUBLISH) {
-            gateways.put(OutboxAdapters.Role.CONSUMER, running.add(new KafkaMailConsumer(topic, sender.get())));
+            byRole.put(
+                    OutboxAdapters.Role.CONSUMER,
+                    sender.get().wrapPrimary(next -> running.add(new KafkaMailConsumer(topic, next))));
         }
-        return gateways;
+        return byRole;
     }
 }

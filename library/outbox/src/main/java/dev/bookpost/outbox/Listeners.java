@@ -1,11 +1,10 @@
 package dev.bookpost.outbox;
 
 import dev.bookpost.application.outbox.DispatchObserver;
+import dev.bookpost.application.outbox.internal.WrittenEmails;
 import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.SendOutcome;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
@@ -49,24 +48,7 @@ final class Listeners {
 
     /** Returns an observer that reports finished emails, and passes everything on to the given one. */
     DispatchObserver observing(DispatchObserver next) {
-        return new DispatchObserver() {
-            @Override
-            public void claimed(Collection<Mail> mails, Duration time) {
-                mails.forEach(Listeners.this::onWritten);
-                next.claimed(mails, time);
-            }
-
-            @Override
-            public void attempted(SendOutcome outcome) {
-                next.attempted(outcome);
-            }
-
-            @Override
-            public void settled(Collection<Mail> mails, Duration time) {
-                mails.forEach(Listeners.this::onWritten);
-                next.settled(mails, time);
-            }
-        };
+        return new WrittenEmails(this::onWritten, next);
     }
 
     private void onWritten(Mail mail) {

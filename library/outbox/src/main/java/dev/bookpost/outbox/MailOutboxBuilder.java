@@ -7,6 +7,7 @@ import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.MailGateway;
+import dev.bookpost.domain.outbox.internal.ProviderUrl;
 import dev.bookpost.http.outbox.WebhookAlertChannel;
 import dev.bookpost.persistence.outbox.AesPayloadCipher;
 import dev.bookpost.smtp.outbox.MessageComposer;
@@ -20,7 +21,7 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Configures an outbox. To send, it needs {@link #smtp} or {@link #gateway}. Later changes do not affect an outbox that was built. */
+/** Configures an outbox. To send, it needs {@link #smtp}, {@link #url} or {@link #gateway}. Later changes do not affect an outbox that was built. */
 @NullMarked
 public final class MailOutboxBuilder {
 
@@ -36,6 +37,8 @@ public final class MailOutboxBuilder {
     private @Nullable String fromName;
     private @Nullable EmailAddress envelopeFrom;
     private @Nullable MailServer smtp;
+    private @Nullable ProviderUrl url;
+    private @Nullable ProviderUrl fallbackUrl;
     private @Nullable MailGateway gateway;
     private @Nullable MailServer bounceMailbox;
     private @Nullable KafkaTransport kafka;
@@ -63,7 +66,24 @@ public final class MailOutboxBuilder {
         return this;
     }
 
-    /** Sends through your own gateway instead of SMTP. {@link MessageComposer#read} gives it the content. */
+    /**
+     * Selects the provider by its URL, instead of {@link #smtp}: {@code ses://}, {@code resend://}, {@code postmark://},
+     * {@code smtp://} or {@code smtps://}. Amazon SES needs the dependency {@code software.amazon.awssdk:sesv2}.
+     *
+     * @throws IllegalArgumentException if the URL is invalid; the message does not quote it
+     */
+    public MailOutboxBuilder url(String providerUrl) {
+        url = ProviderUrl.parse(providerUrl);
+        return this;
+    }
+
+    /** Sets a provider to use while the primary one is unreachable, refuses the login or has no quota. Null removes it. */
+    public MailOutboxBuilder fallbackUrl(@Nullable String providerUrl) {
+        fallbackUrl = providerUrl == null ? null : ProviderUrl.parse(providerUrl);
+        return this;
+    }
+
+    /** Sends through your own gateway instead of the mail server or the URL. {@link MessageComposer#read} gives it the content. */
     public MailOutboxBuilder gateway(MailGateway gateway) {
         this.gateway = gateway;
         return this;
@@ -92,9 +112,9 @@ public final class MailOutboxBuilder {
         return this;
     }
 
-    /** Whether a mail server or a gateway has been set. */
+    /** Whether a mail server, a provider URL or a gateway has been set. */
     public boolean hasServerOrGateway() {
-        return smtp != null || gateway != null;
+        return smtp != null || url != null || gateway != null;
     }
 
     /** Sets where bounces go. The default is the default sender, or else the sender of each email. */
@@ -199,11 +219,11 @@ public final class MailOutboxBuilder {
     }
 
     /** Posts the alerts to a Slack-compatible webhook. */
-    public MailOutboxBuilder alertWebhook(URI url) {
+    public MailOutboxBuilder alertWebhook(URI webhook) {
         require(
-                url.getHost() != null && List.of("http", "https").contains(String.valueOf(url.getScheme())),
+                webhook.getHost() != null && List.of("http", "https").contains(String.valueOf(webhook.getScheme())),
                 "The alert webhook must be an http or https URL");
-        return alerts(new WebhookAlertChannel(url, ""));
+        return alerts(new WebhookAlertChannel(webhook, ""));
     }
 
     /** Adds a listener for emails that were sent, given up or bounced. */
@@ -251,11 +271,9 @@ public final class MailOutboxBuilder {
     /** Creates or upgrades the schema, but does not send until {@link JdbcMailOutbox#start} is called. */
     public PostgresMailOutbox build() {
         OutboxOptions checked = options.build();
-        LibraryWiring.Sending sending =
-                new LibraryWiring.Sending(gateway, smtp, from, fromName, fallbackFrom, envelopeFrom);
-        if (smtp != null && sending.usesSmtp()) {
-            smtp.warnAboutUnencryptedLogin();
-        }
+        Sending sending = new Sending(
+                gateway, smtp, url, fallbackUrl, new Sending.Senders(from, fromName, fallbackFrom, envelopeFrom));
+        sending.warnAboutUnencryptedLogins();
         return new PostgresMailOutbox(
                 checked,
                 store == null ? new OutboxDatabase(Objects.requireNonNull(dataSource), schema).open(migrate) : store,

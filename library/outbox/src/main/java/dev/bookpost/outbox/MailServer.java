@@ -65,7 +65,7 @@ public final class MailServer {
         return trusting(new SocketFactoryContext(factory));
     }
 
-    void warnAboutUnencryptedLogin() {
+    static void warnAboutUnencryptedLogin(Relay relay) {
         if (relay.user() != null && relay.security() == Relay.Security.NONE && !Loopback.matches(relay.host())) {
             LoggerFactory.getLogger(MailServer.class)
                     .warn(

@@ -33,6 +33,8 @@ public record OutboxEvent(
         /** It was accepted, but a report says that it could not be delivered. */
         BOUNCED,
         /** Its recipient reported it as spam. */
-        COMPLAINED
+        COMPLAINED,
+        /** The provider reported that the recipient's server accepted it. This can come before {@link #SENT}. */
+        DELIVERED
     }
 }

@@ -4,6 +4,8 @@ import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.SendOutcome;
+import dev.bookpost.domain.outbox.SendReceipt;
+import dev.bookpost.domain.outbox.SendRequest;
 import dev.bookpost.smtp.outbox.internal.Payloads;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
@@ -78,22 +80,22 @@ public final class OutboxTracing {
         return new TracedGateway(gateway, this);
     }
 
-    private SendOutcome send(Mail mail, Supplier<SendOutcome> send) {
+    private SendReceipt send(Mail mail, Supplier<SendReceipt> send) {
         ReceiverContext<Map<String, String>> context = new ReceiverContext<>(Map::get, Kind.CONSUMER);
         context.setCarrier(traceOf(mail));
         Observation observation = observation("send", context, mail.kind())
                 .lowCardinalityKeyValue("outcome", "error")
                 .highCardinalityKeyValue("email.id", mail.id().toString());
         // A failing handler must not lose the result of a send, or the email would be sent again.
-        AtomicReference<@Nullable SendOutcome> result = new AtomicReference<>();
+        AtomicReference<@Nullable SendReceipt> result = new AtomicReference<>();
         AtomicBoolean started = new AtomicBoolean();
         try {
             observation.observe(() -> {
                 started.set(true);
-                SendOutcome outcome = send.get();
-                result.set(outcome);
+                SendReceipt receipt = send.get();
+                result.set(receipt);
                 observation.lowCardinalityKeyValue(
-                        "outcome", outcome.getClass().getSimpleName().toLowerCase(Locale.ROOT));
+                        "outcome", receipt.outcome().getClass().getSimpleName().toLowerCase(Locale.ROOT));
             });
         } catch (RuntimeException e) {
             if (started.get() && result.get() == null) {
@@ -101,8 +103,8 @@ public final class OutboxTracing {
             }
             LoggerFactory.getLogger(OutboxTracing.class).warn("Could not trace email {}", mail.id(), e);
         }
-        SendOutcome outcome = result.get();
-        return outcome == null ? send.get() : outcome;
+        SendReceipt receipt = result.get();
+        return receipt == null ? send.get() : receipt;
     }
 
     private static Map<String, String> traceOf(Mail mail) {
@@ -122,7 +124,12 @@ public final class OutboxTracing {
 
         @Override
         public SendOutcome send(Mail mail, BooleanSupplier mayKeepWaiting) {
-            return tracing.send(mail, () -> next.send(mail, mayKeepWaiting));
+            return submit(new SendRequest(mail, mayKeepWaiting)).outcome();
+        }
+
+        @Override
+        public SendReceipt submit(SendRequest request) {
+            return tracing.send(request.mail(), () -> next.submit(request));
         }
 
         @Override

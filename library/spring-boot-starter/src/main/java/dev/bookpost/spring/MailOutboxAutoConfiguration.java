@@ -45,7 +45,7 @@ import org.springframework.mail.javamail.JavaMailSenderImpl;
             "org.springframework.boot.mail.autoconfigure.MailHealthContributorAutoConfiguration"
         })
 @ConditionalOnProperty(name = "bookpost.outbox.enabled", havingValue = "true", matchIfMissing = true)
-@Import({OutboxHealth.Boot3.class, OutboxHealth.Boot4.class})
+@Import({OutboxHealth.Boot3.class, OutboxHealth.Boot4.class, Webhooks.Servlet.class, Webhooks.Reactive.class})
 @NullMarked
 public class MailOutboxAutoConfiguration {
 
@@ -69,6 +69,7 @@ public class MailOutboxAutoConfiguration {
             OutboxConnections connections, MailSenders senders, ApplicationContext context) throws SQLException {
         OutboxProperties properties = OutboxProperties.of(context.getEnvironment());
         MailServerSetup mail = new MailServerSetup(SpringMailProperties.of(context.getEnvironment()), senders);
+        mail.refuseServerBesideUrl(properties);
         DataSource database = connections.open(properties.dispatch());
         MailOutboxBuilder builder = MailOutbox.builder(database);
         mail.setAddresses(builder);

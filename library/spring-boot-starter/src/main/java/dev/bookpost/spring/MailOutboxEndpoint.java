@@ -2,8 +2,10 @@ package dev.bookpost.spring;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.Bounce;
+import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
@@ -46,18 +48,28 @@ final class MailOutboxEndpoint {
         return outbox.get().stats();
     }
 
-    /** Takes {@code emails} for a page of all emails, or the id of one. Null is answered with 404. */
+    /** Takes {@code emails} for a page of all emails, the id of one, or {@code providers}. Null is answered with 404. */
     @ReadOperation
     public @Nullable Object read(
             @Selector String what,
             @org.springframework.lang.Nullable String state,
             @org.springframework.lang.Nullable String cursor,
             @org.springframework.lang.Nullable Integer limit) {
-        return rejectingBadInput(() -> what.equals("emails")
-                ? outbox.get()
-                        .list(states(state), cursor, requireNonNullElse(limit, DEFAULT_LIMIT))
-                        .map(Email::of)
-                : outbox.get().status(uuid(what)).map(Email::of).orElse(null));
+        return rejectingBadInput(() -> switch (what) {
+            case "providers" -> outbox.get().providers();
+            case "emails" -> emails(outbox.get().list(states(state), cursor, requireNonNullElse(limit, DEFAULT_LIMIT)));
+            default ->
+                outbox.get()
+                        .status(uuid(what))
+                        .map(mail -> Email.of(mail, outbox.get().delivery(mail.id()).orElse(null)))
+                        .orElse(null);
+        });
+    }
+
+    private Page<Email> emails(Page<TrackedMail> page) {
+        Map<UUID, Delivery> deliveries =
+                outbox.get().deliveries(page.items().stream().map(TrackedMail::id).toList());
+        return page.map(mail -> Email.of(mail, deliveries.get(mail.id())));
     }
 
     private static Set<MailState> states(@Nullable String name) {
@@ -132,9 +144,10 @@ final class MailOutboxEndpoint {
             @Nullable Instant nextAttemptAt,
             @Nullable Instant finishedAt,
             @Nullable Bounce bounce,
+            @Nullable Delivery delivery,
             List<Attempt> log) {
 
-        static Email of(TrackedMail mail) {
+        static Email of(TrackedMail mail, @Nullable Delivery delivery) {
             return new Email(
                     mail.id(),
                     mail.kind(),
@@ -148,6 +161,7 @@ final class MailOutboxEndpoint {
                     mail.nextAttemptAt(),
                     mail.finishedAt(),
                     mail.bounce(),
+ delivery,
                     mail.log());
         }
     }

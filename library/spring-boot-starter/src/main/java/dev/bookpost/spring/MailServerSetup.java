@@ -8,6 +8,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.ssl.SslBundles;
+import org.springframework.util.StringUtils;
 
 /** Gives the outbox the mail server and the addresses that the application would use without it. */
 @NullMarked
@@ -39,6 +40,16 @@ final class MailServerSetup {
                 .filter(address -> !address.equals("<>"))
                 .map(address -> address.replaceFirst("^<(.*)>$", "$1"))
                 .ifPresent(builder::envelopeFrom);
+    }
+
+    /** With both, it would be unclear which of them sends. A sender that the outbox does not replace is no conflict. */
+    void refuseServerBesideUrl(OutboxProperties outbox) {
+        boolean hasServer = StringUtils.hasText(properties.host()) || (outbox.mailSender() && settings.host().isPresent());
+        if (hasServer && StringUtils.hasText(outbox.url())) {
+            throw new OutboxSetupException(
+                    "bookpost.outbox.url is set, and so is a mail server, in spring.mail.host or a mail sender bean.",
+                    "Remove one of them. To keep the mail server as the fallback, put it in bookpost.outbox.fallback-url.");
+        }
     }
 
     /** Call it after the customizers. If one has set a server or a gateway, the application's settings do not matter. */

@@ -4,11 +4,13 @@ import dev.bookpost.outbox.MailOutboxBuilder;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
 
 /** The {@code bookpost.outbox} properties. An absent one keeps the default of the builder. */
 @NullMarked
@@ -22,6 +24,8 @@ record OutboxProperties(
         @Nullable Duration pollInterval,
         @Nullable Duration retention,
         @Nullable String from,
+        @Nullable String url,
+        @Nullable String fallbackUrl,
         @Nullable String secretKey,
         @Nullable URI alertWebhookUrl,
         @DefaultValue("true") boolean migrate,
@@ -47,8 +51,21 @@ record OutboxProperties(
         Optional.ofNullable(from).ifPresent(builder::from);
         Optional.ofNullable(secretKey).ifPresent(builder::secretKey);
         Optional.ofNullable(alertWebhookUrl).ifPresent(builder::alertWebhook);
+        setUrl("url", url, builder::url);
+        setUrl("fallback-url", fallbackUrl, builder::fallbackUrl);
         if (!migrate) {
             builder.skipMigrations();
+        }
+    }
+
+    /** An empty value is no URL, so that a profile can unset one. */
+    private static void setUrl(String name, @Nullable String value, Consumer<String> setter) {
+        try {
+            if (StringUtils.hasText(value)) {
+                setter.accept(value);
+            }
+        } catch (IllegalArgumentException e) {
+            throw new OutboxSetupException("bookpost.outbox." + name + " is invalid.", String.valueOf(e.getMessage()));
         }
     }
 

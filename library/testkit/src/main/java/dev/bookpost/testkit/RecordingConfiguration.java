@@ -15,6 +15,6 @@ final class RecordingConfiguration {
 
     @Bean
     MailOutboxCustomizer bookpostRecordingCustomizer(RecordingGateway gateway) {
-        return builder -> builder.gateway(gateway);
+        return builder -> builder.gateway(gateway).fallbackUrl(null); // a simulated outage must not reach a provider
     }
 }

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.application.outbox.DispatcherSettings;
 import dev.bookpost.application.outbox.Providers;
-import dev.bookpost.application.outbox.Providers.Provider;
+import dev.bookpost.application.outbox.Providers.NamedGateway;
 import dev.bookpost.application.outbox.RecordBounceUseCase;
 import dev.bookpost.application.outbox.SendDueUseCase;
 import dev.bookpost.application.outbox.internal.RecordEventUseCase;
@@ -80,9 +80,9 @@ public abstract class DeliveryContract {
         }
     }
 
-    private void send(Provider second) {
+    private void send(NamedGateway second) {
         new SendDueUseCase(store(), primary, rules, DispatcherSettings.DEFAULT, observer)
-                .run(new Providers(new Provider("resend", primary), second));
+                .run(new Providers(new NamedGateway("resend", primary), second));
     }
 
     /** Makes one attempt, and makes the email due again. */
@@ -158,7 +158,7 @@ public abstract class DeliveryContract {
     void an_unreachable_primary_is_replaced_at_no_cost_to_the_email() throws SQLException {
         UUID id = enqueue();
         primary.answer(REFUSED_CONNECTION);
-        send(new Provider("resend", fallback));
+        send(new NamedGateway("resend", fallback));
 
         assertThat(fallback.accepted).containsExactly(id);
         assertThat(find(id).attempts()).isZero();
@@ -170,12 +170,12 @@ public abstract class DeliveryContract {
         UUID id = enqueue();
         primary.answer(REFUSED_CONNECTION);
         fallback.answer(NO_REPLY);
-        send(new Provider("ses", fallback));
+        send(new NamedGateway("ses", fallback));
 
         primary.answer(ACCEPTED);
         fallback.answer(ACCEPTED);
         passTime(MINUTE);
-        send(new Provider("ses", fallback));
+        send(new NamedGateway("ses", fallback));
         assertThat(primary.accepted).isEmpty();
         assertThat(fallback.accepted).containsExactly(id);
         assertThat(fallback.keys()).hasSize(2).containsOnly(fallback.keys().getFirst());

@@ -10,7 +10,7 @@ import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.application.outbox.Dispatcher;
 import dev.bookpost.application.outbox.DispatcherSettings;
 import dev.bookpost.application.outbox.Providers;
-import dev.bookpost.application.outbox.Providers.Provider;
+import dev.bookpost.application.outbox.Providers.NamedGateway;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.RejectionCause;
 import dev.bookpost.domain.outbox.RelayState;
@@ -56,7 +56,7 @@ class FailoverTest {
                 new MailRules(Duration.ofMinutes(1), 3, MOMENT),
                 new DispatcherSettings(4, 20, MOMENT, Duration.ofSeconds(20), Duration.ofSeconds(10)),
                 new DispatchObserver() {},
-                new Providers(new Provider("resend", primary), new Provider("ses", fallback)));
+                new Providers(new NamedGateway("resend", primary), new NamedGateway("ses", fallback)));
         dispatcher.start();
     }
 

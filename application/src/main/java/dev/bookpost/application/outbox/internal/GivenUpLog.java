@@ -2,34 +2,21 @@ package dev.bookpost.application.outbox.internal;
 
 import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.SendOutcome;
-import java.time.Duration;
-import java.util.Collection;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs every email that ends without being sent, and passes all events on to another observer. */
+/** Logs every email that ends without being sent. */
 @NullMarked
-record GivenUpLog(DispatchObserver next) implements DispatchObserver {
+final class GivenUpLog {
 
     private static final Logger log = LoggerFactory.getLogger(GivenUpLog.class);
 
-    @Override
-    public void claimed(Collection<Mail> mails, Duration time) {
-        mails.forEach(GivenUpLog::logIfGivenUp);
-        next.claimed(mails, time);
-    }
+    private GivenUpLog() {}
 
-    @Override
-    public void attempted(SendOutcome outcome) {
-        next.attempted(outcome);
-    }
-
-    @Override
-    public void settled(Collection<Mail> mails, Duration time) {
-        mails.forEach(GivenUpLog::logIfGivenUp);
-        next.settled(mails, time);
+    /** Returns an observer that logs, and passes everything on to the given one. */
+    static DispatchObserver before(DispatchObserver next) {
+        return new WrittenEmails(GivenUpLog::logIfGivenUp, next);
     }
 
     private static void logIfGivenUp(Mail mail) {

@@ -5,9 +5,7 @@ import dev.bookpost.application.outbox.Providers;
 import dev.bookpost.application.outbox.RecordBounceUseCase;
 import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.outbox.BounceSource;
-import dev.bookpost.domain.outbox.MailGateway;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -20,27 +18,11 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public record OutboxAdapters(
-        DispatchObserver metrics,
         Map<Role, Providers> providers,
+        DispatchObserver metrics,
         @Nullable Mailbox mailbox,
         @Nullable AlertChannel alerts,
         boolean appliesRetention) {
-
-    /** Takes one unnamed gateway for each role. */
-    public OutboxAdapters(
-            Map<Role, MailGateway> gateways,
-            DispatchObserver metrics,
-            @Nullable Mailbox mailbox,
-            @Nullable AlertChannel alerts,
-            boolean appliesRetention) {
-        this(
-                metrics,
-                gateways.entrySet().stream()
-                        .collect(Collectors.toMap(Map.Entry::getKey, each -> Providers.unnamed(each.getValue()))),
-                mailbox,
-                alerts,
-                appliesRetention);
-    }
 
     /** What a dispatcher does with the emails that it claims. */
     public enum Role {

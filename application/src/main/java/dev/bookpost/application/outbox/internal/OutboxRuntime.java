@@ -7,6 +7,7 @@ import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.application.outbox.Dispatcher;
 import dev.bookpost.application.outbox.DispatcherSettings;
 import dev.bookpost.application.outbox.Providers;
+import dev.bookpost.application.outbox.RecordBounceUseCase;
 import dev.bookpost.application.outbox.SendDueUseCase;
 import dev.bookpost.application.outbox.internal.OutboxAdapters.Role;
 import dev.bookpost.domain.outbox.AlertChannel;
@@ -15,17 +16,20 @@ import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.internal.EventParser;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,7 +73,7 @@ public final class OutboxRuntime implements AutoCloseable {
     /** Starts the background work. Call it after everything else that can fail, so that a failed start claims nothing. */
     public synchronized void start(OutboxAdapters adapters) {
         Set<Role> roles = adapters.providers().keySet();
-        DispatchObserver observer = new GivenUpLog(adapters.metrics());
+        DispatchObserver observer = GivenUpLog.before(adapters.metrics());
         dispatchers = roles.stream()
                 .sorted()
                 .map(role -> running.add(new Dispatcher(
@@ -127,13 +131,22 @@ public final class OutboxRuntime implements AutoCloseable {
     /** Sends what is due on the calling thread, and returns how many emails were sent. It is meant for tests. */
     public int sendDue(Providers providers, DispatchObserver metrics) {
         MailGateway gateway = providers.primary().gateway();
-        return new SendDueUseCase(store, gateway, options.rules(), options.dispatching(), new GivenUpLog(metrics))
+        return new SendDueUseCase(store, gateway, options.rules(), options.dispatching(), GivenUpLog.before(metrics))
                 .run(providers);
     }
 
-    /** Like {@link #sendDue(Providers, DispatchObserver)}, with one unnamed gateway. */
-    public int sendDue(MailGateway gateway, DispatchObserver metrics) {
-        return sendDue(Providers.unnamed(gateway), metrics);
+    /**
+     * Returns what handles the providers' webhooks. It works whether or not this runtime has been started.
+     *
+     * @param onDelivered is given the id of an email when its delivery is first recorded
+     */
+    public ReceiveEventsUseCase events(
+            List<EventParser> parsers,
+            RecordBounceUseCase recordBounce,
+            DispatchObserver metrics,
+            Consumer<UUID> onDelivered) {
+        return new ReceiveEventsUseCase(
+                parsers, new RecordEventUseCase(store, recordBounce, metrics, onDelivered)::record);
     }
 
     /**

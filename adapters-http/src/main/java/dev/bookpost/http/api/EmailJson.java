@@ -1,9 +1,8 @@
-package dev.bookpost.http.api.internal;
+package dev.bookpost.http.api;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.bookpost.application.desk.Deliveries;
 import dev.bookpost.domain.outbox.Delivery;
-import dev.bookpost.http.api.StaffMailJson;
 import java.time.Instant;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;

@@ -20,14 +20,14 @@ import org.jspecify.annotations.Nullable;
  * methods that concern held emails.
  */
 @NullMarked
-final class Lane implements Route {
-    private final Providers.Provider provider;
+final class ProviderLane implements Route {
+    private final Providers.NamedGateway provider;
     private final SendEmailUseCase send;
     private final SendQueue queue;
     private final Set<ClaimedEmail> held = new HashSet<>();
     private @Nullable ProviderStatus lastStatus;
 
-    Lane(Providers.Provider provider, MailRules rules, DispatcherSettings settings, DispatchObserver observer) {
+    ProviderLane(Providers.NamedGateway provider, MailRules rules, DispatcherSettings settings, DispatchObserver observer) {
         this.provider = provider;
         send = new SendEmailUseCase(provider.gateway(), rules, settings, observer);
         queue = new SendQueue(settings, send.pacer(), System::nanoTime);

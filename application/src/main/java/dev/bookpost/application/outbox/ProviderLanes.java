@@ -9,34 +9,34 @@ import org.jspecify.annotations.Nullable;
 
 /** A dispatcher's providers. It decides which of them gets new emails. */
 @NullMarked
-final class Lanes {
-    private final Lane primary;
-    private final @Nullable Lane fallback;
-    private final List<Lane> all;
+final class ProviderLanes {
+    private final ProviderLane primary;
+    private final @Nullable ProviderLane fallback;
+    private final List<ProviderLane> all;
 
-    Lanes(Providers providers, MailRules rules, DispatcherSettings settings, DispatchObserver observer) {
-        Providers.Provider second = providers.fallback();
-        primary = new Lane(providers.primary(), rules, settings, observer);
-        fallback = second == null ? null : new Lane(second, rules, settings, observer);
+    ProviderLanes(Providers providers, MailRules rules, DispatcherSettings settings, DispatchObserver observer) {
+        Providers.NamedGateway second = providers.fallback();
+        primary = new ProviderLane(providers.primary(), rules, settings, observer);
+        fallback = second == null ? null : new ProviderLane(second, rules, settings, observer);
         all = fallback == null ? List.of(primary) : List.of(primary, fallback);
     }
 
     /** Returns the primary, followed by the fallback if there is one. */
-    List<Lane> all() {
+    List<ProviderLane> all() {
         return all;
     }
 
-    Lane of(ClaimedEmail email) {
+    ProviderLane of(ClaimedEmail email) {
         return fallback != null && fallback.name().equals(email.provider()) ? fallback : primary;
     }
 
     /** Returns the fallback while only the primary is down, and otherwise the primary. */
-    Lane active() {
+    ProviderLane active() {
         return fallback != null && primary.isDown() && !fallback.isDown() ? fallback : primary;
     }
 
     /** How many emails to claim, and for whom. */
-    record Demand(Lane lane, int emails) {}
+    record Demand(ProviderLane lane, int emails) {}
 
     /** While the primary is down, it gets one email after each pause, and the fallback gets the others. */
     Demand demand() {
@@ -46,7 +46,7 @@ final class Lanes {
         if (primary.availability() != Route.Availability.FAILING) {
             return new Demand(primary, 1);
         }
-        Lane lane = fallback.isDown() && fallback.wanted() == 0 ? primary : fallback;
+        ProviderLane lane = fallback.isDown() && fallback.wanted() == 0 ? primary : fallback;
         return new Demand(lane, lane.wanted());
     }
 
@@ -63,7 +63,7 @@ final class Lanes {
 
     /** Returns nothing for an unnamed gateway. */
     List<ProviderStatus> statuses() {
-        Lane active = active();
+        ProviderLane active = active();
         return all.stream()
                 .filter(lane -> !lane.name().isEmpty())
                 .map(lane -> lane.status(!lane.equals(primary), lane.equals(active)))

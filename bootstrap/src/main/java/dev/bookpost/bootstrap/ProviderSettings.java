@@ -1,0 +1,61 @@
+package dev.bookpost.bootstrap;
+
+import dev.bookpost.domain.outbox.internal.Loopback;
+import dev.bookpost.domain.outbox.internal.ProviderUrl;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The URLs that select the email providers. */
+@NullMarked
+public final class ProviderSettings {
+    static final String PRIMARY = "BOOKPOST_MAIL_URL";
+    static final String FALLBACK = "BOOKPOST_MAIL_FALLBACK_URL";
+
+    @Option(
+            names = "--mail-url",
+            description = "URL of the email provider: ses://, resend://, postmark://, smtp:// or smtps://. It replaces"
+                    + " the SMTP host, port, login and security.")
+    public @Nullable String mailUrl;
+
+    @Option(names = "--mail-fallback-url", description = "URL of a provider to use while the primary one is down.")
+    public @Nullable String mailFallbackUrl;
+
+    Optional<ProviderUrl> primary() {
+        return Optional.ofNullable(mailUrl).map(ProviderUrl::parse);
+    }
+
+    Optional<ProviderUrl> fallback() {
+        return Optional.ofNullable(mailFallbackUrl).map(ProviderUrl::parse);
+    }
+
+    /** Returns one message for each invalid value or combination. */
+    List<String> errors(Settings settings) {
+        List<String> errors = new ArrayList<>();
+        boolean hasSmtpSettings = settings.smtpHost != null
+                || settings.smtpPort != null
+                || settings.smtpPassword != null
+                || (settings.smtpUser != null && !settings.delivery.usesOAuth()); // the bounce mailbox can use OAuth
+        if (mailUrl != null && hasSmtpSettings) {
+            errors.add("Set either " + PRIMARY + " or BOOKPOST_SMTP_HOST with its port and login, not both. To keep the"
+                    + " mail server as the fallback, put it in " + FALLBACK + ".");
+        }
+        errorIn(mailUrl).ifPresent(error -> errors.add(PRIMARY + ": " + error));
+        errorIn(mailFallbackUrl).ifPresent(error -> errors.add(FALLBACK + ": " + error));
+        return errors;
+    }
+
+    private static Optional<String> errorIn(@Nullable String text) {
+        try {
+            return Optional.ofNullable(text)
+                    .map(ProviderUrl::parse)
+                    .filter(url -> url.isUnencrypted() && url.password().isPresent() && !Loopback.matches(url.host()))
+                    .map(url -> "security=none would send the password in clear text. Remove it, or use smtps://.");
+        } catch (IllegalArgumentException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+}

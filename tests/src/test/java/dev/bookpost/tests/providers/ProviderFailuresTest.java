@@ -1,0 +1,224 @@
+package dev.bookpost.tests.providers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.bootstrap.KafkaServer;
+import dev.bookpost.outbox.JdbcMailOutbox;
+import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.TestDatabase;
+import dev.bookpost.tests.delivery.MockEndpoint;
+import dev.bookpost.tests.delivery.MockProvider;
+import dev.bookpost.tests.providers.StandIn.Behaviour;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jooq.DSLContext;
+import org.jooq.SQLDialect;
+import org.jooq.impl.DSL;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Real processes against providers that lose replies or go down. Each test prints what it counted. */
+@Tag("full")
+class ProviderFailuresTest {
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final AtomicInteger DATABASES = new AtomicInteger();
+    private static final int EMAILS = 2_000;
+    private static final int KILLS = 20;
+
+    private final String name = "provider_failures_" + DATABASES.incrementAndGet();
+    private final String databaseUrl = TestDatabase.createEmpty(name);
+    private final HikariDataSource pool = TestDatabase.pool(databaseUrl);
+    private final DSLContext db = DSL.using(pool, SQLDialect.POSTGRES);
+    private final Random random = new Random(30);
+    private final AtomicInteger enqueued = new AtomicInteger();
+    private final Map<String, String> settings = new HashMap<>();
+    private final List<AutoCloseable> opened = new ArrayList<>(List.of(pool));
+
+    @TempDir
+    private Path folder;
+
+    @BeforeEach
+    void createOutbox() {
+        MailOutbox.builder(pool).build().close();
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        for (AutoCloseable each : opened.reversed()) {
+            each.close();
+        }
+    }
+
+    private <T extends AutoCloseable> T closeLater(T resource) {
+        opened.add(resource);
+        return resource;
+    }
+
+    private void enqueue(int emails) {
+        int last = enqueued.addAndGet(emails);
+        db.fetch(
+                "select bookpost.outbox_enqueue(i || '@mail.example', 'Hello', 'Hello') from generate_series(?::int, ?::int) i",
+                last - emails + 1,
+                last);
+    }
+
+    private int count(String condition) {
+        return db.fetchSingle("select count(*) from bookpost.email where " + condition).get(0, int.class);
+    }
+
+    private void use(String transport) throws IOException {
+        if (transport.equals("kafka")) {
+            KafkaServer kafka = closeLater(KafkaServer.start(folder));
+            Path client = Files.writeString( // so that a killed consumer gives up its partitions soon
+                    folder.resolve("client.properties"), "session.timeout.ms=6000\nheartbeat.interval.ms=1000");
+            settings.putAll(Map.of(
+                    "ROLES", "publisher,consumer",
+                    "KAFKA_BOOTSTRAP", kafka.address(),
+                    "KAFKA_CLIENT_CONFIG", client.toString()));
+        }
+    }
+
+    private boolean losesReply() {
+        return random.nextInt(100) < 5;
+    }
+
+    /** Kills the process 20 times while it is sending, and returns how many acceptances were repeats. */
+    private long sendWithKills(String what, String url, Supplier<Map<String, Long>> acceptances) throws IOException {
+        settings.putAll(Map.of(
+                "MAIL_URL", url,
+                "OUTBOX_SEND_DEADLINE", "PT4S",
+                "OUTBOX_LEASE", "PT15S",
+                "OUTBOX_RETRY_DELAY", "PT5S",
+                "SMTP_MAX_PER_SECOND", "200"));
+        enqueue(EMAILS);
+        SendingProcess process = closeLater(new SendingProcess(name, databaseUrl, settings));
+        for (int kill = 1; kill <= KILLS; kill++) {
+            int goal = kill * 80;
+            Eventually.within(PATIENCE, () -> acceptances.get().size() >= goal);
+            process.killAndRestart();
+        }
+        Eventually.within(PATIENCE, () -> count("state in ('SENT', 'DEAD')") == EMAILS);
+        long repeats = acceptances.get().values().stream().mapToLong(times -> times - 1).sum();
+        System.out.printf(
+                "%s: %d of %d emails accepted, %d repeats, %d uncertain, %d dead%n",
+                what, acceptances.get().size(), EMAILS, repeats, count("uncertain"), count("state = 'DEAD'"));
+        assertThat(acceptances.get()).hasSize(EMAILS);
+        return repeats;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"direct", "kafka"})
+    void resend_accepts_each_email_exactly_once(String transport) throws IOException {
+        use(transport);
+        StandIn resend = closeLater(StandIn.of("resend"));
+        resend.script = request -> losesReply() ? Behaviour.LOSE_REPLY : Behaviour.ACCEPT;
+        assertThat(sendWithKills("Resend, " + transport, resend.url(), resend::acceptances)).isZero();
+    }
+
+    @Test
+    void ses_accepts_each_email_exactly_once_when_its_events_arrive_in_time() throws IOException {
+        StandIn ses = closeLater(StandIn.of("ses"));
+        ses.script = request -> losesReply() ? Behaviour.LOSE_REPLY : Behaviour.ACCEPT;
+        JdbcMailOutbox webhooks = closeLater(MailOutbox.builder(pool).url(ses.url()).build());
+        ScheduledExecutorService sns = closeLater(Executors.newScheduledThreadPool(4));
+        ses.onAccepted = email -> sns.schedule(
+                () -> {
+                    Webhook event = ses.event(StandIn.Event.DELIVERED, email);
+                    return webhooks.receiveWebhook("ses", event::header, new ByteArrayInputStream(event.bytes()));
+                },
+                random.nextInt(1_000),
+                TimeUnit.MILLISECONDS);
+        assertThat(sendWithKills("SES with events", ses.url(), ses::acceptances)).isZero();
+        assertThat(count("state = 'SENT'")).isEqualTo(EMAILS);
+    }
+
+    @Test
+    void smtp_repeats_only_emails_that_it_marks_as_uncertain() throws IOException {
+        MockProvider smtp = closeLater(new MockProvider());
+        Map<String, Long> acceptances = new ConcurrentHashMap<>();
+        smtp.script = (stage, recipient) -> {
+            if (stage.equals("DOT")) {
+                acceptances.merge(recipient, 1L, Long::sum);
+                if (losesReply()) {
+                    throw new InterruptedException("closes the connection");
+                }
+            }
+            return null;
+        };
+        sendWithKills("SMTP", "smtp://127.0.0.1:" + smtp.relay().port() + "?security=none", () -> acceptances);
+        assertThat(db.fetch("select recipient from bookpost.email where not uncertain").getValues(0, String.class))
+                .allMatch(recipient -> acceptances.get(recipient) == 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"direct, refuses", "direct, hangs", "kafka, refuses"})
+    void a_burst_survives_an_outage_of_the_primary(String transport, String outage) throws IOException {
+        use(transport);
+        StandIn primary = closeLater(StandIn.of("resend"));
+        StandIn fallback = closeLater(StandIn.of("postmark"));
+        MockEndpoint alerts = closeLater(new MockEndpoint(request -> ""));
+        settings.putAll(Map.of(
+                "MAIL_URL", primary.url(),
+                "MAIL_FALLBACK_URL", fallback.url(),
+                "ALERT_WEBHOOK_URL", alerts.url().toString(),
+                "OUTBOX_SEND_DEADLINE", "PT4S",
+                "SMTP_MAX_PER_SECOND", "100"));
+        AtomicLong firstFallback = new AtomicLong();
+        fallback.onAccepted = email -> firstFallback.compareAndSet(0, System.nanoTime());
+        enqueue(500);
+        closeLater(new SendingProcess(name, databaseUrl, settings));
+
+        Eventually.within(PATIENCE, () -> primary.accepted().size() >= 100);
+        long failedAt = System.nanoTime();
+        if (outage.equals("hangs")) {
+            primary.always(Behaviour.HOLD_REPLY);
+        } else {
+            primary.stop();
+        }
+        Eventually.within(PATIENCE, () -> count("state <> 'SENT' and not uncertain") == 0);
+        Eventually.within(PATIENCE, () -> alerts.requests.toString().contains("through the fallback provider"));
+
+        primary.release();
+        if (outage.equals("refuses")) {
+            primary.start();
+        }
+        Eventually.within(PATIENCE, () -> {
+            if (count("state <> 'SENT' and not uncertain") == 0 && count("enqueued_at > now() - interval '1 s'") == 0) {
+                enqueue(1); // an idle outbox has nothing to probe with
+            }
+            return alerts.requests.toString().contains("through the primary provider");
+        });
+        Eventually.within(PATIENCE, () -> count("state <> 'SENT'") == 0);
+        System.out.printf(
+                "Primary %s, %s: the fallback began after %.1f s and sent %d; %d were uncertain%n",
+                outage, transport, (firstFallback.get() - failedAt) / 1e9, fallback.accepted().size(), count("uncertain"));
+        assertThat(Stream.concat(primary.accepted().stream(), fallback.accepted().stream()).map(StandIn.Email::recipient))
+                .hasSize(enqueued.get())
+                .doesNotHaveDuplicates();
+        assertThat(primary.acceptances()).containsKey(enqueued.get() + "@mail.example");
+    }
+}
