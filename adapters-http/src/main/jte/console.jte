@@ -61,7 +61,7 @@
             @for(var email : now.delivery().recentBounces())
               <li>
                 <div><a href="${page.base()}/console/mails/${email.id().toString()}">${email.recipient()}</a>
-                  <p class="soft small">${page.text("bounce." + email.bounce().type())}</p></div>
+                  <p class="soft small">${page.text(overview.notSent().contains(email.id()) ? "mail.failed" : "bounce." + email.bounce().type())}</p></div>
                 <span class="soft small">${times.recent(email.bounce().at(), page.now())}</span>
               </li>
             @endfor

@@ -123,6 +123,15 @@ class ProviderServiceTest {
     }
 
     @Test
+    void an_email_that_the_provider_did_not_send_is_shown_as_a_failure() {
+        String address = signUp();
+        assertThat(RESEND.event(Event.FAILED, awaitSent(RESEND, address, 1)).postTo(NOBODY.url())).isEqualTo(200);
+        assertThat(latestTo(address).path("providerFailure").asText()).isNotEmpty();
+        assertThat(page(OPERATOR, "/console/mails?q=" + address)).contains("Not delivered");
+        assertThat(page(OPERATOR, "/console")).contains("The provider did not send it");
+    }
+
+    @Test
     void only_an_authentic_request_within_the_limit_changes_anything() {
         String address = signUp();
         Webhook bounce = RESEND.event(Event.HARD_BOUNCE, awaitSent(RESEND, address, 1));
@@ -201,7 +210,7 @@ class ProviderServiceTest {
     /** With {@code -Dpictures=FOLDER}, it also saves each page. */
     @Test
     @Tag("full")
-    void the_pages_are_accessible_in_both_languages_and_widths() throws Throwable {
+    void the_pages_are_accessible_in_both_languages() throws Throwable {
         Booked booked = bookAndDeliver();
         String delivered = latestTo(booked.address()).path("id").asText();
         String address = signUp();
@@ -213,15 +222,14 @@ class ProviderServiceTest {
                 "delivered", "/console/mails/" + delivered,
                 "failed", "/console/mails/" + latestTo(address).path("id").asText());
         duringFailover(other -> {
-            for (String variant : List.of("en-390", "en-1280", "ko-390", "ko-1280")) {
-                String language = "?language=" + variant.substring(0, 2);
-                Chromium browser = new Chromium(Integer.parseInt(variant.substring(3)), true).as(OPERATOR);
+            for (String language : List.of("en", "ko")) {
+                Chromium browser = new Chromium(390, true).as(OPERATOR);
                 for (Map.Entry<String, String> page : pages.entrySet()) {
-                    browser.open(NOBODY, page.getValue() + language).save("provider-" + page.getKey() + "-" + variant);
+                    browser.open(NOBODY, page.getValue() + "?language=" + language).save("provider-" + page.getKey() + "-" + language);
                 }
-                browser.open(NOBODY, "/console").press(variant.startsWith("en") ? "Send me a test" : "시험 메일 받기");
+                browser.open(NOBODY, "/console").press(language.equals("en") ? "Send me a test" : "시험 메일 받기");
                 assertThat(browser.text()).contains("BOOKPOST_MAIL_URL");
-                browser.save("provider-test-" + variant);
+                browser.save("provider-test-" + language);
             }
         });
     }

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 
@@ -74,12 +75,13 @@ public final class ConsolePages {
 
     record Relay(Page page, List<ProviderCheck> checks) {}
 
-    private record Figures(MailDesk.Overview now, Optional<Failure> mailboxFailure, List<ProviderStatus> providers) {}
+    private record Figures(
+            MailDesk.Overview now, Optional<Failure> mailboxFailure, List<ProviderStatus> providers, Set<UUID> notSent) {}
 
     /** @param acts none when the page only refreshes itself */
     record Overview(
             Page page, MailDesk.Overview now, MailFlow flow, Optional<Failure> mailboxFailure,
-            List<ProviderStatus> providers, List<Act> acts) {
+            List<ProviderStatus> providers, Set<UUID> notSent, List<Act> acts) {
 
         boolean usesFallback() {
             return providers.size() > 1 && providers.getLast().active();
@@ -151,13 +153,17 @@ public final class ConsolePages {
         Access.toRead(reader); // what is kept for others asks nobody who reads it
         Instant midnight =
                 LocalDate.ofInstant(page.now(), page.studio().zone()).atStartOfDay(page.studio().zone()).toInstant();
-        Function<Instant, Figures> read = since -> new Figures(
-                mails.overview(reader, since), mails.mailboxFailure(reader), mails.deliveries().providers(reader));
+        Function<Instant, Figures> read = since -> {
+            MailDesk.Overview now = mails.overview(reader, since);
+            return new Figures(
+                    now, mails.mailboxFailure(reader), mails.deliveries().providers(reader),
+                    mails.deliveries().notSent(now.delivery().recentBounces()));
+        };
         Figures figures = refreshes ? overviews.get(midnight, read) : read.apply(midnight);
         MailDesk.Overview now = figures.now();
         List<Act> acts = refreshes ? List.of() : mails.acts(reader);
         pages.render(ctx, "console.jte", new Overview(
-                page, now, MailFlow.of(now), figures.mailboxFailure(), figures.providers(), acts));
+                page, now, MailFlow.of(now), figures.mailboxFailure(), figures.providers(), figures.notSent(), acts));
     }
 
     record MailPage(Page page, Story story, Deliveries.Entry entry, boolean hidesContents) {

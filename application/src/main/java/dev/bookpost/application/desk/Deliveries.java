@@ -4,14 +4,17 @@ import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.Delivery;
+import dev.bookpost.domain.outbox.DeliveryFigures;
 import dev.bookpost.domain.outbox.DeliveryRepository;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.TrackedMail;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -37,9 +40,20 @@ public record Deliveries(Transactions transactions) {
 
     /** Adds the records to emails that the caller has already been allowed to read. */
     public List<Entry> of(List<TrackedMail> mails) {
-        List<UUID> ids = mails.stream().map(TrackedMail::id).toList();
-        Map<UUID, Delivery> records = ids.isEmpty() ? Map.of() : read(stored -> stored.find(ids), Map.of());
+        Map<UUID, Delivery> records = find(mails.stream().map(TrackedMail::id).toList());
         return mails.stream().map(mail -> new Entry(mail, records.get(mail.id()))).toList();
+    }
+
+    /** Returns those of the bounced emails that never left their provider. */
+    public Set<UUID> notSent(List<DeliveryFigures.BouncedEmail> bounced) {
+        return find(bounced.stream().map(DeliveryFigures.BouncedEmail::id).toList()).entrySet().stream()
+                .filter(record -> record.getValue().failure() != null)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    private Map<UUID, Delivery> find(List<UUID> ids) {
+        return ids.isEmpty() ? Map.of() : read(stored -> stored.find(ids), Map.of());
     }
 
     /** Returns the state of the primary provider and then of the fallback, or nothing while no dispatcher runs. */

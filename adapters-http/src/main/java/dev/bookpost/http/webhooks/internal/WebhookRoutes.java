@@ -1,4 +1,4 @@
-package dev.bookpost.http.internal;
+package dev.bookpost.http.webhooks.internal;
 
 import dev.bookpost.application.outbox.internal.ReceiveEventsUseCase;
 import dev.bookpost.domain.Refusal;
