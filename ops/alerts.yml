@@ -16,6 +16,13 @@ groups:
         annotations:
           summary: Emails cannot be sent, or no dispatcher is running
           runbook: docs/operations.md#sending-has-stopped
+      - alert: FallbackInUse
+        expr: bookpost_provider_active{role="fallback"} == 1
+        for: 10m
+        labels: { severity: ticket }
+        annotations:
+          summary: The primary provider has failed, and emails are going through the fallback
+          runbook: docs/failover.md#monitoring
       - alert: DispatcherStands
         expr: time() - max(bookpost_last_poll_timestamp_seconds) > 120 or absent(bookpost_last_poll_timestamp_seconds)
         for: 2m
