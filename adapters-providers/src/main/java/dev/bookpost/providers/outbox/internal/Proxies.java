@@ -3,7 +3,6 @@ package dev.bookpost.providers.outbox.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
-import dev.bookpost.domain.outbox.internal.Loopback;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
@@ -73,14 +72,11 @@ final class Proxies extends ProxySelector {
 
     @Override
     public List<Proxy> select(URI uri) {
-        if (Loopback.matches(uri.getHost())) {
-            return DIRECT;
-        }
         List<Proxy> configured = jvm == null ? DIRECT : jvm.select(uri);
         if (configured.stream().anyMatch(candidate -> candidate.type() == Proxy.Type.HTTP)) {
             return configured;
         }
-        return proxy == null || isException(uri) ? DIRECT : List.of(proxy);
+        return proxy == null || !uri.getScheme().equals("https") || isException(uri) ? DIRECT : List.of(proxy);
     }
 
     private boolean isException(URI uri) {
