@@ -17,10 +17,14 @@ class SmtpProviderTest {
             mail.example    | 465  | STARTTLS | timed out          |
             smtp.resend.com | 587  | STARTTLS | Connection refused |
             """)
-    void a_port_that_may_be_blocked_gets_advice(String host, int port, Relay.Security security, String why, String advice) {
+    void a_port_that_may_be_blocked_gets_advice(
+            String host, int port, Relay.Security security, String why, String advice) {
         Relay relay = new Relay(host, port, security, null, null);
         Reply failure = new Reply(0, "Cannot connect to " + relay + ": " + why);
-        Reply shown = SmtpProvider.of(relay).receiptFor(new SendOutcome.Unreachable(failure), relay).outcome().reply();
+        Reply shown = SmtpProvider.of(relay)
+                .receiptFor(new SendOutcome.Unreachable(failure), relay)
+                .outcome()
+                .reply();
         if (advice == null) {
             assertThat(shown).isEqualTo(failure);
         } else {

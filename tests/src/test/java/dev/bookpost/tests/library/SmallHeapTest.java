@@ -86,7 +86,12 @@ class SmallHeapTest {
                 provider.accepted.clear(); // they would fill this JVM's heap
                 return null;
             };
-            serve(database, folder, "--smtp-host=127.0.0.1", "--smtp-port=" + provider.relay().port(), "--smtp-security=none");
+            serve(
+                    database,
+                    folder,
+                    "--smtp-host=127.0.0.1",
+                    "--smtp-port=" + provider.relay().port(),
+                    "--smtp-security=none");
         }
         assertThat(database.count("email_history where state = 'SENT' and attempt_count = 0"))
                 .as(Files.readString(log))
@@ -115,7 +120,8 @@ class SmallHeapTest {
                 .isEqualTo(API_EMAILS + 1);
     }
 
-    private static void serve(Sql database, Path folder, String... provider) throws IOException, GeneralSecurityException {
+    private static void serve(Sql database, Path folder, String... provider)
+            throws IOException, GeneralSecurityException {
         ProcessBuilder serve = Cli.process(
                 "154m",
                 "serve",
@@ -141,7 +147,8 @@ class SmallHeapTest {
         return database.count("email_outbox where not dead") == 0;
     }
 
-    private static void enqueue(Sql database, Largest shape, int count) throws SQLException, IOException, MessagingException {
+    private static void enqueue(Sql database, Largest shape, int count)
+            throws SQLException, IOException, MessagingException {
         try (HikariDataSource pool = TestDatabase.pool(database.url());
                 PostgresMailOutbox outbox = shape.configure(MailOutbox.builder(pool))
                         .schema("public")

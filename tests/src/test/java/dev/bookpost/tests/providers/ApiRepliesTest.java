@@ -56,8 +56,10 @@ class ApiRepliesTest {
     private static String meaning(SendOutcome outcome) {
         return switch (outcome) {
             case Rejected rejected when rejected.uncertain() -> "uncertain";
-            case Rejected rejected when rejected.forGood() != null -> rejected.namesRecipient() ? "bad recipient" : "bad message";
-            case Rejected rejected -> rejected.namesRecipient() ? "recipient" : rejected.cause().name();
+            case Rejected rejected
+            when rejected.forGood() != null -> rejected.namesRecipient() ? "bad recipient" : "bad message";
+            case Rejected rejected ->
+                rejected.namesRecipient() ? "recipient" : rejected.cause().name();
             case Unreachable unreachable -> unreachable.why().name();
             default -> outcome.toString();
         };
@@ -107,12 +109,11 @@ class ApiRepliesTest {
             """)
     void an_error_is_recognised_and_its_fix_is_named(
             String provider, int status, String error, String message, String meaning, String fix) {
-        Response response =
-                switch (provider) {
-                    case "ses" -> SesStandIn.error(status, error, message);
-                    case "resend" -> ResendStandIn.error(status, error, message);
-                    default -> PostmarkStandIn.error(status, Integer.parseInt(error), message);
-                };
+        Response response = switch (provider) {
+            case "ses" -> SesStandIn.error(status, error, message);
+            case "resend" -> ResendStandIn.error(status, error, message);
+            default -> PostmarkStandIn.error(status, Integer.parseInt(error), message);
+        };
         SendOutcome outcome = after(provider, response).outcome();
         assertThat(meaning(outcome)).isEqualTo(meaning);
         assertThat(outcome.reply().text()).contains(fix);
@@ -138,19 +139,26 @@ class ApiRepliesTest {
     @ParameterizedTest
     @ValueSource(strings = {"ses", "resend", "postmark"})
     void the_receipt_has_the_providers_id_and_the_pause_it_asks_for(String provider) {
-        assertThat(after(provider, Behaviour.ACCEPT).providerId()).isEqualTo(STAND_INS.get(provider).accepted().getLast().id());
+        assertThat(after(provider, Behaviour.ACCEPT).providerId())
+                .isEqualTo(STAND_INS.get(provider).accepted().getLast().id());
         Map.of("7", 7L, "99999999999999999999999", 3600L, "-1", 0L, "soon", 0L, "Fri, 1 Jan 2100 00:00:00 GMT", 3600L)
-                .forEach((header, seconds) -> assertThat(after(provider, new Response(429, "", Map.of("Retry-After", header))).retryAfter())
+                .forEach((header, seconds) -> assertThat(
+                                after(provider, new Response(429, "", Map.of("Retry-After", header)))
+                                        .retryAfter())
                         .isEqualTo(Duration.ofSeconds(seconds)));
     }
 
     @Test
     void a_reply_keeps_its_fix_and_loses_any_secret_that_the_provider_repeats() {
         String message = "API key is invalid: " + ResendStandIn.API_KEY + " and more".repeat(200);
-        assertThat(after("resend", ResendStandIn.error(401, "validation_error", message)).outcome().reply().text())
+        assertThat(after("resend", ResendStandIn.error(401, "validation_error", message))
+                        .outcome()
+                        .reply()
+                        .text())
                 .doesNotContain(ResendStandIn.API_KEY)
                 .endsWith("in the provider URL.");
-        Response mismatch = SesStandIn.error(403, "InvalidSignatureException", "No match.\n\nx-amz-security-token:TOKEN");
+        Response mismatch =
+                SesStandIn.error(403, "InvalidSignatureException", "No match.\n\nx-amz-security-token:TOKEN");
         assertThat(after("ses", mismatch).outcome().reply().text()).doesNotContain("TOKEN");
     }
 
@@ -159,7 +167,8 @@ class ApiRepliesTest {
     void a_test_email_names_what_is_wrong(String provider) {
         try (StandIn standIn = StandIn.of(provider)) {
             assertThat(check(standIn.url())).isEqualTo(Finding.WORKS);
-            assertThat(check(standIn.url().replaceFirst("@(default|us-)", "x@$1"))).isEqualTo(Finding.PASSWORD_REFUSED);
+            assertThat(check(standIn.url().replaceFirst("@(default|us-)", "x@$1")))
+                    .isEqualTo(Finding.PASSWORD_REFUSED);
             standIn.always(standIn.unverifiedSender());
             assertThat(check(standIn.url())).isEqualTo(Finding.SENDER_REFUSED);
             standIn.always(standIn.quotaExceeded());
@@ -174,6 +183,8 @@ class ApiRepliesTest {
 
     /** People often send the test email to its own sender. */
     private static Finding check(String url) {
-        return ApiProviders.check(ProviderUrl.parse(url), Emails.COMPOSED, Duration.ofSeconds(20)).run(Emails.SENDER).finding();
+        return ApiProviders.check(ProviderUrl.parse(url), Emails.COMPOSED, Duration.ofSeconds(20))
+                .run(Emails.SENDER)
+                .finding();
     }
 }

@@ -73,9 +73,11 @@ class ApiRequestsTest {
             resend.always(Behaviour.LOSE_REPLY);
             assertThat(List.of(gateway.send(mail), gateway.send(mail))).allMatch(GatewayContractTest::isUncertain);
             resend.always(Behaviour.ACCEPT);
-            assertThat(gateway.submit(new SendRequest(Emails.requeued(mail), () -> true)).providerId())
+            assertThat(gateway.submit(new SendRequest(Emails.requeued(mail), () -> true))
+                            .providerId())
                     .isEqualTo(resend.accepted().getFirst().id());
-            assertThat(gateway.send(mail.withContents(mail.contents().replace("Hello", "Bye")))).matches(GatewayContractTest::isUncertain);
+            assertThat(gateway.send(mail.withContents(mail.contents().replace("Hello", "Bye"))))
+                    .matches(GatewayContractTest::isUncertain);
             assertThat(resend.accepted()).hasSize(1);
 
             gateway.submit(new SendRequest(mail, SendRequest.keyOf(mail, 1), () -> true));
@@ -85,13 +87,21 @@ class ApiRequestsTest {
 
     @Test
     void the_urls_parameters_reach_the_provider() {
-        assertThat(requestFor("ses", Emails.simple()).path("ConfigurationSetName").asText()).isEqualTo("bookpost");
-        assertThat(requestFor("postmark", Emails.simple()).path("MessageStream").asText()).isEqualTo("outbound");
+        assertThat(requestFor("ses", Emails.simple())
+                        .path("ConfigurationSetName")
+                        .asText())
+                .isEqualTo("bookpost");
+        assertThat(requestFor("postmark", Emails.simple()).path("MessageStream").asText())
+                .isEqualTo("outbound");
     }
 
     @Test
     void only_ses_takes_a_signed_or_encrypted_message() throws IOException {
-        String raw = new String(requestFor("ses", Emails.complete(HEAD + SIGNED)).at("/Content/Raw/Data").binaryValue(), UTF_8);
+        String raw = new String(
+                requestFor("ses", Emails.complete(HEAD + SIGNED))
+                        .at("/Content/Raw/Data")
+                        .binaryValue(),
+                UTF_8);
         assertThat(raw).endsWith(SIGNED.substring(SIGNED.indexOf("--b")).replace("\n", "\r\n"));
         for (String body : List.of(
                 SIGNED,
@@ -104,16 +114,24 @@ class ApiRequestsTest {
     @Test
     void an_email_over_postmarks_limit_is_not_sent() {
         String text = "\1".repeat(1024 * 1024);
-        assertThat(refusal("postmark", Emails.of(OutgoingEmail.to(Emails.ANN).subject("Large").text(text).html(text))))
+        assertThat(refusal(
+                        "postmark",
+                        Emails.of(OutgoingEmail.to(Emails.ANN)
+                                .subject("Large")
+                                .text(text)
+                                .html(text))))
                 .isEqualTo("The email is 12.1 MB when encoded, and Postmark accepts 10 MB. Send smaller attachments.");
     }
 
     @Test
     void no_name_or_header_adds_a_recipient() {
-        Mail named = Emails.of(OutgoingEmail.to(Emails.ANN, "x\" <eve@mail.example>, \"y").subject("Hi").text("Hi"));
+        Mail named = Emails.of(OutgoingEmail.to(Emails.ANN, "x\" <eve@mail.example>, \"y")
+                .subject("Hi")
+                .text("Hi"));
         assertThat(requestFor("postmark", named).path("To").asText()).isEqualTo(Emails.ANN);
-        Mail listed = Emails.complete(HEAD.replace("Hi", "=?UTF-8?Q?a=0D=0ABcc:_eve?=")
-                + "To: =?UTF-8?B?66+87KeA?= <ANN@mail.example>, bob@mail.example\nBcc: eve@mail.example\nResent-To: zoe@mail.example\n\nHi\n");
+        Mail listed = Emails.complete(
+                HEAD.replace("Hi", "=?UTF-8?Q?a=0D=0ABcc:_eve?=")
+                        + "To: =?UTF-8?B?66+87KeA?= <ANN@mail.example>, bob@mail.example\nBcc: eve@mail.example\nResent-To: zoe@mail.example\n\nHi\n");
         JsonNode json = requestFor("resend", listed);
         assertThat(json.at("/to/0").asText()).isEqualTo("민지 <ann@mail.example>");
         assertThat(json.path("subject").asText()).isEqualTo("a Bcc: eve");
@@ -145,7 +163,9 @@ class ApiRequestsTest {
                 """));
         assertThat(json.path("text").asText()).isEqualTo("한글");
         assertThat(json.path("attachments"))
-                .extracting(file -> file.path("filename").asText(), file -> file.path("content_type").asText())
+                .extracting(
+                        file -> file.path("filename").asText(),
+                        file -> file.path("content_type").asText())
                 .containsExactly(
                         tuple("attachment-1.txt", "text/plain; charset=UTF-8"),
                         tuple("attachment-2.eml", "message/rfc822"),
@@ -166,10 +186,13 @@ class ApiRequestsTest {
         Mail mail = Emails.simple();
 
         ComposedEmails.Mime mime = emails.mime(mail);
-        assertThat(new String(mime.bytes(), UTF_8)).startsWith("DKIM-Signature:").contains("Reply-To: help@shop.example");
+        assertThat(new String(mime.bytes(), UTF_8))
+                .startsWith("DKIM-Signature:")
+                .contains("Reply-To: help@shop.example");
         assertThat(mime.returnPath()).isEqualTo("bounces@shop.example");
         assertThat(emails.mime(Emails.requeued(mail)).bytes()).isEqualTo(mime.bytes());
         assertThat(emails.parts(mail).replyTo()).containsExactly("help@shop.example");
-        assertThat(emails.parts(mail).headers()).noneMatch(header -> header.name().startsWith("DKIM"));
+        assertThat(emails.parts(mail).headers())
+                .noneMatch(header -> header.name().startsWith("DKIM"));
     }
 }

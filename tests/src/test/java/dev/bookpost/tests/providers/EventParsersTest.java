@@ -84,12 +84,20 @@ class EventParsersTest {
         assertThat(parser.provider()).isEqualTo(provider);
         for (Event event : Event.values()) {
             assertThat(parse(json(event)))
-                    .extracting(DeliveryEvent::type, DeliveryEvent::codes, DeliveryEvent::recipient, DeliveryEvent::at, DeliveryEvent::providerId)
+                    .extracting(
+                            DeliveryEvent::type,
+                            DeliveryEvent::codes,
+                            DeliveryEvent::recipient,
+                            DeliveryEvent::at,
+                            DeliveryEvent::providerId)
                     .containsExactly(tuple(Type.valueOf(event.name()), List.of(CODE), Emails.ANN, NOW, "id-1"));
         }
         assertThat(parse(json(Event.HARD_BOUNCE)).getFirst().status()).isEqualTo("5.1.1");
         assertThat(parse(json(Event.FAILED)).getFirst().reason()).isNotBlank();
-        assertThat(parse(json(Event.DELIVERED).replace(Emails.ANN, "Kim, Ann <ANN@mail.example>")).getFirst().recipient()).isEqualTo(Emails.ANN);
+        assertThat(parse(json(Event.DELIVERED).replace(Emails.ANN, "Kim, Ann <ANN@mail.example>"))
+                        .getFirst()
+                        .recipient())
+                .isEqualTo(Emails.ANN);
         assertThat(parserFor("smtp://mail.example?provider=" + provider)).isEmpty();
     }
 
@@ -126,7 +134,10 @@ class EventParsersTest {
     @ValueSource(strings = {"2026-12-14T19:12:00.0000000-05:00", "2026-12-15T09:12:00+0900", "2026-12-15 00:12:00+00"})
     void a_time_may_have_any_form_of_offset(String time) throws Exception {
         use("postmark");
-        assertThat(parse(json(Event.DELIVERED).replace(NOW.toString(), time)).getFirst().at()).isEqualTo(NOW);
+        assertThat(parse(json(Event.DELIVERED).replace(NOW.toString(), time))
+                        .getFirst()
+                        .at())
+                .isEqualTo(NOW);
     }
 
     @Test
@@ -135,17 +146,22 @@ class EventParsersTest {
         String bounce = """
                 {"notificationType": "Bounce", "bounce": {"bounceType": "%s", "bounceSubType": "General",
                  "bouncedRecipients": [{"emailAddress": "ann@mail.example"}, {"emailAddress": "bob@mail.example"}]}}""";
-        assertThat(parse(bounce.formatted("Permanent"))).extracting(DeliveryEvent::recipient).containsExactly(Emails.ANN, "bob@mail.example");
+        assertThat(parse(bounce.formatted("Permanent")))
+                .extracting(DeliveryEvent::recipient)
+                .containsExactly(Emails.ANN, "bob@mail.example");
         assertThat(parse(bounce.formatted("Transient"))).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({"ses, mail", "resend, data"})
-    void without_a_tag_the_code_comes_from_our_header_and_never_from_another(String provider, String field) throws Exception {
+    void without_a_tag_the_code_comes_from_our_header_and_never_from_another(String provider, String field)
+            throws Exception {
         use(provider);
         ObjectNode event = standIn.eventJson(Event.DELIVERED, new Email("id-1", Emails.ANN, ""), NOW);
         ArrayNode headers = event.withObjectProperty(field).putArray("headers");
-        headers.addObject().put("name", "References").put("value", "<" + UUID.randomUUID() + "." + UUID.randomUUID() + "@shop.example>");
+        headers.addObject()
+                .put("name", "References")
+                .put("value", "<" + UUID.randomUUID() + "." + UUID.randomUUID() + "@shop.example>");
         assertThat(parse(event.toString()).getFirst().codes()).isEmpty();
         headers.addObject().put("name", "x-bookpost-id").put("value", CODE.text());
         assertThat(parse(event.toString()).getFirst().codes()).containsExactly(CODE);
@@ -155,12 +171,22 @@ class EventParsersTest {
     @ValueSource(strings = {"ses", "resend", "postmark"})
     void an_authentic_but_malformed_event_throws_nothing(String provider) throws Exception {
         use(provider);
-        for (String text : List.of("", "null", "[]", "7", "Successfully validated SNS topic", "[".repeat(5000), json(Event.DELIVERED).substring(0, 40))) {
+        for (String text : List.of(
+                "",
+                "null",
+                "[]",
+                "7",
+                "Successfully validated SNS topic",
+                "[".repeat(5000),
+                json(Event.DELIVERED).substring(0, 40))) {
             assertThat(parse(text)).isEmpty();
         }
         for (String value : List.of("null", "7", "{}", "[[]]", "\"\\u0000\"", "\"+999999-01-01T00:00:00Z\"")) {
             String event = json(Event.HARD_BOUNCE);
-            for (MatchResult text : Pattern.compile("(?<=[:\\[])\"[^\"]*\"(?!:)").matcher(event).results().toList()) {
+            for (MatchResult text : Pattern.compile("(?<=[:\\[])\"[^\"]*\"(?!:)")
+                    .matcher(event)
+                    .results()
+                    .toList()) {
                 assertThat(parse(event.substring(0, text.start()) + value + event.substring(text.end())))
                         .allMatch(read -> read.recipient().equals(Emails.ANN))
                         .allMatch(read -> read.at() == null || read.at().equals(NOW))
@@ -173,7 +199,8 @@ class EventParsersTest {
     void resend_needs_a_recent_signature_of_the_whole_request() throws Exception {
         use("resend");
         Webhook genuine = standIn.sign(json(Event.DELIVERED), NOW.minusSeconds(300));
-        assertThat(parse(genuine.withHeader("svix-signature", "v1,b2xk " + genuine.header("svix-signature")))).hasSize(1);
+        assertThat(parse(genuine.withHeader("svix-signature", "v1,b2xk " + genuine.header("svix-signature"))))
+                .hasSize(1);
         assertRefused(genuine.withBody(genuine.body() + " "));
         for (String header : List.of("svix-id", "svix-timestamp", "svix-signature")) {
             for (String value : Arrays.asList(null, "", "v1,", String.valueOf(NOW.getEpochSecond()))) {
@@ -192,7 +219,8 @@ class EventParsersTest {
         Webhook genuine = standIn.sign(json(Event.DELIVERED), NOW);
         String secret = PostmarkStandIn.WEBHOOK_SECRET;
         for (String login : List.of(secret, secret + ":", "a:" + secret + "x", "a:" + secret.substring(0, 4), ":")) {
-            assertRefused(genuine.withHeader("Authorization", "Basic " + Base64.getEncoder().encodeToString(login.getBytes(UTF_8))));
+            assertRefused(genuine.withHeader(
+                    "Authorization", "Basic " + Base64.getEncoder().encodeToString(login.getBytes(UTF_8))));
         }
         for (String header : Arrays.asList(null, "", "Basic", "Basic !!!", "Bearer " + secret)) {
             assertRefused(genuine.withHeader("Authorization", header));
@@ -207,11 +235,14 @@ class EventParsersTest {
     @Test
     void sns_needs_a_signature_of_every_field() throws Exception {
         SesStandIn ses = ses();
-        Supplier<ObjectNode> message = () -> ses.envelope("Notification", json(Event.DELIVERED), NOW.minusSeconds(3600));
-        assertThat(parse(ses.sign(message.get().put("SignatureVersion", "1").putNull("Subject")))).hasSize(1);
+        Supplier<ObjectNode> message =
+                () -> ses.envelope("Notification", json(Event.DELIVERED), NOW.minusSeconds(3600));
+        assertThat(parse(ses.sign(message.get().put("SignatureVersion", "1").putNull("Subject"))))
+                .hasSize(1);
         Webhook genuine = ses.sign(message.get());
         for (String field : List.of("Message", "MessageId", "Subject", "Type", "Signature", "SignatureVersion")) {
-            assertRefused(genuine.withBody(((ObjectNode) StandIn.read(genuine.bytes())).put(field, "1").toString()));
+            assertRefused(genuine.withBody(
+                    ((ObjectNode) StandIn.read(genuine.bytes())).put(field, "1").toString()));
         }
         for (String body : List.of("", "[]", "{", json(Event.DELIVERED))) {
             assertRefused(genuine.withBody(body));
@@ -227,11 +258,13 @@ class EventParsersTest {
             assertRefused(ses.sign(ses.confirmation(NOW.minus(Duration.ofHours(3)))));
             for (String field : List.of("SigningCertURL", "SubscribeURL")) {
                 String url = ses.confirmation(NOW).path(field).asText();
-                for (String origin : List.of(other.origin(), ses.origin() + other.origin().replace("http://", "@"), "")) {
+                for (String origin :
+                        List.of(other.origin(), ses.origin() + other.origin().replace("http://", "@"), "")) {
                     assertRefused(ses.sign(ses.confirmation(NOW).put(field, url.replace(ses.origin(), origin))));
                 }
             }
-            parser = parserFor("ses://KEY:SECRET@us-east-1?topicArn=" + SesStandIn.TOPIC).orElseThrow();
+            parser = parserFor("ses://KEY:SECRET@us-east-1?topicArn=" + SesStandIn.TOPIC)
+                    .orElseThrow();
             assertThatThrownBy(() -> parse(ses.sign(ses.confirmation(NOW))))
                     .hasMessage("SigningCertURL is not an address of https://sns.us-east-1.amazonaws.com.");
             assertThat(ses.fetched).isEmpty();
@@ -244,10 +277,15 @@ class EventParsersTest {
         SesStandIn ses = ses();
         Webhook genuine = ses.sign(ses.confirmation(NOW));
         assertRefused(genuine.withBody(genuine.body().replace("abc123", "forged")));
-        assertThat(parse(ses.sign(ses.confirmation(NOW).put("Type", "UnsubscribeConfirmation")))).isEmpty();
+        assertThat(parse(ses.sign(ses.confirmation(NOW).put("Type", "UnsubscribeConfirmation"))))
+                .isEmpty();
         assertThat(ses.fetched).containsExactly(SesStandIn.CERTIFICATE_PATH);
         assertThat(parse(genuine)).isEmpty();
-        assertThat(ses.fetched).last().asString().startsWith("/?Action=ConfirmSubscription").endsWith("Token=abc123");
+        assertThat(ses.fetched)
+                .last()
+                .asString()
+                .startsWith("/?Action=ConfirmSubscription")
+                .endsWith("Token=abc123");
     }
 
     @Test
@@ -257,9 +295,11 @@ class EventParsersTest {
         assertThatThrownBy(() -> parse(json(Event.DELIVERED))).isInstanceOf(IOException.class);
         ses.start();
         parse(json(Event.DELIVERED));
-        assertRefused(ses.sign(ses.envelope("Notification", "", NOW).put("SigningCertURL", ses.origin() + "/missing.pem")));
+        assertRefused(
+                ses.sign(ses.envelope("Notification", "", NOW).put("SigningCertURL", ses.origin() + "/missing.pem")));
         for (int i = 0; i < 16; i++) {
-            parse(ses.sign(ses.envelope("Notification", "", NOW).put("SigningCertURL", ses.origin() + "/SimpleNotificationService-" + i + ".pem")));
+            parse(ses.sign(ses.envelope("Notification", "", NOW)
+                    .put("SigningCertURL", ses.origin() + "/SimpleNotificationService-" + i + ".pem")));
         }
         parse(json(Event.DELIVERED));
         assertThat(ses.fetched).filteredOn(SesStandIn.CERTIFICATE_PATH::equals).hasSize(2);

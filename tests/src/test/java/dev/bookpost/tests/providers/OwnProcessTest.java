@@ -36,7 +36,11 @@ class OwnProcessTest {
 
     private String send(String url) throws IOException {
         List<String> command = new ArrayList<>(List.of(
-                ProcessHandle.current().info().command().orElseThrow(), "-XX:TieredStopAtLevel=1", "-Duser.home=" + folder, "-cp", classPath));
+                ProcessHandle.current().info().command().orElseThrow(),
+                "-XX:TieredStopAtLevel=1",
+                "-Duser.home=" + folder,
+                "-cp",
+                classPath));
         command.addAll(options);
         command.addAll(List.of(SendOnce.class.getName(), url));
         ProcessBuilder process = new ProcessBuilder(command).redirectErrorStream(true);
@@ -54,7 +58,9 @@ class OwnProcessTest {
         try (StandIn resend = StandIn.of("resend");
                 StandIn ses = StandIn.of("ses")) {
             assertThat(send(resend.url())).contains("Delivered");
-            assertThat(send(ses.url())).contains("Add the dependency software.amazon.awssdk:sesv2").doesNotContain("NoClassDefFoundError");
+            assertThat(send(ses.url()))
+                    .contains("Add the dependency software.amazon.awssdk:sesv2")
+                    .doesNotContain("NoClassDefFoundError");
         }
     }
 
@@ -72,7 +78,10 @@ class OwnProcessTest {
     /** Building the client fails unless the SDK finds an HTTP client. It makes no request. */
     @Test
     void the_client_that_a_web_identity_role_needs_is_available() {
-        try (StsClient sts = StsClient.builder().region(Region.US_EAST_1).credentialsProvider(AnonymousCredentialsProvider.create()).build()) {
+        try (StsClient sts = StsClient.builder()
+                .region(Region.US_EAST_1)
+                .credentialsProvider(AnonymousCredentialsProvider.create())
+                .build()) {
             assertThat(sts.serviceName()).isEqualTo("sts");
         }
     }
@@ -96,8 +105,10 @@ class OwnProcessTest {
 
     @Test
     void an_unknown_host_is_unreachable() throws IOException {
-        options.add("-Djdk.net.hosts.file=" + Files.writeString(folder.resolve("hosts"), "127.0.0.1 localhost\n")); // instead of DNS
-        assertThat(send("resend://key@default?endpoint=https://" + TestCertificate.HOST)).contains("Unreachable", "cannot be resolved");
+        options.add("-Djdk.net.hosts.file="
+                + Files.writeString(folder.resolve("hosts"), "127.0.0.1 localhost\n")); // instead of DNS
+        assertThat(send("resend://key@default?endpoint=https://" + TestCertificate.HOST))
+                .contains("Unreachable", "cannot be resolved");
     }
 
     private void trustTheProxy() throws IOException, GeneralSecurityException {

@@ -39,7 +39,8 @@ class ProviderSmtpTest {
     }
 
     private SendReceipt send(String parameters, Mail email) {
-        try (SmtpMailGateway gateway = SmtpProviders.gateway(url(parameters), Emails.SENDER, Emails.COMPOSER, AMPLE, SmtpOptions.DEFAULT)) {
+        try (SmtpMailGateway gateway =
+                SmtpProviders.gateway(url(parameters), Emails.SENDER, Emails.COMPOSER, AMPLE, SmtpOptions.DEFAULT)) {
             return gateway.submit(new SendRequest(email, "key-1", () -> true));
         }
     }
@@ -67,8 +68,12 @@ class ProviderSmtpTest {
     @Test
     void an_applications_own_tags_configuration_set_and_date_are_kept() {
         String own = "Date: Tue, 1 Dec 2026 09:00:00 +0900\nX-SES-CONFIGURATION-SET: own\n";
-        send("configurationSet=events", Emails.complete("From: hello@shop.example\n" + own + "X-SES-MESSAGE-TAGS: a=b\n\nHi\n"));
-        assertThat(source()).contains(own.replace("\n", "\r\n"), "X-SES-MESSAGE-TAGS: a=b,\r\n bookpost-id=").doesNotContain("events");
+        send(
+                "configurationSet=events",
+                Emails.complete("From: hello@shop.example\n" + own + "X-SES-MESSAGE-TAGS: a=b\n\nHi\n"));
+        assertThat(source())
+                .contains(own.replace("\n", "\r\n"), "X-SES-MESSAGE-TAGS: a=b,\r\n bookpost-id=")
+                .doesNotContain("events");
     }
 
     @Test
@@ -87,14 +92,21 @@ class ProviderSmtpTest {
             new CountDownLatch(1).await(); // until the server is closed
             return null;
         };
-        try (SmtpMailGateway gateway = SmtpProviders.gateway(url("provider=" + provider), Emails.SENDER, Emails.COMPOSER, Duration.ofMillis(300), SmtpOptions.DEFAULT)) {
+        try (SmtpMailGateway gateway = SmtpProviders.gateway(
+                url("provider=" + provider),
+                Emails.SENDER,
+                Emails.COMPOSER,
+                Duration.ofMillis(300),
+                SmtpOptions.DEFAULT)) {
             assertThat(gateway.send(mail).reply().text()).contains("timed out", "Try port " + port, provider + "://");
         }
     }
 
     @Test
     void the_test_email_uses_the_urls_stream() {
-        assertThat(SmtpProviders.check(url("stream=news"), Emails.SENDER, AMPLE, SmtpOptions.DEFAULT).run(Emails.SENDER).finding())
+        assertThat(SmtpProviders.check(url("stream=news"), Emails.SENDER, AMPLE, SmtpOptions.DEFAULT)
+                        .run(Emails.SENDER)
+                        .finding())
                 .isEqualTo(Finding.WORKS);
         assertThat(source()).contains("X-PM-Message-Stream: news");
     }

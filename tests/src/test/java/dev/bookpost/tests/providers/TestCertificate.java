@@ -56,7 +56,8 @@ public record TestCertificate(PrivateKey key, String pem) {
     }
 
     public Certificate certificate() throws GeneralSecurityException {
-        return CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(pem.getBytes(UTF_8)));
+        return CertificateFactory.getInstance("X.509")
+                .generateCertificate(new ByteArrayInputStream(pem.getBytes(UTF_8)));
     }
 
     /** Returns a context that presents this certificate and trusts no other. */

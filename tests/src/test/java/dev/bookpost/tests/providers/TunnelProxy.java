@@ -60,7 +60,8 @@ public final class TunnelProxy implements AutoCloseable {
                     .collect(Collectors.joining("\n")));
             String answer = status;
             if (answer != null) {
-                client.getOutputStream().write(("HTTP/1.1 " + answer + "\r\nContent-Length: 0\r\n\r\n").getBytes(UTF_8));
+                client.getOutputStream()
+                        .write(("HTTP/1.1 " + answer + "\r\nContent-Length: 0\r\n\r\n").getBytes(UTF_8));
             }
             if (answer != null && answer.startsWith("200")) {
                 tunnel(tls.getSocketFactory().createSocket(client, null, true));

@@ -128,7 +128,8 @@ record ReportedEmail(List<TrackingCode> codes, String providerId) {
     /** Resend writes some times as PostgreSQL does, with a space and a short offset. */
     static Optional<Instant> instantOf(JsonNode time) {
         try {
-            OffsetDateTime parsed = OffsetDateTime.parse(textOf(time).replace(' ', 'T').replaceFirst("([+-]\\d\\d)(\\d\\d)$", "$1:$2"));
+            OffsetDateTime parsed =
+                    OffsetDateTime.parse(textOf(time).replace(' ', 'T').replaceFirst("([+-]\\d\\d)(\\d\\d)$", "$1:$2"));
             return Optional.of(parsed)
                     .filter(at -> at.getYear() >= 1970 && at.getYear() <= 9999)
                     .map(OffsetDateTime::toInstant);

@@ -31,7 +31,8 @@ class ProxiesTest {
             """)
     void the_environment_selects_the_proxy(String proxy, String exceptions, String expected) {
         Proxies proxies = new Proxies(null, Map.of("https_proxy", proxy, "NO_PROXY", exceptions));
-        assertThat(proxies.describeRoute(API)).isEqualTo(API.getHost() + (expected == null ? "" : " through the proxy " + expected));
+        assertThat(proxies.describeRoute(API))
+                .isEqualTo(API.getHost() + (expected == null ? "" : " through the proxy " + expected));
         assertThat(proxies.select(URI.create("http://127.0.0.1:8080"))).containsExactly(Proxy.NO_PROXY);
     }
 

@@ -27,14 +27,17 @@ class ConnectionFailuresTest {
     private static SendOutcome send(StandIn standIn, TunnelProxy proxy, SSLContext tls, Duration deadline) {
         Proxies proxies = new Proxies(null, Map.of("HTTPS_PROXY", "http://ann:hunter2@127.0.0.1:" + proxy.port()));
         ProviderUrl url = ProviderUrl.parse(TunnelProxy.urlOf(standIn));
-        try (ApiGateway gateway = ApiProviders.gateway(url, Emails.COMPOSED, new HttpTransport(proxies, tls, deadline, AMPLE))) {
+        try (ApiGateway gateway =
+                ApiProviders.gateway(url, Emails.COMPOSED, new HttpTransport(proxies, tls, deadline, AMPLE))) {
             return gateway.send(Emails.simple(), () -> true);
         }
     }
 
     private static void assertUnreachable(SendOutcome outcome, String why) {
         assertThat(outcome).isInstanceOf(Unreachable.class);
-        assertThat(outcome.reply().text()).contains(why, "through the proxy 127.0.0.1").doesNotContain("hunter2");
+        assertThat(outcome.reply().text())
+                .contains(why, "through the proxy 127.0.0.1")
+                .doesNotContain("hunter2");
     }
 
     @ParameterizedTest
@@ -44,7 +47,10 @@ class ConnectionFailuresTest {
         try (StandIn standIn = StandIn.of(provider);
                 TunnelProxy proxy = new TunnelProxy(standIn)) {
             assertThat(send(standIn, proxy, trusting, AMPLE)).isInstanceOf(Delivered.class);
-            assertThat(proxy.requests).singleElement().asString().startsWith("CONNECT " + TestCertificate.HOST + ":443 ");
+            assertThat(proxy.requests)
+                    .singleElement()
+                    .asString()
+                    .startsWith("CONNECT " + TestCertificate.HOST + ":443 ");
             assertThat(standIn.requests().getFirst().headers()).doesNotContainKey("Proxy-Authorization");
 
             assertUnreachable(send(standIn, proxy, null, AMPLE), "TLS failed");
@@ -59,7 +65,9 @@ class ConnectionFailuresTest {
             proxy.status = "200 OK";
             standIn.always(Behaviour.LOSE_REPLY);
             assertThat(send(standIn, proxy, trusting, AMPLE))
-                    .isInstanceOfSatisfying(Rejected.class, rejected -> assertThat(rejected.uncertain()).isTrue());
+                    .isInstanceOfSatisfying(
+                            Rejected.class,
+                            rejected -> assertThat(rejected.uncertain()).isTrue());
         }
     }
 
