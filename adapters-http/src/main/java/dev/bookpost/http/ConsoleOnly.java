@@ -13,9 +13,9 @@ public record ConsoleOnly(String publicUrl) implements HttpExtension {
     /** The request attribute that tells pages to leave out links to bookings and accounts. */
     public static final String ATTRIBUTE = "consoleOnly";
 
-    private static final Pattern ALLOWED = Pattern.compile(
-            "/(console|sign-in|sign-out|assets|webjars|health|metrics|inbox|webhooks"
- + "|api/(outbox|suppressions|sessions))(/.*)?");
+    private static final Pattern ALLOWED =
+            Pattern.compile("/(console|sign-in|sign-out|assets|webjars|health|metrics|inbox|webhooks"
+                    + "|api/(outbox|suppressions|sessions))(/.*)?");
 
     @Override
     public void addTo(JavalinConfig config, Limits limits) {

@@ -52,7 +52,10 @@ final class ProviderWiring implements RelayCheck {
                         .orElseGet(() -> openMailServer(composer, running));
         return new Providers(
                 primary,
-                settings.providers.fallback().map(url -> open(url, composer, running)).orElse(null));
+                settings.providers
+                        .fallback()
+                        .map(url -> open(url, composer, running))
+                        .orElse(null));
     }
 
     private NamedGateway openMailServer(Composer composer, Running running) {
@@ -102,12 +105,14 @@ final class ProviderWiring implements RelayCheck {
     }
 
     private Result checkMailServer(EmailAddress recipient) {
-        RelayCheck check = new SmtpRelayCheck(settings.relay(), settings.mailFrom, settings.outboxSendDeadline, options);
+        RelayCheck check =
+                new SmtpRelayCheck(settings.relay(), settings.mailFrom, settings.outboxSendDeadline, options);
         if (!settings.lacksMailServer) {
             return check.run(recipient);
         }
         if (settings.embedded) {
-            check.run(recipient); // the test inbox accepts the email, but the operator must not think that sending works
+            check.run(
+                    recipient); // the test inbox accepts the email, but the operator must not think that sending works
         }
         String problem = settings.embedded ? Settings.NO_MAIL_SERVER : "BOOKPOST_SMTP_HOST is not set.";
         return new Result(Finding.NOT_CONFIGURED, new Reply(0, problem));
@@ -118,6 +123,9 @@ final class ProviderWiring implements RelayCheck {
         RelayCheck check = url.isSmtp()
                 ? SmtpProviders.check(url, settings.mailFrom, deadline, options)
                 : ApiProviders.check(url, emails(new MessageComposer(settings.mailFrom, null)), deadline);
-        return new ProviderCheck(check.run(recipient), url.isSmtp() ? url.toString() : url.provider().title(), setting);
+        return new ProviderCheck(
+                check.run(recipient),
+                url.isSmtp() ? url.toString() : url.provider().title(),
+                setting);
     }
 }

@@ -36,12 +36,14 @@ class ProviderSettingsTest {
     @ParameterizedTest
     @ValueSource(strings = {"BOOKPOST_MAIL_URL", "BOOKPOST_MAIL_FALLBACK_URL"})
     void the_urls_are_secrets(String name) {
-        assertThat(Secrets.mask(name, "postmark://token@default?webhookSecret=s3cret")).isEqualTo("***");
+        assertThat(Secrets.mask(name, "postmark://token@default?webhookSecret=s3cret"))
+                .isEqualTo("***");
     }
 
     /** Such as a URL that was given to a misspelled option. */
     @Test
     void a_webhook_secret_is_masked_in_any_text() {
-        assertThat(Secrets.maskUrls("resend://key@default?webhookSecret=s3cret")).doesNotContain("key", "s3cret");
+        assertThat(Secrets.maskUrls("resend://key@default?webhookSecret=s3cret"))
+                .doesNotContain("key", "s3cret");
     }
 }

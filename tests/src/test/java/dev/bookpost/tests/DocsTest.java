@@ -19,7 +19,7 @@ class DocsTest {
         Javalin running = (Javalin) assertThat(Program.BOOKPOST).extracting("http.javalin").actual();
         List<String> routes = running.unsafe.internalRouter.allHttpHandlers().stream()
                 .map(route -> route.endpoint.method.name().toLowerCase() + " " + route.endpoint.path)
-                .filter(route -> route.contains(" /api/"))
+                .filter(route -> route.contains(" /api/") || route.contains(" /webhooks/"))
                 .toList();
         List<String> operations = FILE.path("paths").properties().stream()
                 .flatMap(path -> path.getValue().properties().stream()

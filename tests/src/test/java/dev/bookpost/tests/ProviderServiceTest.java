@@ -59,7 +59,8 @@ class ProviderServiceTest {
 
     private static Client signIn(String address) {
         String login = "{'email': '%s', 'password': 'long enough'}".formatted(address);
-        return new Client(NOBODY.url(), NOBODY.post("/api/sessions", login).expect(201).text("token"));
+        return new Client(
+                NOBODY.url(), NOBODY.post("/api/sessions", login).expect(201).text("token"));
     }
 
     private static String signUp() {
@@ -69,7 +70,10 @@ class ProviderServiceTest {
     }
 
     private static JsonNode latestTo(String address) {
-        return OPERATOR.get("/api/outbox?recipient=" + address).expect(200).json().at("/items/0");
+        return OPERATOR.get("/api/outbox?recipient=" + address)
+                .expect(200)
+                .json()
+                .at("/items/0");
     }
 
     private static StandIn.Email awaitSent(StandIn provider, String address, int emails) {
@@ -98,11 +102,13 @@ class ProviderServiceTest {
         Instant start = Instant.now().truncatedTo(ChronoUnit.HOURS).plus(Duration.ofHours(3));
         String booking = member.post(
                         "/api/bookings",
-                        "{'resourceId': '%s', 'start': '%s', 'end': '%s'}".formatted(room, start, start.plusSeconds(3600)))
+                        "{'resourceId': '%s', 'start': '%s', 'end': '%s'}"
+                                .formatted(room, start, start.plusSeconds(3600)))
                 .expect(201)
                 .text("id");
         StandIn.Email confirmation = awaitSent(RESEND, address, 2);
-        assertThat(RESEND.event(Event.DELIVERED, confirmation).postTo(NOBODY.url())).isEqualTo(200);
+        assertThat(RESEND.event(Event.DELIVERED, confirmation).postTo(NOBODY.url()))
+                .isEqualTo(200);
         return new Booked(member, address, booking, confirmation);
     }
 
@@ -112,10 +118,15 @@ class ProviderServiceTest {
         JsonNode forStaff = latestTo(booked.address());
         assertThat(forStaff.path("state").asText()).isEqualTo("SENT");
         assertThat(forStaff.path("provider").asText()).isEqualTo("resend");
-        assertThat(forStaff.path("providerId").asText()).isEqualTo(booked.confirmation().id());
+        assertThat(forStaff.path("providerId").asText())
+                .isEqualTo(booked.confirmation().id());
 
-        JsonNode forMember = booked.member().get("/api/bookings/" + booked.booking() + "/mails").json().at("/items/0");
-        assertThat(forMember.path("deliveredAt").asText()).isEqualTo(forStaff.get("deliveredAt").asText());
+        JsonNode forMember = booked.member()
+                .get("/api/bookings/" + booked.booking() + "/mails")
+                .json()
+                .at("/items/0");
+        assertThat(forMember.path("deliveredAt").asText())
+                .isEqualTo(forStaff.get("deliveredAt").asText());
         assertThat(forMember.fieldNames()).toIterable().doesNotContain("provider", "providerId", "recipient");
         assertThat(page(booked.member(), "/bookings/" + booked.booking())).contains("Delivered");
         assertThat(page(OPERATOR, "/console/mails/" + forStaff.path("id").asText()))
@@ -125,7 +136,8 @@ class ProviderServiceTest {
     @Test
     void an_email_that_the_provider_did_not_send_is_shown_as_a_failure() {
         String address = signUp();
-        assertThat(RESEND.event(Event.FAILED, awaitSent(RESEND, address, 1)).postTo(NOBODY.url())).isEqualTo(200);
+        assertThat(RESEND.event(Event.FAILED, awaitSent(RESEND, address, 1)).postTo(NOBODY.url()))
+                .isEqualTo(200);
         assertThat(latestTo(address).path("providerFailure").asText()).isNotEmpty();
         assertThat(page(OPERATOR, "/console/mails?q=" + address)).contains("Not delivered");
         assertThat(page(OPERATOR, "/console")).contains("The provider did not send it");
@@ -136,12 +148,16 @@ class ProviderServiceTest {
         String address = signUp();
         Webhook bounce = RESEND.event(Event.HARD_BOUNCE, awaitSent(RESEND, address, 1));
         Webhook atLimit = RESEND.sign(" ".repeat(1024 * 1024 - 2) + "{}", Instant.now());
-        Webhook tooLarge = RESEND.sign(bounce.body() + " ".repeat(1024 * 1024 + 1 - bounce.bytes().length), Instant.now());
+        Webhook tooLarge =
+                RESEND.sign(bounce.body() + " ".repeat(1024 * 1024 + 1 - bounce.bytes().length), Instant.now());
 
         assertThat(bounce.withBody(bounce.body() + " ").postTo(NOBODY.url())).isEqualTo(401);
-        assertThat(RESEND.sign(bounce.body(), Instant.now().minusSeconds(600)).postTo(NOBODY.url())).isEqualTo(401);
-        assertThat(new Webhook("ses", bounce.headers(), bounce.body()).postTo(NOBODY.url())).isEqualTo(401);
-        assertThat(new Webhook("postmark", bounce.headers(), bounce.body()).postTo(NOBODY.url())).isEqualTo(404);
+        assertThat(RESEND.sign(bounce.body(), Instant.now().minusSeconds(600)).postTo(NOBODY.url()))
+                .isEqualTo(401);
+        assertThat(new Webhook("ses", bounce.headers(), bounce.body()).postTo(NOBODY.url()))
+                .isEqualTo(401);
+        assertThat(new Webhook("postmark", bounce.headers(), bounce.body()).postTo(NOBODY.url()))
+                .isEqualTo(404);
         assertThat(tooLarge.postTo(NOBODY.url())).isEqualTo(413);
         assertThat(atLimit.postTo(NOBODY.url())).isEqualTo(200);
         assertThat(latestTo(address).has("bounce")).isFalse();
@@ -189,7 +205,10 @@ class ProviderServiceTest {
     }
 
     private static boolean isActive(int provider) {
-        return OPERATOR.get("/api/outbox/stats").json().at("/providers/" + provider + "/active").asBoolean();
+        return OPERATOR.get("/api/outbox/stats")
+                .json()
+                .at("/providers/" + provider + "/active")
+                .asBoolean();
     }
 
     @Test
@@ -199,11 +218,15 @@ class ProviderServiceTest {
             assertThat(latestTo(address).path("provider").asText()).isEqualTo("ses");
             assertThat(page(OPERATOR, "/console"))
                     .contains("Sending through the fallback provider", "Rejecting the credentials", "provider URL");
-            assertThat(OPERATOR.sendForm("/console/relay", "").expect(200).response().body())
+            assertThat(OPERATOR.sendForm("/console/relay", "")
+                            .expect(200)
+                            .response()
+                            .body())
                     .contains("Check the key or password in BOOKPOST_MAIL_URL", "Amazon SES accepted the test email");
             Client monitor = new Client("http://127.0.0.1:" + MANAGEMENT_PORT, null);
             Eventually.until(() -> page(monitor, "/metrics").contains("bookpost_provider_active{role=\"fallback\"} 1"));
-            assertThat(page(monitor, "/metrics")).contains("bookpost_provider_up{role=\"primary\"} 0", "bookpost_relay_up 1");
+            assertThat(page(monitor, "/metrics"))
+                    .contains("bookpost_provider_up{role=\"primary\"} 0", "bookpost_relay_up 1");
         });
     }
 
@@ -214,7 +237,8 @@ class ProviderServiceTest {
         Booked booked = bookAndDeliver();
         String delivered = latestTo(booked.address()).path("id").asText();
         String address = signUp();
-        assertThat(RESEND.event(Event.FAILED, awaitSent(RESEND, address, 1)).postTo(NOBODY.url())).isEqualTo(200);
+        assertThat(RESEND.event(Event.FAILED, awaitSent(RESEND, address, 1)).postTo(NOBODY.url()))
+                .isEqualTo(200);
         Map<String, String> pages = Map.of(
                 "console", "/console",
                 "emails", "/console/mails",
@@ -225,7 +249,8 @@ class ProviderServiceTest {
             for (String language : List.of("en", "ko")) {
                 Chromium browser = new Chromium(390, true).as(OPERATOR);
                 for (Map.Entry<String, String> page : pages.entrySet()) {
-                    browser.open(NOBODY, page.getValue() + "?language=" + language).save("provider-" + page.getKey() + "-" + language);
+                    browser.open(NOBODY, page.getValue() + "?language=" + language)
+                            .save("provider-" + page.getKey() + "-" + language);
                 }
                 browser.open(NOBODY, "/console").press(language.equals("en") ? "Send me a test" : "시험 메일 받기");
                 assertThat(browser.text()).contains("BOOKPOST_MAIL_URL");

@@ -99,7 +99,10 @@ record MemberPage(Pages pages) {
         return new History(
                 rows(form, bookings.upcoming(member)),
                 rows(form, past.latest()),
-                pages.useCases().mails().deliveries().of(emails.stream().limit(limit).toList()),
+                pages.useCases()
+                        .mails()
+                        .deliveries()
+                        .of(emails.stream().limit(limit).toList()),
                 past.total() > limit || emails.size() > limit);
     }
 

@@ -123,7 +123,8 @@ public record SetupPages(Pages pages) {
 
     private void sendTest(Context ctx, Form form) {
         List<ProviderCheck> checks = pages.useCases().mails().checkProviders(pages.member(form.page()));
-        ProviderCheck result = checks.stream().filter(check -> !check.works()).findFirst().orElse(checks.getFirst());
+        ProviderCheck result =
+                checks.stream().filter(check -> !check.works()).findFirst().orElse(checks.getFirst());
         pages.render(ctx, "setup.jte", new View(Step.EMAIL, form, result));
     }
 

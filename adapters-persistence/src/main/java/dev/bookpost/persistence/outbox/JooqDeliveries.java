@@ -59,7 +59,10 @@ record JooqDeliveries(DSLContext db) implements DeliveryRepository {
     public void assign(Map<UUID, Assignment> assignments) {
         var insert = db.insertInto(
                 DELIVERY, DELIVERY.EMAIL_ID, DELIVERY.PROVIDER, DELIVERY.KEY_GENERATION, DELIVERY.ASSIGNED_AT);
-        assignments.forEach((id, to) -> insert.values(id, to.provider(), to.keyGeneration(), to.since()));
+        for (Map.Entry<UUID, Assignment> each : assignments.entrySet()) {
+            Assignment to = each.getValue();
+            insert = insert.values(each.getKey(), to.provider(), to.keyGeneration(), to.since());
+        }
         insert.onConflict(DELIVERY.EMAIL_ID).doUpdate().setNonKeyToExcluded().execute();
     }
 
@@ -72,8 +75,11 @@ record JooqDeliveries(DSLContext db) implements DeliveryRepository {
                 DELIVERY.PROVIDER_ID,
                 DELIVERY.DELIVERED_AT,
                 DELIVERY.FAILURE);
-        deliveries.forEach(
-                (id, news) -> insert.values(id, news.provider(), news.providerId(), news.deliveredAt(), news.failure()));
+        for (Map.Entry<UUID, Delivery> each : deliveries.entrySet()) {
+            Delivery news = each.getValue();
+            insert = insert.values(
+                    each.getKey(), news.provider(), news.providerId(), news.deliveredAt(), news.failure());
+        }
         insert.onConflict(DELIVERY.EMAIL_ID)
                 .doUpdate()
                 .set(DELIVERY.PROVIDER_ID, newOrStored(DELIVERY.PROVIDER_ID))
@@ -106,7 +112,9 @@ record JooqDeliveries(DSLContext db) implements DeliveryRepository {
 
     @Override
     public void report(UUID dispatcher, List<ProviderStatus> providers) {
-        db.deleteFrom(OUTBOX_PROVIDER).where(OUTBOX_PROVIDER.DISPATCHER.eq(dispatcher)).execute();
+        db.deleteFrom(OUTBOX_PROVIDER)
+                .where(OUTBOX_PROVIDER.DISPATCHER.eq(dispatcher))
+                .execute();
         for (ProviderStatus status : providers) {
             db.insertInto(OUTBOX_PROVIDER)
                     .set(OUTBOX_PROVIDER.DISPATCHER, dispatcher)

@@ -41,7 +41,9 @@ public record Deliveries(Transactions transactions) {
     /** Adds the records to emails that the caller has already been allowed to read. */
     public List<Entry> of(List<TrackedMail> mails) {
         Map<UUID, Delivery> records = find(mails.stream().map(TrackedMail::id).toList());
-        return mails.stream().map(mail -> new Entry(mail, records.get(mail.id()))).toList();
+        return mails.stream()
+                .map(mail -> new Entry(mail, records.get(mail.id())))
+                .toList();
     }
 
     /** Returns those of the bounced emails that never left their provider. */

@@ -87,15 +87,20 @@ public final class ClaimEmailsUseCase {
     }
 
     Batch claimAbandoned(ProviderAssignments providers) {
-        return claim(1, providers, (outbox, most) -> gateway.lockLost(outbox).stream().toList());
+        return claim(
+                1,
+                providers,
+                (outbox, most) -> gateway.lockLost(outbox).stream().toList());
     }
 
-    private Batch claim(int limit, ProviderAssignments providers, BiFunction<OutboxRepository, Integer, List<Mail>> lock) {
+    private Batch claim(
+            int limit, ProviderAssignments providers, BiFunction<OutboxRepository, Integer, List<Mail>> lock) {
         Lease lease = Lease.begin(rules.leaseLength());
         long start = System.nanoTime();
         try (ClaimReservations limits = new ClaimReservations(budget.get(), skippedIds())) {
-            BiFunction<OutboxRepository, Integer, List<Mail>> lockAndDecide =
-                    (outbox, most) -> providers.assign(outbox, lock.apply(outbox.within(limits), most).stream()
+            BiFunction<OutboxRepository, Integer, List<Mail>> lockAndDecide = (outbox, most) -> providers.assign(
+                    outbox,
+                    lock.apply(outbox.within(limits), most).stream()
                             .map(mail -> decide(mail, lease, limits))
                             .toList());
             List<Mail> claimed;
@@ -143,7 +148,8 @@ public final class ClaimEmailsUseCase {
             throw error;
         }
         Mail first = transactions.call(lockFirst).orElseThrow(() -> error);
-        boolean mayGiveUp = (!first.isLeased() && first.progress().state() != MailState.PENDING) || rejectedClaims.contains(first.id());
+        boolean mayGiveUp = (!first.isLeased() && first.progress().state() != MailState.PENDING)
+                || rejectedClaims.contains(first.id());
         IsolatedWrites.Outcome outcome = new IsolatedWrites(transactions)
                 .write(
                         mayGiveUp ? IsolatedWrites.ALL : IsolatedWrites.LOSSLESS,

@@ -58,7 +58,8 @@ final class ProviderAssignments {
                 .filter(mail -> mail.isLeased() && wasAttempted(mail))
                 .map(Mail::id)
                 .toList();
-        Map<UUID, Assignment> stored = retried.isEmpty() ? Map.of() : deliveries.get().findAssignments(retried);
+        Map<UUID, Assignment> stored =
+                retried.isEmpty() ? Map.of() : deliveries.get().findAssignments(retried);
         Map<UUID, Assignment> changed = new HashMap<>();
         List<Mail> result = new ArrayList<>();
         for (Mail mail : decided) {
@@ -129,7 +130,8 @@ final class ProviderAssignments {
 
     private static Mail waiting(Mail mail, String provider) {
         Reply note = new Reply(0, "Waiting for " + provider + ", which may already have accepted this email.");
-        boolean isNoted = !mail.log().isEmpty() && note.text().equals(mail.log().getLast().text());
+        boolean isNoted =
+                !mail.log().isEmpty() && note.text().equals(mail.log().getLast().text());
         return mail.with(mail.progress().waitingFor(LOOK_AGAIN_AFTER), isNoted ? null : note);
     }
 

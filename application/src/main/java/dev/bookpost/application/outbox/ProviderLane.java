@@ -27,7 +27,8 @@ final class ProviderLane implements Route {
     private final Set<ClaimedEmail> held = new HashSet<>();
     private @Nullable ProviderStatus lastStatus;
 
-    ProviderLane(Providers.NamedGateway provider, MailRules rules, DispatcherSettings settings, DispatchObserver observer) {
+    ProviderLane(
+            Providers.NamedGateway provider, MailRules rules, DispatcherSettings settings, DispatchObserver observer) {
         this.provider = provider;
         send = new SendEmailUseCase(provider.gateway(), rules, settings, observer);
         queue = new SendQueue(settings, send.pacer(), System::nanoTime);

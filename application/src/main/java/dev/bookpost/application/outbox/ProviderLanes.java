@@ -72,7 +72,8 @@ final class ProviderLanes {
 
     /** Whether any provider is being left alone for now. */
     boolean hasPause() {
-        return all.stream().anyMatch(lane -> lane.send().health().isPaused() || lane.send().isPaused());
+        return all.stream()
+                .anyMatch(lane -> lane.send().health().isPaused() || lane.send().isPaused());
     }
 
     /** Ends all pauses, because an operator has asked for it. */

@@ -148,7 +148,8 @@ public final class SendEmailUseCase {
             return receipt;
         } catch (Throwable e) { // also an Error: without a result, the email would stay in flight
             log.atError().addKeyValue("mail", mail.id()).setCause(e).log("The gateway failed on email {}", mail.id());
-            return new SendReceipt(new Rejected(new Reply(0, "The sender failed. See the log for the cause."), null, false, true));
+            return new SendReceipt(
+                    new Rejected(new Reply(0, "The sender failed. See the log for the cause."), null, false, true));
         }
     }
 

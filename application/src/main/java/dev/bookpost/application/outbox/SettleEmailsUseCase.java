@@ -92,7 +92,9 @@ public final class SettleEmailsUseCase {
         Map<UUID, Delivery> news = new HashMap<>();
         for (SendResult result : results) {
             if (result.claim().isHeld(leases)) {
-                result.claim().delivery().ifPresent(delivery -> news.put(result.mail().id(), delivery));
+                result.claim()
+                        .delivery()
+                        .ifPresent(delivery -> news.put(result.mail().id(), delivery));
             }
         }
         if (!news.isEmpty()) {

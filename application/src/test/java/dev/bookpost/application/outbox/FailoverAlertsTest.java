@@ -23,7 +23,8 @@ class FailoverAlertsTest {
 
     @Test
     void both_directions_are_announced_once_they_have_lasted() {
-        assertThat(check(0, RelayState.QUOTA_EXCEEDED, RelayState.REACHABLE, true)).isEmpty();
+        assertThat(check(0, RelayState.QUOTA_EXCEEDED, RelayState.REACHABLE, true))
+                .isEmpty();
         assertThat(check(10, RelayState.QUOTA_EXCEEDED, RelayState.REACHABLE, true))
                 .contains("failover true: Emails are being sent through the fallback provider (smtp), because the"
                         + " primary (ses) has no quota left.");

@@ -8,7 +8,8 @@ import org.jspecify.annotations.NullMarked;
 public final class Secrets {
 
     private static final Pattern DATABASE_URL = Pattern.compile("BOOKPOST_DB_(MIGRATE_)?URL");
-    private static final Pattern SECRET = Pattern.compile(".*_(PASSWORD|SECRET|SECRET_KEY|TOKEN|WEBHOOK_URL|MAIL_URL|FALLBACK_URL)");
+    private static final Pattern SECRET =
+            Pattern.compile(".*_(PASSWORD|SECRET|SECRET_KEY|TOKEN|WEBHOOK_URL|MAIL_URL|FALLBACK_URL)");
 
     private Secrets() {}
 

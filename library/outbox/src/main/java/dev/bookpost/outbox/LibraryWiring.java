@@ -36,7 +36,8 @@ record LibraryWiring(
     Providers providers(OutboxOptions options, Running running) {
         PayloadCipher key = cipher == null ? new AesPayloadCipher(null) : cipher;
         Providers decrypting = sending.open(options, running)
-                .wrapAll(next -> new DecryptingGateway(next, key, options.rules().retryDelay()));
+                .wrapAll(
+                        next -> new DecryptingGateway(next, key, options.rules().retryDelay()));
         return tracing == null ? decrypting : decrypting.wrapAll(tracing::traced);
     }
 

@@ -61,14 +61,15 @@ final class MailOutboxEndpoint {
             default ->
                 outbox.get()
                         .status(uuid(what))
-                        .map(mail -> Email.of(mail, outbox.get().delivery(mail.id()).orElse(null)))
+                        .map(mail ->
+                                Email.of(mail, outbox.get().delivery(mail.id()).orElse(null)))
                         .orElse(null);
         });
     }
 
     private Page<Email> emails(Page<TrackedMail> page) {
-        Map<UUID, Delivery> deliveries =
-                outbox.get().deliveries(page.items().stream().map(TrackedMail::id).toList());
+        Map<UUID, Delivery> deliveries = outbox.get()
+                .deliveries(page.items().stream().map(TrackedMail::id).toList());
         return page.map(mail -> Email.of(mail, deliveries.get(mail.id())));
     }
 
@@ -161,7 +162,7 @@ final class MailOutboxEndpoint {
                     mail.nextAttemptAt(),
                     mail.finishedAt(),
                     mail.bounce(),
- delivery,
+                    delivery,
                     mail.log());
         }
     }

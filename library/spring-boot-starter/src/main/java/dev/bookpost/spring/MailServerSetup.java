@@ -44,7 +44,8 @@ final class MailServerSetup {
 
     /** With both, it would be unclear which of them sends. A sender that the outbox does not replace is no conflict. */
     void refuseServerBesideUrl(OutboxProperties outbox) {
-        boolean hasServer = StringUtils.hasText(properties.host()) || (outbox.mailSender() && settings.host().isPresent());
+        boolean hasServer = StringUtils.hasText(properties.host())
+                || (outbox.mailSender() && settings.host().isPresent());
         if (hasServer && StringUtils.hasText(outbox.url())) {
             throw new OutboxSetupException(
                     "bookpost.outbox.url is set, and so is a mail server, in spring.mail.host or a mail sender bean.",

@@ -68,7 +68,8 @@ final class Webhooks {
         public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
                 throws IOException, ServletException {
             if (request instanceof HttpServletRequest http && http.getMethod().equals("POST")) {
-                Matcher path = PATH.matcher(http.getRequestURI().substring(http.getContextPath().length()));
+                Matcher path = PATH.matcher(
+                        http.getRequestURI().substring(http.getContextPath().length()));
                 if (path.matches()) {
                     answer(path.group(1), http, (HttpServletResponse) response);
                     return;

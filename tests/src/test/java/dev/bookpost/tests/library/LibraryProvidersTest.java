@@ -90,8 +90,11 @@ class LibraryProvidersTest extends SpringHost {
         UUID id = commit(welcome(ANN));
         assertThat(outbox.sendDue()).isOne();
 
-        String code = TrackingCode.findIn(provider.accepted.getFirst().source()).getFirst().text();
-        assertThat(receive(api.event(Event.COMPLAINT, new StandIn.Email("theirs", ANN, code)))).isEqualTo(200);
+        String code = TrackingCode.findIn(provider.accepted.getFirst().source())
+                .getFirst()
+                .text();
+        assertThat(receive(api.event(Event.COMPLAINT, new StandIn.Email("theirs", ANN, code))))
+                .isEqualTo(200);
         assertThat(outbox.status(id).orElseThrow().bounce().type()).isEqualTo(BounceType.COMPLAINT);
     }
 
@@ -117,12 +120,14 @@ class LibraryProvidersTest extends SpringHost {
                 .toList();
         assertThat(keys.get(1)).isEqualTo(keys.get(2)).isNotEqualTo(keys.get(0));
         assertThat(resend.accepted()).hasSize(1);
-        assertThat(outbox.delivery(id).orElseThrow().providerId()).isEqualTo(resend.accepted().getFirst().id());
+        assertThat(outbox.delivery(id).orElseThrow().providerId())
+                .isEqualTo(resend.accepted().getFirst().id());
     }
 
     @Test
     void a_url_beside_a_mail_server_is_refused() {
-        assertThatThrownBy(() -> builder().url("resend://re_secret@default").build()).hasMessageContaining("not both");
+        assertThatThrownBy(() -> builder().url("resend://re_secret@default").build())
+                .hasMessageContaining("not both");
         assertThatThrownBy(() -> start("bookpost.outbox.url=resend://re_secret@default"))
                 .hasStackTraceContaining("bookpost.outbox.url is set, and so is a mail server");
     }
@@ -140,7 +145,8 @@ class LibraryProvidersTest extends SpringHost {
         usesMailProperties = false;
         JavaMailSender sender = start(
                 "bookpost.outbox.url=" + postmark.url(),
-                "bookpost.outbox.fallback-url=smtp://127.0.0.1:" + provider.relay().port() + "?security=none");
+                "bookpost.outbox.fallback-url=smtp://127.0.0.1:"
+                        + provider.relay().port() + "?security=none");
         sender.send(message(ANN));
         Eventually.until(() -> postmark.acceptances().containsKey(ANN));
 

@@ -87,7 +87,8 @@ class ProviderFailuresTest {
     }
 
     private int count(String condition) {
-        return db.fetchSingle("select count(*) from bookpost.email where " + condition).get(0, int.class);
+        return db.fetchSingle("select count(*) from bookpost.email where " + condition)
+                .get(0, int.class);
     }
 
     private void use(String transport) throws IOException {
@@ -122,7 +123,9 @@ class ProviderFailuresTest {
             process.killAndRestart();
         }
         Eventually.within(PATIENCE, () -> count("state in ('SENT', 'DEAD')") == EMAILS);
-        long repeats = acceptances.get().values().stream().mapToLong(times -> times - 1).sum();
+        long repeats = acceptances.get().values().stream()
+                .mapToLong(times -> times - 1)
+                .sum();
         System.out.printf(
                 "%s: %d of %d emails accepted, %d repeats, %d uncertain, %d dead%n",
                 what, acceptances.get().size(), EMAILS, repeats, count("uncertain"), count("state = 'DEAD'"));
@@ -136,14 +139,16 @@ class ProviderFailuresTest {
         use(transport);
         StandIn resend = closeLater(StandIn.of("resend"));
         resend.script = request -> losesReply() ? Behaviour.LOSE_REPLY : Behaviour.ACCEPT;
-        assertThat(sendWithKills("Resend, " + transport, resend.url(), resend::acceptances)).isZero();
+        assertThat(sendWithKills("Resend, " + transport, resend.url(), resend::acceptances))
+                .isZero();
     }
 
     @Test
     void ses_accepts_each_email_exactly_once_when_its_events_arrive_in_time() throws IOException {
         StandIn ses = closeLater(StandIn.of("ses"));
         ses.script = request -> losesReply() ? Behaviour.LOSE_REPLY : Behaviour.ACCEPT;
-        JdbcMailOutbox webhooks = closeLater(MailOutbox.builder(pool).url(ses.url()).build());
+        JdbcMailOutbox webhooks =
+                closeLater(MailOutbox.builder(pool).url(ses.url()).build());
         ScheduledExecutorService sns = closeLater(Executors.newScheduledThreadPool(4));
         ses.onAccepted = email -> sns.schedule(
                 () -> {
@@ -152,7 +157,8 @@ class ProviderFailuresTest {
                 },
                 random.nextInt(1_000),
                 TimeUnit.MILLISECONDS);
-        assertThat(sendWithKills("SES with events", ses.url(), ses::acceptances)).isZero();
+        assertThat(sendWithKills("SES with events", ses.url(), ses::acceptances))
+                .isZero();
         assertThat(count("state = 'SENT'")).isEqualTo(EMAILS);
     }
 
@@ -170,7 +176,8 @@ class ProviderFailuresTest {
             return null;
         };
         sendWithKills("SMTP", "smtp://127.0.0.1:" + smtp.relay().port() + "?security=none", () -> acceptances);
-        assertThat(db.fetch("select recipient from bookpost.email where not uncertain").getValues(0, String.class))
+        assertThat(db.fetch("select recipient from bookpost.email where not uncertain")
+                        .getValues(0, String.class))
                 .allMatch(recipient -> acceptances.get(recipient) == 1);
     }
 
@@ -215,8 +222,13 @@ class ProviderFailuresTest {
         Eventually.within(PATIENCE, () -> count("state <> 'SENT'") == 0);
         System.out.printf(
                 "Primary %s, %s: the fallback began after %.1f s and sent %d; %d were uncertain%n",
-                outage, transport, (firstFallback.get() - failedAt) / 1e9, fallback.accepted().size(), count("uncertain"));
-        assertThat(Stream.concat(primary.accepted().stream(), fallback.accepted().stream()).map(StandIn.Email::recipient))
+                outage,
+                transport,
+                (firstFallback.get() - failedAt) / 1e9,
+                fallback.accepted().size(),
+                count("uncertain"));
+        assertThat(Stream.concat(primary.accepted().stream(), fallback.accepted().stream())
+                        .map(StandIn.Email::recipient))
                 .hasSize(enqueued.get())
                 .doesNotHaveDuplicates();
         assertThat(primary.acceptances()).containsKey(enqueued.get() + "@mail.example");

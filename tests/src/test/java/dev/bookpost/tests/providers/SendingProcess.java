@@ -20,7 +20,8 @@ final class SendingProcess implements AutoCloseable {
                         System.getProperty("java.class.path"),
                         Main.class.getName(),
                         "serve")
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(Path.of("target", name + ".log").toFile()))
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                        Path.of("target", name + ".log").toFile()))
                 .redirectErrorStream(true);
         command.environment()
                 .putAll(Map.of(

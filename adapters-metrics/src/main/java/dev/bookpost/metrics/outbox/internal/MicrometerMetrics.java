@@ -75,11 +75,13 @@ public final class MicrometerMetrics implements DispatchObserver {
                 status -> status.state().isUp() || status.state() == RelayState.UNKNOWN,
                 "bookpost.provider.active",
                 ProviderStatus::active);
-        gauges.forEach((name, holds) -> Gauge.builder(name, () -> runtime.providers().stream()
-                        .filter(status -> status.fallback() == isFallback)
-                        .mapToDouble(status -> holds.test(status) ? 1 : 0)
-                        .findFirst()
-                        .orElse(Double.NaN))
+        gauges.forEach((name, holds) -> Gauge.builder(
+                        name,
+                        () -> runtime.providers().stream()
+                                .filter(status -> status.fallback() == isFallback)
+                                .mapToDouble(status -> holds.test(status) ? 1 : 0)
+                                .findFirst()
+                                .orElse(Double.NaN))
                 .tags("role", role)
                 .register(registry));
     }

@@ -55,8 +55,9 @@ public final class ReceiveEventsUseCase {
 
     /** Takes the last segment of the path, a lookup of the request's headers, and its body. */
     public Result receive(String provider, Function<String, @Nullable String> header, InputStream body) {
-        List<EventParser> accounts =
-                parsers.stream().filter(parser -> parser.provider().equals(provider)).toList();
+        List<EventParser> accounts = parsers.stream()
+                .filter(parser -> parser.provider().equals(provider))
+                .toList();
         if (accounts.isEmpty()) {
             return Result.NOT_CONFIGURED;
         }

@@ -32,15 +32,13 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public record RecordEventUseCase(
-        OutboxStore store,
-        RecordBounceUseCase recordBounce,
-        DispatchObserver observer,
-        Consumer<UUID> onDelivered) {
+        OutboxStore store, RecordBounceUseCase recordBounce, DispatchObserver observer, Consumer<UUID> onDelivered) {
     /** Ignores an event unless it quotes the tracking code and the recipient of one of our emails. */
     public void record(String provider, DeliveryEvent event) {
         Optional<EmailAddress> recipient = EmailAddress.parseAnyHost(event.recipient());
         event.codes().stream()
-                .filter(code -> recipient.isPresent() && store.bounces().recipientOf(code).equals(recipient))
+                .filter(code -> recipient.isPresent()
+                        && store.bounces().recipientOf(code).equals(recipient))
                 .findFirst()
                 .ifPresent(code -> update(code.emailId(), provider, event, recipient.orElseThrow()));
         recordBounce.process(new BounceReport(event.recipient(), event.type().bounce(), event.status(), event.codes()));
@@ -55,7 +53,8 @@ public record RecordEventUseCase(
         long start = System.nanoTime();
         Change change = store.call(outbox -> {
             DeliveryRepository deliveries = outbox.deliveries().orElseThrow();
-            // The email is locked before its record, as in a claim. Settling skips it meanwhile, and later finds it gone.
+            // The email is locked before its record, as in a claim. Settling skips it meanwhile, and later finds it
+            // gone.
             Optional<Mail> ended = deliveries
                     .lockUnfinished(id)
                     .filter(mail -> event.type() != DeliveryEvent.Type.FAILED
