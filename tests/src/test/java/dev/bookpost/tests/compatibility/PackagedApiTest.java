@@ -1,13 +1,10 @@
 package dev.bookpost.tests.compatibility;
 
 import java.io.IOException;
-import java.io.Reader;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Properties;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Tag;
@@ -21,8 +18,8 @@ class PackagedApiTest {
     @ParameterizedTest
     @ValueSource(strings = {"outbox", "spring-boot-starter", "testkit"})
     void released_signatures_are_still_in_the_jar(String module) throws IOException {
-        try (ZipFile jar = new ZipFile(jarOf(module).toFile());
-                PackagedClasses loader = new PackagedClasses(jarOf(module), jarOf("outbox"))) {
+        try (ZipFile jar = new ZipFile(PackagedJars.of(module).toFile());
+                PackagedClasses loader = new PackagedClasses(PackagedJars.of(module), PackagedJars.of("outbox"))) {
             JavaApi api = new JavaApi(jar.stream()
                     .map(ZipEntry::getName)
                     .filter(name ->
@@ -33,16 +30,6 @@ class PackagedApiTest {
                     .toList();
             Released.assertKept("packaged-" + module + ".txt", entries);
         }
-    }
-
-    /** Asks the last build for the name, because jars of other versions may be left in the directory. */
-    private static Path jarOf(String module) throws IOException {
-        Path target = Path.of("../library", module, "target");
-        Properties build = new Properties();
-        try (Reader file = Files.newBufferedReader(target.resolve("maven-archiver/pom.properties"))) {
-            build.load(file);
-        }
-        return target.resolve(build.getProperty("artifactId") + "-" + build.getProperty("version") + ".jar");
     }
 
     /** Takes Bookpost's classes only from the jars, and everybody else's from the class path. */

@@ -1,13 +1,23 @@
 package dev.bookpost.tests.databases;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.UUID;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class H2Test {
 
     private static String inMemory(String settings) {
         return "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1" + settings;
+    }
+
+    @Test
+    @Tag("slow")
+    void the_packaged_library_migrates_and_sends_without_a_warning(@TempDir Path folder) throws IOException {
+        Workers.assertRunsQuietly(inMemory(""), folder);
     }
 
     @Nested

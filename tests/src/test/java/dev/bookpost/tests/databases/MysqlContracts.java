@@ -1,7 +1,11 @@
 package dev.bookpost.tests.databases;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** All contracts in one class, so that they run in one JVM and need only one server. */
 abstract class MysqlContracts {
@@ -30,6 +34,20 @@ abstract class MysqlContracts {
         String createDatabase() {
             return server().createDatabase();
         }
+    }
+
+    @Nested
+    @Tag("full")
+    class Kafka extends KafkaContract {
+        @Override
+        String createDatabase() {
+            return server().createDatabase();
+        }
+    }
+
+    @Test
+    void the_packaged_library_migrates_and_sends_without_a_warning(@TempDir Path folder) throws IOException {
+        Workers.assertRunsQuietly(server().createDatabase(), folder);
     }
 
     @Nested

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bookpost.tests.database.Sql;
+import dev.bookpost.tests.databases.MysqlServer;
 import dev.bookpost.tests.spring.shop.Messages;
 import dev.bookpost.tests.spring.shop.Shop;
 import java.io.IOException;
@@ -76,7 +77,7 @@ class PackagedStarterTest {
         List<Path> jars = JARS.get(boot).stream()
                 .filter(jar -> withStarter || !jar.getFileName().toString().startsWith("bookpost"))
                 .toList();
-        return new ShopProcess(jars, database, server, List.of(properties));
+        return new ShopProcess(jars, database.url(), server, List.of(properties));
     }
 
     @ParameterizedTest
@@ -182,6 +183,28 @@ class PackagedStarterTest {
             worker.send(worker.get("/actuator/mailoutbox/" + UUID.randomUUID()), 404)
                     .join();
             worker.send(worker.post("/actuator/mailoutbox/requeue"), 400).join();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({OLDEST + ", H2", NEWEST + ", H2", OLDEST + ", MARIADB", NEWEST + ", MARIADB", NEWEST + ", MYSQL"})
+    void a_jpa_application_works_on_other_databases_and_its_schema_stays_valid(String boot, String product)
+            throws IOException, InterruptedException {
+        String url = "spring.datasource.url="
+                + (product.equals("H2")
+                        ? "jdbc:h2:" + folder.resolve("shop-" + boot) + ";DB_CLOSE_ON_EXIT=FALSE"
+                        : MysqlServer.shared(MysqlServer.Product.valueOf(product)).createDatabase());
+
+        sendEverything(start(boot, true, url));
+
+        try (ShopProcess shop = start(
+                boot,
+                true,
+                url,
+                "spring.jpa.hibernate.ddl-auto=validate",
+                "management.endpoints.web.exposure.include=mailoutbox")) {
+            assertThat(shop.send(shop.get("/actuator/mailoutbox/emails?state=sent"), 200).join())
+                    .contains("ann@mail.example");
         }
     }
 

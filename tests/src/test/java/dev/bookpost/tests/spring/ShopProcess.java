@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.tests.Eventually;
-import dev.bookpost.tests.database.Sql;
 import dev.bookpost.tests.spring.shop.Shop;
 import java.io.File;
 import java.io.IOException;
@@ -34,7 +33,7 @@ final class ShopProcess implements AutoCloseable {
     private final Process process;
     private final int port;
 
-    ShopProcess(List<Path> jars, Sql database, RecordingServer server, List<String> properties) throws IOException {
+    ShopProcess(List<Path> jars, String databaseUrl, RecordingServer server, List<String> properties) throws IOException {
         Path folder = Files.createTempDirectory(server.keyStore.getParent(), "shop");
         String classes = Shop.class.getPackageName().replace('.', '/');
         FileSystemUtils.copyRecursively(
@@ -56,7 +55,7 @@ final class ShopProcess implements AutoCloseable {
                 Shop.class.getName(),
                 "--server.address=127.0.0.1",
                 "--server.port=" + port,
-                "--spring.datasource.url=" + database.url(),
+                "--spring.datasource.url=" + databaseUrl,
                 "--spring.jpa.hibernate.ddl-auto=update",
                 "--spring.mail.host=127.0.0.1",
                 "--spring.mail.port=" + server.port(),
@@ -65,7 +64,10 @@ final class ShopProcess implements AutoCloseable {
                 "--spring.mail.test-connection=true",
                 "--management.endpoint.health.group.email.include=mail",
                 "--bookpost.outbox.mail-sender=true"));
-        properties.forEach(property -> command.add("--" + property));
+        for (String property : properties) {
+            command.removeIf(given -> given.startsWith("--" + property.split("=")[0] + "="));
+            command.add("--" + property);
+        }
         process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
