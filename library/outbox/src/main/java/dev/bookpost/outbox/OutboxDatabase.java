@@ -77,7 +77,8 @@ record OutboxDatabase(DataSource dataSource, String schema) {
             DatabaseMetaData database = connection.getMetaData();
             String product = database.getDatabaseProductName();
             String version = database.getDatabaseProductVersion();
-            return DatabaseKind.of(product, version).orElseThrow(() -> new UnsupportedDatabaseException(product, version));
+            return DatabaseKind.of(product, version)
+                    .orElseThrow(() -> new UnsupportedDatabaseException(product, version));
         } catch (SQLException e) {
             throw new FlywayException("Could not connect to the outbox's database: " + e.getMessage(), e);
         }

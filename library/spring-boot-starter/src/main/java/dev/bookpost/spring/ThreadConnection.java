@@ -41,7 +41,9 @@ record ThreadConnection(DataSource dataSource) {
         }
         Connection connection = DataSourceUtils.getConnection(dataSource);
         try {
-            return !connection.isReadOnly() && new SessionProbe(connection).isIdle() ? Optional.of(connection) : Optional.empty();
+            return !connection.isReadOnly() && new SessionProbe(connection).isIdle()
+                    ? Optional.of(connection)
+                    : Optional.empty();
         } catch (SQLException broken) {
             return Optional.empty();
         }

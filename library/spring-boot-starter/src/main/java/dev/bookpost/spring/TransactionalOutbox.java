@@ -95,7 +95,8 @@ public class TransactionalOutbox {
     private boolean mayHaveOuterWrites() {
         return threadConnection.isNested()
                 && (!(outbox instanceof JdbcMailOutbox)
-                        || Boolean.TRUE.equals(jdbc.execute((Connection connection) -> new SessionProbe(connection).mayHaveWrites())));
+                        || Boolean.TRUE.equals(
+                                jdbc.execute((Connection connection) -> new SessionProbe(connection).mayHaveWrites())));
     }
 
     private boolean isReadOnly() {

@@ -67,7 +67,15 @@ abstract class ClaimContract extends OutboxContract {
     private UUID add(NewMail mail, int version, String contents) {
         MessageContent unused = new MessageContent(null, null, null, "", "", null, List.of(), List.of(), null);
         NewMessage message = new NewMessage(
-                mail.recipient(), unused, mail.kind(), null, mail.group(), mail.dueAt(), mail.expiresAt(), null, mail.bulk());
+                mail.recipient(),
+                unused,
+                mail.kind(),
+                null,
+                mail.group(),
+                mail.dueAt(),
+                mail.expiresAt(),
+                null,
+                mail.bulk());
         try (Connection connection = database.pool.getConnection()) {
             return database.store.add(connection, new EncodedEmail(message, version, () -> contents, "{}", null));
         } catch (SQLException e) {
@@ -147,7 +155,8 @@ abstract class ClaimContract extends OutboxContract {
 
         Set<UUID> revoked = outbox().call(tx -> tx.findRevoked(leases));
 
-        assertThat(revoked).containsExactlyInAnyOrder(mails.get(1).id(), mails.get(2).id());
+        assertThat(revoked)
+                .containsExactlyInAnyOrder(mails.get(1).id(), mails.get(2).id());
     }
 
     @Test
@@ -157,7 +166,8 @@ abstract class ClaimContract extends OutboxContract {
         MailProgress published = new MailProgress(MailState.PUBLISHED, null, null, Duration.ZERO, 0, null, false);
         outbox().call(tx -> {
             tx.save(tx.lockDue(10).stream()
-                    .map(mail -> mail.publishedAt("at " + mail.kind()).with(published, new Reply(0, "답 " + mail.kind())))
+                    .map(mail ->
+                            mail.publishedAt("at " + mail.kind()).with(published, new Reply(0, "답 " + mail.kind())))
                     .toList());
             return null;
         });
@@ -171,7 +181,9 @@ abstract class ClaimContract extends OutboxContract {
         passTime(MINUTE);
 
         assertThat(lockDue(10))
-                .extracting(mail -> mail.publication().position(), mail -> mail.log().getLast().text())
+                .extracting(
+                        mail -> mail.publication().position(),
+                        mail -> mail.log().getLast().text())
                 .containsExactly(tuple("at a", "답 a"), tuple("at b", "답 b"));
     }
 

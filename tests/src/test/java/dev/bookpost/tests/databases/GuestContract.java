@@ -57,7 +57,12 @@ abstract class GuestContract extends StoreFixture {
     private void enqueueOneOfEachShape(Connection connection) {
         try {
             outbox.enqueue(connection, welcome(ANN));
-            outbox.enqueue(connection, welcome(ANN).bulk().group("group").dedupKey(UUID.randomUUID().toString()));
+            outbox.enqueue(
+                    connection,
+                    welcome(ANN)
+                            .bulk()
+                            .group("group")
+                            .dedupKey(UUID.randomUUID().toString()));
             outbox.enqueue(connection, welcome(ANN).cc("bob@mail.example").text("x".repeat(50_000)));
         } catch (SQLException e) {
             throw new IllegalStateException(e);
@@ -78,7 +83,8 @@ abstract class GuestContract extends StoreFixture {
                 List<String> before = Jdbc.query(application, "select id from bookpost_email");
                 commit(welcome(ANN));
 
-                assertThat(Jdbc.query(application, "select id from bookpost_email")).isEqualTo(before);
+                assertThat(Jdbc.query(application, "select id from bookpost_email"))
+                        .isEqualTo(before);
             }
         }
     }
@@ -119,7 +125,8 @@ abstract class GuestContract extends StoreFixture {
             outbox.withdraw(application, UUID.randomUUID());
             LibraryStore store = new MysqlOutboxStore(pool, JDBCUtils.dialect(database.url), "bookpost_");
 
-            try (MailOutbox other = MailOutbox.builderFor(store).gateway(gateway).build()) {
+            try (MailOutbox other =
+                    MailOutbox.builderFor(store).gateway(gateway).build()) {
                 assertThat(other.sendDue()).isEqualTo(2);
             }
             store.applyRetention(Duration.ofDays(1), 100);
@@ -138,7 +145,8 @@ abstract class GuestContract extends StoreFixture {
         try (ExecutorService threads = Executors.newFixedThreadPool(2);
                 Connection first = begin()) {
             outbox.enqueue(first, welcome(ANN).dedupKey("once"));
-            List<Future<Object>> others = List.of(threads.submit(this::idOrErrorCode), threads.submit(this::idOrErrorCode));
+            List<Future<Object>> others =
+                    List.of(threads.submit(this::idOrErrorCode), threads.submit(this::idOrErrorCode));
             Eventually.until(() -> server().query("select id from information_schema.processlist"
                                     + " where info like 'insert into bookpost_dedup%'")
                             .size()
@@ -169,7 +177,8 @@ abstract class GuestContract extends StoreFixture {
     void a_failed_enqueue_does_not_use_up_its_key_even_if_the_application_commits() throws SQLException {
         Jdbc.query(database.pool, "alter table bookpost_email add constraint no_bad_kind check (kind <> 'bad')");
         try (Connection connection = begin()) {
-            assertThatThrownBy(() -> outbox.enqueue(connection, welcome(ANN).kind("bad").dedupKey("once")))
+            assertThatThrownBy(() ->
+                            outbox.enqueue(connection, welcome(ANN).kind("bad").dedupKey("once")))
                     .isInstanceOf(SQLException.class);
             connection.commit();
         }
@@ -190,7 +199,8 @@ abstract class GuestContract extends StoreFixture {
                         .isInstanceOf(IllegalArgumentException.class)
                         .hasMessageContaining("max_allowed_packet is 1048576");
             }
-            outbox.enqueue(connection, welcome(ANN).dedupKey("once").attach("a.bin", "application/pdf", new byte[780_000]));
+            outbox.enqueue(
+                    connection, welcome(ANN).dedupKey("once").attach("a.bin", "application/pdf", new byte[780_000]));
             connection.commit();
         }
 
@@ -233,13 +243,17 @@ abstract class GuestContract extends StoreFixture {
 
     private void assertClaimIsNoSlowerAmong(int ofEachState) {
         try (HikariDataSource one = Jdbc.pool(server().createDatabase(), 1);
-                MailOutbox own = MailOutbox.builder(one).gateway(gateway).from("hello@shop.example").build()) {
+                MailOutbox own = MailOutbox.builder(one)
+                        .gateway(gateway)
+                        .from("hello@shop.example")
+                        .build()) {
             long alone = rowsReadToSend(own, one);
             Stream.of("DEAD", "PENDING", "SENT").forEach(state -> IdleEmails.insert(one, state, ofEachState));
 
             long amongOthers = rowsReadToSend(own, one);
 
-            System.out.printf("Rows read to send 20 emails: %d alone, %d among %d%n", alone, amongOthers, 3 * ofEachState);
+            System.out.printf(
+                    "Rows read to send 20 emails: %d alone, %d among %d%n", alone, amongOthers, 3 * ofEachState);
             assertThat(amongOthers).isLessThanOrEqualTo(alone * 3 / 2);
         }
     }

@@ -12,7 +12,8 @@ public final class IdleEmails {
 
     /** Pending emails are scheduled for next year, and the others ended just now. The count is in whole thousands. */
     public static void insert(DataSource database, String state, int count) {
-        String time = state.equals("PENDING") ? "(unix_timestamp() + 365 * 86400) * 1000000" : "unix_timestamp() * 1000000";
+        String time =
+                state.equals("PENDING") ? "(unix_timestamp() + 365 * 86400) * 1000000" : "unix_timestamp() * 1000000";
         String group = state.equals("PENDING") ? "null" : "concat('group ', n % 10)";
         for (int start = 0; start < count; start += BATCH) {
             Jdbc.query(database, """
@@ -21,7 +22,8 @@ public final class IdleEmails {
                     with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < %1$d)
                     select concat('00000000-0000-7000-800%5$d-', lpad(%6$d + n, 12, '0')), 'idle', 1, uuid(), %4$s,
                         'idle@mail.example', n %% 2, '{}', 2, uuid(), 0, %2$s, %2$s, '%3$s', '[]'
-                    from numbers""".formatted(BATCH, time, state, group, MailState.valueOf(state).ordinal(), start));
+                    from numbers""".formatted(
+                            BATCH, time, state, group, MailState.valueOf(state).ordinal(), start));
         }
     }
 }

@@ -26,8 +26,12 @@ abstract class KafkaContract extends StoreFixture {
 
             for (KafkaTransport.Mode mode : List.of(KafkaTransport.Mode.PUBLISH, KafkaTransport.Mode.CONSUME)) {
                 MailState expected = mode == KafkaTransport.Mode.PUBLISH ? MailState.PUBLISHED : MailState.SENT;
-                outbox = builder().kafka(new KafkaTransport("emails", client, mode)).open();
-                Eventually.within(Duration.ofMinutes(2), () -> ids.stream().allMatch(id -> status(id).state() == expected));
+                outbox = builder()
+                        .kafka(new KafkaTransport("emails", client, mode))
+                        .open();
+                Eventually.within(
+                        Duration.ofMinutes(2),
+                        () -> ids.stream().allMatch(id -> status(id).state() == expected));
                 outbox.close();
             }
         }

@@ -66,7 +66,13 @@ abstract class LibraryContract extends StoreFixture {
     @Test
     void korean_and_emoji_survive_in_every_field_and_at_every_size() {
         String longest = "🎉".repeat(200);
-        UUID id = commit(OutgoingEmail.to(ANN).subject(TEXT).text(TEXT).kind(longest).group(longest).reference(TEXT).dedupKey(longest));
+        UUID id = commit(OutgoingEmail.to(ANN)
+                .subject(TEXT)
+                .text(TEXT)
+                .kind(longest)
+                .group(longest)
+                .reference(TEXT)
+                .dedupKey(longest));
         commit(OutgoingEmail.to(ANN).subject(TEXT).text(TEXT.repeat(5_000)));
 
         outbox.sendDue();
@@ -137,7 +143,11 @@ abstract class LibraryContract extends StoreFixture {
 
     @Test
     void contents_are_stored_once_and_deleted_with_their_last_email() {
-        OutgoingEmail email = welcome(ANN).text(TEXT).cc("Bob@mail.example").bcc("cy@mail.example").dedupKey("once");
+        OutgoingEmail email = welcome(ANN)
+                .text(TEXT)
+                .cc("Bob@mail.example")
+                .bcc("cy@mail.example")
+                .dedupKey("once");
         commit(email);
         commit(email);
         assertThat(database.contents()).isEqualTo(1);
@@ -168,7 +178,10 @@ abstract class LibraryContract extends StoreFixture {
         }
 
         assertThat(outbox.sendDue()).isEqualTo(1);
-        assertThat(sent()).extracting(MessageContent::mime).containsOnly(sent().getFirst().mime()).doesNotContainNull();
+        assertThat(sent())
+                .extracting(MessageContent::mime)
+                .containsOnly(sent().getFirst().mime())
+                .doesNotContainNull();
     }
 
     @Test
@@ -307,7 +320,8 @@ abstract class LibraryContract extends StoreFixture {
         BounceRepository bounces = database.store.bounces();
         EmailAddress ann = new EmailAddress(ANN);
 
-        assertThat(bounces.matches(new TrackingCode(id, UUID.randomUUID()), ann)).isFalse();
+        assertThat(bounces.matches(new TrackingCode(id, UUID.randomUUID()), ann))
+                .isFalse();
         assertThat(bounces.awaits(code, ann, BounceType.HARD)).isTrue();
         assertThat(bounces.add(id, BounceType.HARD, "5.1.1")).isTrue();
         assertThat(bounces.add(id, BounceType.HARD, "5.1.1")).isFalse();
@@ -348,7 +362,10 @@ abstract class LibraryContract extends StoreFixture {
         UUID similar = commit(welcome("mary.ann@mail.example").reference("mary.ann@mail.example"));
         outbox.sendDue();
         database.store.bounces().add(sent, BounceType.HARD, null);
-        UUID about = dead(welcome("staff@shop.example").reference("signup:" + ANN).group(ANN), Reason.REFUSED, "not for <ANN@mail.example>");
+        UUID about = dead(
+                welcome("staff@shop.example").reference("signup:" + ANN).group(ANN),
+                Reason.REFUSED,
+                "not for <ANN@mail.example>");
         UUID queued = commit(welcome(ANN).dedupKey("queued"));
 
         outbox.erase(ANN);

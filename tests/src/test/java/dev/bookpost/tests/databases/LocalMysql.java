@@ -23,8 +23,9 @@ final class LocalMysql implements AutoCloseable {
     /** Takes the name or the path of the server's program. */
     LocalMysql(MysqlServer.Product product, String program, List<String> options) {
         Path server = find(program)
-                .orElseThrow(() -> new IllegalStateException(program + " is not installed. Install it, start Docker, or set"
-                        + " -Dtest." + product.label() + " to its path or to a JDBC URL. See CONTRIBUTING.md"));
+                .orElseThrow(
+                        () -> new IllegalStateException(program + " is not installed. Install it, start Docker, or set"
+                                + " -Dtest." + product.label() + " to its path or to a JDBC URL. See CONTRIBUTING.md"));
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = free.getLocalPort();
             directory = Files.createTempDirectory("bookpost-" + product.label());
@@ -41,7 +42,8 @@ final class LocalMysql implements AutoCloseable {
                 "--port=" + port));
         command.addAll(options);
         if (product == MysqlServer.Product.MYSQL) {
-            initialize(Stream.concat(command.stream(), Stream.of("--initialize-insecure")).toList());
+            initialize(Stream.concat(command.stream(), Stream.of("--initialize-insecure"))
+                    .toList());
             command.add("--mysqlx=off");
         } else {
             initialize(List.of(

@@ -77,7 +77,8 @@ class ManyProcessesTest {
         });
 
         assertThat(errors)
-                .noneMatch(error -> error instanceof SQLException sql && DEADLOCK_OR_LOCK_TIMEOUT.contains(sql.getErrorCode()));
+                .noneMatch(error ->
+                        error instanceof SQLException sql && DEADLOCK_OR_LOCK_TIMEOUT.contains(sql.getErrorCode()));
     }
 
     /** Checks that exactly the committed orders got their emails, in order, and returns every send. */
@@ -98,7 +99,9 @@ class ManyProcessesTest {
                     thread.get();
                 }
                 Eventually.within(LONGEST, this::isDrained);
-                List<String> sent = workers.sent().stream().filter(line -> !line.startsWith("started")).toList();
+                List<String> sent = workers.sent().stream()
+                        .filter(line -> !line.startsWith("started"))
+                        .toList();
                 System.out.printf(
                         "%s: %d orders, %d sends, %d repeated, %d errors, %d cleaned up, %d s%n",
                         product,
@@ -119,7 +122,8 @@ class ManyProcessesTest {
 
     private void open(String url) {
         database = new StoreUnderTest(url);
-        outbox = MailOutbox.builderFor(database.store).from("hello@shop.example").build();
+        outbox =
+                MailOutbox.builderFor(database.store).from("hello@shop.example").build();
         Jdbc.query(database.pool, "create table shop_order (id int primary key)");
     }
 
@@ -146,7 +150,9 @@ class ManyProcessesTest {
                 .toList();
         assertThat(committed).hasSizeGreaterThanOrEqualTo(EMAILS);
         assertThat(ordered.stream().sorted().toList()).isEqualTo(committed);
-        assertThat(ordered.stream().filter(ManyProcessesTest::hasGroup).collect(Collectors.groupingBy(ManyProcessesTest::groupOf)))
+        assertThat(ordered.stream()
+                        .filter(ManyProcessesTest::hasGroup)
+                        .collect(Collectors.groupingBy(ManyProcessesTest::groupOf)))
                 .allSatisfy((group, numbers) -> assertThat(numbers).isSorted());
         assertThat(cleanedUp).hasPositiveValue();
         database.store.applyRetention(Duration.ofDays(1), 1);
@@ -184,7 +190,9 @@ class ManyProcessesTest {
 
     private void order(Connection connection, int number, Random random) throws SQLException {
         Jdbc.query(connection, "insert into shop_order values (" + number + ")");
-        OutgoingEmail email = StoreFixture.welcome(StoreFixture.ANN).kind(String.valueOf(number)).dedupKey("order " + number);
+        OutgoingEmail email = StoreFixture.welcome(StoreFixture.ANN)
+                .kind(String.valueOf(number))
+                .dedupKey("order " + number);
         if (hasGroup(number)) {
             email.group("group " + groupOf(number));
         }

@@ -32,7 +32,9 @@ abstract class MigrationContract {
     }
 
     private void assertWorks(MailOutboxBuilder builder) throws SQLException {
-        try (MailOutbox outbox = builder.gateway(new FakeGateway()).from("hello@shop.example").build();
+        try (MailOutbox outbox = builder.gateway(new FakeGateway())
+                        .from("hello@shop.example")
+                        .build();
                 Connection connection = Jdbc.begin(pool)) {
             outbox.enqueue(connection, StoreFixture.welcome(StoreFixture.ANN).dedupKey("once"));
             connection.commit();

@@ -79,7 +79,9 @@ public final class MysqlServer implements AutoCloseable {
             url = rootUrl(product, "127.0.0.1", local.port());
         }
         awaitConnection();
-        System.out.printf("Test database: %s %s%n", product.label(), query("select version()").getFirst());
+        System.out.printf(
+                "Test database: %s %s%n",
+                product.label(), query("select version()").getFirst());
     }
 
     private static String rootUrl(Product product, String host, int port) {

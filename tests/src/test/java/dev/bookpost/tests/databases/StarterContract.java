@@ -101,7 +101,10 @@ abstract class StarterContract {
     }
 
     private static Flyway flyway(DataSource dataSource) {
-        return Flyway.configure().dataSource(dataSource).locations("classpath:databases/shop").load();
+        return Flyway.configure()
+                .dataSource(dataSource)
+                .locations("classpath:databases/shop")
+                .load();
     }
 
     @BeforeEach
@@ -147,14 +150,16 @@ abstract class StarterContract {
         route.remove();
         assertThat(List.of(Jdbc.count(routed, "shop_order"), Jdbc.count(routed, "bookpost_email")))
                 .containsExactly(orders, emails);
-        Eventually.until(() -> outbox.list(Set.of(MailState.SENT), null, 10).items().size() == emails);
+        Eventually.until(
+                () -> outbox.list(Set.of(MailState.SENT), null, 10).items().size() == emails);
     }
 
     @Test
     void the_applications_migrations_run_first_and_stay_valid() {
         flyway(routed).validate();
 
-        assertThat(flyway(routed).info().applied()).allMatch(migration -> !migration.getType().isBaseline());
+        assertThat(flyway(routed).info().applied())
+                .allMatch(migration -> !migration.getType().isBaseline());
     }
 
     @Test
@@ -170,7 +175,10 @@ abstract class StarterContract {
         }
 
         assertStored(1, 1);
-        assertThat(context.getBean("mailOutboxHealthIndicator", HealthIndicator.class).health().getStatus()).isEqualTo(Status.UP);
+        assertThat(context.getBean("mailOutboxHealthIndicator", HealthIndicator.class)
+                        .health()
+                        .getStatus())
+                .isEqualTo(Status.UP);
     }
 
     @Test

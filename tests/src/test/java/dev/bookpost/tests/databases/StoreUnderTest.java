@@ -37,9 +37,23 @@ final class StoreUnderTest implements AutoCloseable {
     void empty() {
         List<String> tables = isPostgres
                 ? List.of(
-                        ".email_outbox", ".email_history", ".email_dedup", ".email_suppression", ".email_bounce",
-                        ".outbox_dispatcher", ".outbox_alert")
-                : List.of("_email", "_content", "_dedup", "_suppression", "_bounce", "_dispatcher", "_alert", "_delivery", "_provider");
+                        ".email_outbox",
+                        ".email_history",
+                        ".email_dedup",
+                        ".email_suppression",
+                        ".email_bounce",
+                        ".outbox_dispatcher",
+                        ".outbox_alert")
+                : List.of(
+                        "_email",
+                        "_content",
+                        "_dedup",
+                        "_suppression",
+                        "_bounce",
+                        "_dispatcher",
+                        "_alert",
+                        "_delivery",
+                        "_provider");
         tables.forEach(table -> Jdbc.query(pool, "delete from bookpost" + table));
         store.setPaused(false);
     }
@@ -47,11 +61,17 @@ final class StoreUnderTest implements AutoCloseable {
     void passTime(Duration time) {
         if (isPostgres) {
             String earlier = " - interval '" + time + "'";
-            Jdbc.query(pool, "update bookpost.email_outbox set next_attempt_at = next_attempt_at" + earlier + ", due_at = due_at" + earlier);
+            Jdbc.query(
+                    pool,
+                    "update bookpost.email_outbox set next_attempt_at = next_attempt_at" + earlier + ", due_at = due_at"
+                            + earlier);
             Jdbc.query(pool, "update bookpost.email_history set finished_at = finished_at" + earlier);
         } else {
             String earlier = " - " + TimeUnit.MICROSECONDS.convert(time);
-            Jdbc.query(pool, "update bookpost_email set next_attempt_at = next_attempt_at" + earlier + ", due_at = due_at" + earlier);
+            Jdbc.query(
+                    pool,
+                    "update bookpost_email set next_attempt_at = next_attempt_at" + earlier + ", due_at = due_at"
+                            + earlier);
         }
     }
 

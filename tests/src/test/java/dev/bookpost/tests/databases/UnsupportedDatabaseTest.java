@@ -41,7 +41,8 @@ class UnsupportedDatabaseTest {
     @Test
     void the_error_names_the_supported_databases() {
         try (HikariDataSource h2 = Jdbc.pool("jdbc:h2:mem:", 1)) {
-            assertThatThrownBy(() -> MailOutbox.builder(renamed(DataSource.class, h2)).open())
+            assertThatThrownBy(() ->
+                            MailOutbox.builder(renamed(DataSource.class, h2)).open())
                     .isInstanceOf(UnsupportedDatabaseException.class)
                     .hasMessageStartingWith("The outbox cannot use SQLite 2.")
                     .hasMessageContaining("PostgreSQL 15, MySQL 8.0.19, MariaDB 10.11, H2 2.2");
@@ -55,6 +56,7 @@ class UnsupportedDatabaseTest {
             case "getDatabaseProductName" -> "SQLite";
             default -> method.invoke(target, arguments);
         };
-        return type.cast(Proxy.newProxyInstance(UnsupportedDatabaseTest.class.getClassLoader(), new Class<?>[] {type}, handler));
+        return type.cast(
+                Proxy.newProxyInstance(UnsupportedDatabaseTest.class.getClassLoader(), new Class<?>[] {type}, handler));
     }
 }

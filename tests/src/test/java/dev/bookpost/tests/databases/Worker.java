@@ -37,14 +37,19 @@ final class Worker {
                 }
             };
             try (JdbcMailOutbox outbox = MailOutbox.builder(pool)
-                            .gateway(gateway)
-                            .from("hello@shop.example")
-                            .lease(Duration.ofSeconds(15))
-                            .pollInterval(Duration.ofMillis(100))
-                            .open()) {
+                    .gateway(gateway)
+                    .from("hello@shop.example")
+                    .lease(Duration.ofSeconds(15))
+                    .pollInterval(Duration.ofMillis(100))
+                    .open()) {
                 try (Connection connection = pool.getConnection()) {
                     connection.setAutoCommit(false);
-                    outbox.enqueue(connection, OutgoingEmail.to("staff@shop.example").subject("Started").text("Started").kind("started"));
+                    outbox.enqueue(
+                            connection,
+                            OutgoingEmail.to("staff@shop.example")
+                                    .subject("Started")
+                                    .text("Started")
+                                    .kind("started"));
                     connection.commit();
                 }
                 System.in.transferTo(OutputStream.nullOutputStream());

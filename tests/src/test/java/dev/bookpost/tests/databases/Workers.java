@@ -21,8 +21,9 @@ import org.assertj.core.api.Assertions;
 /** Processes of {@link Worker} on the packaged library, without our own jOOQ, Flyway or PostgreSQL driver. */
 final class Workers implements AutoCloseable {
 
-    private static final Pattern NEEDED = Pattern.compile("(HikariCP|slf4j-api|logback-|h2-|mariadb-java|mysql-connector"
-            + "|simple-java-mail|core-module|angus-|jakarta\\.(mail|activation)-api).*\\.jar");
+    private static final Pattern NEEDED =
+            Pattern.compile("(HikariCP|slf4j-api|logback-|h2-|mariadb-java|mysql-connector"
+                    + "|simple-java-mail|core-module|angus-|jakarta\\.(mail|activation)-api).*\\.jar");
 
     private final List<Process> processes = new ArrayList<>();
     private final Path folder;
@@ -43,7 +44,8 @@ final class Workers implements AutoCloseable {
                   <root level="WARN"><appender-ref ref="out"/></root>
                 </configuration>""");
         Files.createFile(folder.resolve("sent"));
-        Stream<Path> dependencies = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+        Stream<Path> dependencies = Stream.of(
+                        System.getProperty("java.class.path").split(File.pathSeparator))
                 .map(Path::of)
                 .filter(jar -> NEEDED.matcher(jar.getFileName().toString()).matches());
         String classPath = Stream.concat(Stream.of(folder, PackagedJars.of("outbox")), dependencies)
@@ -74,7 +76,8 @@ final class Workers implements AutoCloseable {
     private Process start() throws IOException {
         return new ProcessBuilder(command)
                 .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(folder.resolve("log").toFile()))
+                .redirectOutput(
+                        ProcessBuilder.Redirect.appendTo(folder.resolve("log").toFile()))
                 .start();
     }
 

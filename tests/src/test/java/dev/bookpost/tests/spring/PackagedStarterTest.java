@@ -193,7 +193,8 @@ class PackagedStarterTest {
         String url = "spring.datasource.url="
                 + (product.equals("H2")
                         ? "jdbc:h2:" + folder.resolve("shop-" + boot) + ";DB_CLOSE_ON_EXIT=FALSE"
-                        : MysqlServer.shared(MysqlServer.Product.valueOf(product)).createDatabase());
+                        : MysqlServer.shared(MysqlServer.Product.valueOf(product))
+                                .createDatabase());
 
         sendEverything(start(boot, true, url));
 
@@ -203,7 +204,8 @@ class PackagedStarterTest {
                 url,
                 "spring.jpa.hibernate.ddl-auto=validate",
                 "management.endpoints.web.exposure.include=mailoutbox")) {
-            assertThat(shop.send(shop.get("/actuator/mailoutbox/emails?state=sent"), 200).join())
+            assertThat(shop.send(shop.get("/actuator/mailoutbox/emails?state=sent"), 200)
+                            .join())
                     .contains("ann@mail.example");
         }
     }

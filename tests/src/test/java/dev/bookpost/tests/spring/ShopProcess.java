@@ -33,7 +33,8 @@ final class ShopProcess implements AutoCloseable {
     private final Process process;
     private final int port;
 
-    ShopProcess(List<Path> jars, String databaseUrl, RecordingServer server, List<String> properties) throws IOException {
+    ShopProcess(List<Path> jars, String databaseUrl, RecordingServer server, List<String> properties)
+            throws IOException {
         Path folder = Files.createTempDirectory(server.keyStore.getParent(), "shop");
         String classes = Shop.class.getPackageName().replace('.', '/');
         FileSystemUtils.copyRecursively(

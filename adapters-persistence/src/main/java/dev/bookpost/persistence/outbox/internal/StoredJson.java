@@ -16,7 +16,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class StoredJson {
 
-    private static final ObjectReader ATTEMPTS = JsonMapper.builder().addModule(new JavaTimeModule()).build().readerForListOf(Attempt.class);
+    private static final ObjectReader ATTEMPTS =
+            JsonMapper.builder().addModule(new JavaTimeModule()).build().readerForListOf(Attempt.class);
     private static final int ESCAPE_LENGTH = 6;
 
     private StoredJson() {}

@@ -42,7 +42,8 @@ public enum DatabaseKind {
             case MARIADB -> new int[] {10, 11};
             case H2 -> new int[] {2, 2};
         };
-        int[] given = Stream.of(version.split("\\.")).mapToInt(Integer::parseInt).toArray();
+        int[] given =
+                Stream.of(version.split("\\.")).mapToInt(Integer::parseInt).toArray();
         return Arrays.compare(given, Arrays.copyOf(oldest, Math.min(oldest.length, given.length))) >= 0;
     }
 }

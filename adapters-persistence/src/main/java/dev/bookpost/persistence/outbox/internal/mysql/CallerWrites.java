@@ -50,7 +50,9 @@ record CallerWrites(DSLContext db) {
         String encoded = Contents.encode(json);
         contents.requireStorable(encoded);
         return unlessDuplicate(
-                id, email, () -> insertWith(contents.insert(key == null ? id : RowIds.next(), key, encoded), id, email));
+                id,
+                email,
+                () -> insertWith(contents.insert(key == null ? id : RowIds.next(), key, encoded), id, email));
     }
 
     private UUID unlessDuplicate(UUID id, EncodedEmail email, Runnable insert) {

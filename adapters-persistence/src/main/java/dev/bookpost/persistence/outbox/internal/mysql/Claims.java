@@ -46,9 +46,8 @@ record Claims(DSLContext db, ClaimLimits limits, Set<String> skippedDomains) {
 
     private static final int MAX_CANDIDATES = 500;
     private static final Field<Instant> READ_AT = Sql.NOW.as("read_at");
-    private static final Field<UUID> SUPPRESSED_BY = DSL.field(DSL.select(SUPPRESSION.EMAIL_ID)
-                    .from(SUPPRESSION)
-                    .where(SUPPRESSION.RECIPIENT.eq(EMAIL.RECIPIENT)))
+    private static final Field<UUID> SUPPRESSED_BY = DSL.field(
+                    DSL.select(SUPPRESSION.EMAIL_ID).from(SUPPRESSION).where(SUPPRESSION.RECIPIENT.eq(EMAIL.RECIPIENT)))
             .as("suppressed_by");
     private static final List<Field<?>> COLUMNS = List.of(
             EMAIL.ID,
@@ -137,7 +136,9 @@ record Claims(DSLContext db, ClaimLimits limits, Set<String> skippedDomains) {
             Instant time = page.getLast().value2();
             isUnseen = EMAIL.NEXT_ATTEMPT_AT
                     .ge(time)
-                    .and(EMAIL.NEXT_ATTEMPT_AT.gt(time).or(EMAIL.SEQ.gt(page.getLast().value3())));
+                    .and(EMAIL.NEXT_ATTEMPT_AT
+                            .gt(time)
+                            .or(EMAIL.SEQ.gt(page.getLast().value3())));
             pageSize = Math.min(2 * pageSize, MAX_CANDIDATES);
         }
         locked.sort(Comparator.comparing((Record row) -> row.get(EMAIL.NEXT_ATTEMPT_AT))
@@ -197,8 +198,8 @@ record Claims(DSLContext db, ClaimLimits limits, Set<String> skippedDomains) {
                 row.get(READ_AT),
                 new MailProgress(
                         state == MailState.PUBLISHED ? MailState.PENDING : state,
- null,
- row.get(EMAIL.LEASE),
+                        null,
+                        row.get(EMAIL.LEASE),
                         Duration.ZERO,
                         row.get(EMAIL.ATTEMPT_COUNT),
                         row.get(EMAIL.FAILING_SINCE),

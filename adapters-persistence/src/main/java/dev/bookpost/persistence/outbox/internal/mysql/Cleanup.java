@@ -47,8 +47,11 @@ record Cleanup(DSLContext db, Instant before) {
 
     private List<UUID> lockOld(Lane lane, int limit) {
         Condition isOld = lane.hasEmail().and(EMAIL.NEXT_ATTEMPT_AT.lt(before));
-        List<UUID> ids =
-                db.select(EMAIL.ID).from(Lane.index(db)).where(isOld).limit(limit).fetch(EMAIL.ID);
+        List<UUID> ids = db.select(EMAIL.ID)
+                .from(Lane.index(db))
+                .where(isOld)
+                .limit(limit)
+                .fetch(EMAIL.ID);
         return Sql.lock(db, EMAIL.ID, ids, isOld);
     }
 

@@ -50,7 +50,8 @@ record Contents(DSLContext db) {
 
     /** Locks them, because an earlier transaction may have stored them, and its last email may be finishing. */
     Optional<Stored> lockShared(UUID key) {
-        return db.select(CONTENT.ID, CONTENT.PAYLOAD_BYTES)
+        return db
+                .select(CONTENT.ID, CONTENT.PAYLOAD_BYTES)
                 .from(CONTENT)
                 .where(CONTENT.SHARED_KEY.eq(key))
                 .fetch(row -> new Stored(row.value1(), row.value2()))
@@ -78,8 +79,8 @@ record Contents(DSLContext db) {
     void release(Collection<UUID> ids) {
         List<UUID> unused = new ArrayList<>(Sql.lock(db, CONTENT.ID, ids, DSL.noCondition()));
         if (!unused.isEmpty()) {
-            unused.removeAll(
-                    db.fetchValues(DSL.selectDistinct(EMAIL.CONTENT_ID).from(EMAIL).where(EMAIL.CONTENT_ID.in(unused))));
+            unused.removeAll(db.fetchValues(
+                    DSL.selectDistinct(EMAIL.CONTENT_ID).from(EMAIL).where(EMAIL.CONTENT_ID.in(unused))));
             Sql.delete(db, CONTENT.ID, unused);
         }
     }

@@ -18,14 +18,14 @@ public final class Converters {
 
     public static Converter<Long, Instant> time() {
         return Converter.ofNullable(
-            Long.class,
-            Instant.class,
-            micros -> Instant.EPOCH.plus(micros, ChronoUnit.MICROS),
-            time -> time.getEpochSecond() * MICROS_PER_SECOND + time.get(ChronoField.MICRO_OF_SECOND));
+                Long.class,
+                Instant.class,
+                micros -> Instant.EPOCH.plus(micros, ChronoUnit.MICROS),
+                time -> time.getEpochSecond() * MICROS_PER_SECOND + time.get(ChronoField.MICRO_OF_SECOND));
     }
 
     public static Converter<byte[], String> text() {
         return Converter.ofNullable(
-            byte[].class, String.class, bytes -> new String(bytes, UTF_8), text -> text.getBytes(UTF_8));
+                byte[].class, String.class, bytes -> new String(bytes, UTF_8), text -> text.getBytes(UTF_8));
     }
 }

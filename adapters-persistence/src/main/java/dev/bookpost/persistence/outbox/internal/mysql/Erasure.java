@@ -56,9 +56,9 @@ final class Erasure {
 
     /** Emails come first. Locking them waits for a result or bounce that is being written, with its suppression. */
     void run() {
-        Condition mayMention =
-                TEXTS.stream().map(this::contains).reduce(EMAIL.RECIPIENT.eq(address), Condition::or);
-        for (List<UUID> ids : Sql.batches(db.select(EMAIL.ID).from(EMAIL).where(mayMention).fetch(EMAIL.ID))) {
+        Condition mayMention = TEXTS.stream().map(this::contains).reduce(EMAIL.RECIPIENT.eq(address), Condition::or);
+        for (List<UUID> ids :
+                Sql.batches(db.select(EMAIL.ID).from(EMAIL).where(mayMention).fetch(EMAIL.ID))) {
             db.select(EMAIL.ID, EMAIL.LANE, EMAIL.RECIPIENT, EMAIL.REFERENCE)
                     .select(TEXTS)
                     .from(Sql.byKey(db, EMAIL))

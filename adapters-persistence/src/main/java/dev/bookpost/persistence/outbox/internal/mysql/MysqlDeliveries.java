@@ -72,7 +72,9 @@ record MysqlDeliveries(DSLContext db) implements DeliveryRepository {
                 insert = insert.values(id, now, news.provider(), news.providerId(), news.deliveredAt(), news.failure());
             }
             insert.onDuplicateKeyUpdate()
-                    .set(DELIVERY.DELIVERED_AT, DSL.coalesce(DELIVERY.DELIVERED_AT, DSL.excluded(DELIVERY.DELIVERED_AT)))
+                    .set(
+                            DELIVERY.DELIVERED_AT,
+                            DSL.coalesce(DELIVERY.DELIVERED_AT, DSL.excluded(DELIVERY.DELIVERED_AT)))
                     .set(DELIVERY.PROVIDER_ID, DSL.coalesce(DSL.excluded(DELIVERY.PROVIDER_ID), DELIVERY.PROVIDER_ID))
                     .set(DELIVERY.FAILURE, DSL.coalesce(DSL.excluded(DELIVERY.FAILURE), DELIVERY.FAILURE))
                     .execute();

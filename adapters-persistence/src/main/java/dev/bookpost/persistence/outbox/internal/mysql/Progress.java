@@ -54,7 +54,9 @@ record Progress(DSLContext db) {
                 .set(EMAIL.ATTEMPT_COUNT, progress.attempts())
                 .set(EMAIL.FAILING_SINCE, progress.failingSince())
                 .set(EMAIL.UNCERTAIN, progress.uncertain())
-                .set(EMAIL.LOG, each(mails, EMAIL.LOG, mail -> Json.write(mail.log()).data()))
+                .set(
+                        EMAIL.LOG,
+                        each(mails, EMAIL.LOG, mail -> Json.write(mail.log()).data()))
                 .where(EMAIL.ID.in(ids))
                 .execute();
         new Contents(db).release(contents);
@@ -76,10 +78,16 @@ record Progress(DSLContext db) {
         return update.set(EMAIL.PUBLISHED_AT, Sql.NOW)
                 .set(
                         EMAIL.PUBLISHED_POSITION,
-                        each(mails, EMAIL.PUBLISHED_POSITION, mail -> publication.apply(mail).position()))
+                        each(
+                                mails,
+                                EMAIL.PUBLISHED_POSITION,
+                                mail -> publication.apply(mail).position()))
                 .set(
                         EMAIL.REPUBLISH_COUNT,
-                        each(mails, EMAIL.REPUBLISH_COUNT, mail -> publication.apply(mail).republishCount()));
+                        each(
+                                mails,
+                                EMAIL.REPUBLISH_COUNT,
+                                mail -> publication.apply(mail).republishCount()));
     }
 
     /** Returns the start of the statement that ends emails and drops their payload. */

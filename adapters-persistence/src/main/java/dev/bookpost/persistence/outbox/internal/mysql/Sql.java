@@ -57,7 +57,8 @@ final class Sql {
 
     /** Returns a binary column as text in lower case, for searching. */
     static Field<String> lowerCaseText(DSLContext db, Field<String> binary) {
-        return DSL.lower(DSL.field(isH2(db) ? "utf8tostring({0})" : "convert({0} using utf8mb4)", String.class, binary));
+        return DSL.lower(
+                DSL.field(isH2(db) ? "utf8tostring({0})" : "convert({0} using utf8mb4)", String.class, binary));
     }
 
     static boolean isH2(DSLContext db) {

@@ -104,6 +104,7 @@ record Statistics(DSLContext db) {
     private int secondsSinceFirst(List<Instant> times) {
         return times.isEmpty()
                 ? 0
-                : (int) Duration.between(Collections.min(times), db.fetchValue(Sql.NOW)).toSeconds();
+                : (int) Duration.between(Collections.min(times), db.fetchValue(Sql.NOW))
+                        .toSeconds();
     }
 }

@@ -40,7 +40,11 @@ record TrackedEmails(DSLContext db) {
             .toList();
 
     List<TrackedMail> oldestFirst(Condition condition) {
-        return track(db.select(COLUMNS).from(EMAIL).where(condition).orderBy(EMAIL.SEQ).fetchInto(EMAIL));
+        return track(db.select(COLUMNS)
+                .from(EMAIL)
+                .where(condition)
+                .orderBy(EMAIL.SEQ)
+                .fetchInto(EMAIL));
     }
 
     Page<TrackedMail> list(Set<MailState> states, Page.Request page) {
@@ -49,7 +53,10 @@ record TrackedEmails(DSLContext db) {
                 .where(EMAIL.STATE.in(states.stream().map(MailState::name).toList()))
                 // Lets the optimizer skip the history.
                 .and(states.stream().anyMatch(Progress::isFinal) ? DSL.noCondition() : Lane.IS_UNFINISHED)
-                .and(page.after() == null ? DSL.noCondition() : EMAIL.SEQ.lt(StoreConventions.parseCursor(page.after())))
+                .and(
+                        page.after() == null
+                                ? DSL.noCondition()
+                                : EMAIL.SEQ.lt(StoreConventions.parseCursor(page.after())))
                 .orderBy(EMAIL.SEQ.desc())
                 .limit(page.limit() + 1)
                 .fetchInto(EMAIL));
@@ -95,8 +102,9 @@ record TrackedEmails(DSLContext db) {
         Email later = EMAIL.as("later_email");
         Condition hasNoObjection = DSL.and(
                 EMAIL.EXPIRES_AT.isNull().or(EMAIL.EXPIRES_AT.ge(Sql.NOW)),
-                DSL.notExists(
-                        DSL.selectOne().from(later).where(later.GROUP_KEY.eq(EMAIL.GROUP_KEY), later.SEQ.gt(EMAIL.SEQ))),
+                DSL.notExists(DSL.selectOne()
+                        .from(later)
+                        .where(later.GROUP_KEY.eq(EMAIL.GROUP_KEY), later.SEQ.gt(EMAIL.SEQ))),
                 DSL.notExists(DSL.selectOne().from(SUPPRESSION).where(SUPPRESSION.RECIPIENT.eq(EMAIL.RECIPIENT))));
         return db.fetchExists(EMAIL, EMAIL.ID.eq(id), hasNoObjection)
                 && Progress.enter(db, MailState.PENDING, null)
