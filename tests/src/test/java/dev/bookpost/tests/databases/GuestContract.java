@@ -8,6 +8,7 @@ import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.persistence.outbox.internal.mysql.MysqlOutboxStore;
 import dev.bookpost.testkit.OutboxContract;
@@ -86,6 +87,28 @@ abstract class GuestContract extends StoreFixture {
                 assertThat(Jdbc.query(application, "select id from bookpost_email"))
                         .isEqualTo(before);
             }
+        }
+    }
+
+    @Test
+    void with_migrations_skipped_a_user_needs_only_to_read_and_write_rows() throws SQLException {
+        String name = Jdbc.query(database.pool, "select database()").getFirst();
+        server().query("create user " + name + " identified by 'secret'");
+        server().query("grant select, insert, update, delete on " + name + ".* to " + name);
+        String url = database.url.replaceAll("(user|password)=[^&]*&?", "") + "&user=" + name + "&password=secret";
+        try (HikariDataSource pool = Jdbc.pool(url.replace("?&", "?"), 1)) {
+            MailOutboxBuilder builder =
+                    MailOutbox.builder(pool).skipMigrations().gateway(gateway).from("hello@shop.example");
+            assertThat(builder.isMigrated()).isTrue();
+            outbox = builder.build();
+            try (Connection connection = Jdbc.begin(pool)) {
+                enqueueOneOfEachShape(connection);
+                connection.commit();
+            }
+
+            assertThat(outbox.sendDue()).isEqualTo(4);
+        } finally {
+            server().query("drop user " + name);
         }
     }
 
