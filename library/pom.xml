@@ -61,6 +61,7 @@
       <activation><property><name>!skipExamples</name></property></activation>
       <modules>
         <module>examples/jdbc</module>
+        <module>examples/reservations</module>
         <module>examples/spring</module>
         <module>examples/spring-boot3</module>
         <module>examples</module>

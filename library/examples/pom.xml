@@ -8,7 +8,7 @@
   <description>Lints the examples, whose own builds know nothing of ours, and has them built before the tests</description>
 
   <properties>
-    <formatted.sources>*/src/main/java/**/*.java</formatted.sources>
+    <formatted.sources>*/src/*/java/**/*.java</formatted.sources>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
   </properties>
@@ -18,6 +18,10 @@
     <dependency><groupId>example</groupId><artifactId>spring-boot3-example</artifactId><version>1</version><type>pom</type></dependency>
     <dependency>
       <groupId>example</groupId><artifactId>spring-example</artifactId><version>1</version><type>pom</type>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>example</groupId><artifactId>reservations-example</artifactId><version>1</version><type>pom</type>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
   </dependencies>
