@@ -5,8 +5,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jooq.SQLDialect;
 
-/** Runs the benchmarks that are named on the command line, or all of them. Each compares two things within one run. */
+/** Runs the benchmarks that are named on the command line, or all on PostgreSQL. Each compares two things within one run. */
 public final class Bench {
 
     private interface Scenario {
@@ -28,6 +29,8 @@ public final class Bench {
         scenarios.put("claims", OutboxBench::claims);
         scenarios.put("enqueue", OutboxBench::enqueue);
         scenarios.put("library", LibraryBench::run);
+        scenarios.put("mariadb", run -> MysqlBench.run(run, SQLDialect.MARIADB));
+        scenarios.put("mysql", run -> MysqlBench.run(run, SQLDialect.MYSQL));
         return scenarios;
     }
 
@@ -40,6 +43,10 @@ public final class Bench {
             System.err.println("Usage: ./bookpost bench [--quick] [" + String.join(" ", scenarios.keySet()) + "]");
             System.exit(2);
         }
+        if (names.isEmpty()) {
+            names.addAll(scenarios.keySet());
+            names.removeAll(List.of("mariadb", "mysql")); // They need a server that is not bundled.
+        }
         System.out.printf(
                 "Java %s, %s, %d cores%n",
                 Runtime.version(), System.getProperty("os.name"), Runtime.getRuntime().availableProcessors());
@@ -48,7 +55,7 @@ public final class Bench {
         }
         try (LocalPostgres server =
                 LocalPostgres.temporary("fsync=on", "synchronous_commit=on", "full_page_writes=on")) {
-            for (String name : names.isEmpty() ? scenarios.keySet() : names) {
+            for (String name : names) {
                 System.out.println(name);
                 scenarios.get(name).run(new BenchRun(server, quick));
             }

@@ -26,7 +26,7 @@ final class LibraryBench {
     /** What both applications have on their class path. Its length matters, because Jakarta Mail searches it. */
     private static final Pattern DEPENDENCY =
             Pattern.compile("(simple-java-mail|core-module|angus-|jakarta[.](mail|activation)|jmail|slf4j-api"
-                    + "|throwing-function|jetbrains-|HikariCP|postgresql|db-scheduler|cron-utils).*[.]jar");
+                    + "|throwing-function|jetbrains-|HikariCP|db-scheduler|cron-utils).*[.]jar");
 
     private LibraryBench() {}
 
@@ -86,7 +86,7 @@ final class LibraryBench {
         command.addAll(options);
         command.addAll(List.of(
                 "-cp",
-                classPath(),
+                classPath("postgresql"),
                 LibraryPeer.class.getName(),
                 peer,
                 site.pool.getJdbcUrl(),
@@ -96,16 +96,17 @@ final class LibraryBench {
                 .start();
     }
 
-    private static String classPath() throws IOException {
+    /** Takes the start of the name of the JDBC driver's jar. */
+    static String classPath(String driver) throws IOException {
         String[] own = System.getProperty("java.class.path").split(File.pathSeparator);
         try (Stream<Path> built = Files.list(Path.of(System.getProperty("bench.library")))) {
             Path library = built.filter(file -> file.getFileName().toString().matches("bookpost-outbox-[\\d.]+[.]jar"))
                     .findAny()
                     .orElseThrow();
-            Stream<String> dependencies = Stream.of(own)
-                    .filter(jar -> DEPENDENCY
-                            .matcher(Path.of(jar).getFileName().toString())
-                            .matches());
+            Stream<String> dependencies = Stream.of(own).filter(jar -> {
+                String name = Path.of(jar).getFileName().toString();
+                return name.startsWith(driver) || DEPENDENCY.matcher(name).matches();
+            });
             return Stream.concat(Stream.of(own[0], library.toString()), dependencies)
                     .collect(Collectors.joining(File.pathSeparator));
         }

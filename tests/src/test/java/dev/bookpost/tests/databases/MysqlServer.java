@@ -1,7 +1,9 @@
 package dev.bookpost.tests.databases;
 
+import dev.bookpost.bench.internal.LocalMysql;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.database.DatabaseServer;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -13,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import org.jooq.SQLDialect;
 import org.testcontainers.containers.GenericContainer;
 
 /**
@@ -75,13 +78,20 @@ public final class MysqlServer implements AutoCloseable {
             container.start();
             url = rootUrl(product, container.getHost(), container.getFirstMappedPort());
         } else {
-            local = new LocalMysql(product, choice, OPTIONS);
+            local = new LocalMysql(SQLDialect.valueOf(product.name()), program(choice, property), OPTIONS);
             url = rootUrl(product, "127.0.0.1", local.port());
         }
         awaitConnection();
         System.out.printf(
                 "Test database: %s %s%n",
                 product.label(), query("select version()").getFirst());
+    }
+
+    private static Path program(String name, String property) {
+        return LocalMysql.find(name)
+                .orElseThrow(
+                        () -> new IllegalStateException(name + " is not installed. Install it, start Docker, or set -D"
+                                + property + " to its path or to a JDBC URL. See CONTRIBUTING.md"));
     }
 
     private static String rootUrl(Product product, String host, int port) {

@@ -1,4 +1,4 @@
-package dev.bookpost.tests.databases;
+package dev.bookpost.bench.internal;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -7,28 +7,28 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.springframework.util.FileSystemUtils;
+import org.jooq.SQLDialect;
+import org.jspecify.annotations.NullMarked;
 
 /** Runs the system's MariaDB or MySQL as a child process, on a temporary directory and a loopback port. */
-final class LocalMysql implements AutoCloseable {
+@NullMarked
+public final class LocalMysql implements AutoCloseable {
 
     private final Path directory;
     private final int port;
     private final List<String> command = new ArrayList<>();
     private Process process;
 
-    /** Takes the name or the path of the server's program. */
-    LocalMysql(MysqlServer.Product product, String program, List<String> options) {
-        Path server = find(program)
-                .orElseThrow(
-                        () -> new IllegalStateException(program + " is not installed. Install it, start Docker, or set"
-                                + " -Dtest." + product.label() + " to its path or to a JDBC URL. See CONTRIBUTING.md"));
+    /** Returns before the server accepts connections. */
+    public LocalMysql(SQLDialect product, Path server, List<String> options) {
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = free.getLocalPort();
-            directory = Files.createTempDirectory("bookpost-" + product.label());
+            directory = Files.createTempDirectory("bookpost-" + product.name().toLowerCase(Locale.ROOT));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -41,7 +41,7 @@ final class LocalMysql implements AutoCloseable {
                 "--bind-address=127.0.0.1",
                 "--port=" + port));
         command.addAll(options);
-        if (product == MysqlServer.Product.MYSQL) {
+        if (product == SQLDialect.MYSQL) {
             initialize(Stream.concat(command.stream(), Stream.of("--initialize-insecure"))
                     .toList());
             command.add("--mysqlx=off");
@@ -56,7 +56,8 @@ final class LocalMysql implements AutoCloseable {
         process = start(command);
     }
 
-    private static Optional<Path> find(String program) {
+    /** Takes the name or the path of a program. */
+    public static Optional<Path> find(String program) {
         return Stream.of((System.getenv("PATH") + ":/usr/sbin:/usr/libexec").split(":"))
                 .map(folder -> Path.of(folder).resolve(program))
                 .filter(Files::isExecutable)
@@ -80,11 +81,11 @@ final class LocalMysql implements AutoCloseable {
         }
     }
 
-    int port() {
+    public int port() {
         return port;
     }
 
-    void requireAlive() {
+    public void requireAlive() {
         if (!process.isAlive()) {
             throw failure();
         }
@@ -94,7 +95,7 @@ final class LocalMysql implements AutoCloseable {
         return new IllegalStateException("The database did not start. See " + directory.resolve("log"));
     }
 
-    void killAndRestart() {
+    public void killAndRestart() {
         process.destroyForcibly().onExit().join();
         process = start(command);
     }
@@ -102,6 +103,11 @@ final class LocalMysql implements AutoCloseable {
     @Override
     public void close() {
         process.destroyForcibly().onExit().join();
-        FileSystemUtils.deleteRecursively(directory.toFile());
+        try (Stream<Path> files = Files.walk(directory)) {
+            files.sorted(Comparator.reverseOrder())
+                    .forEach(file -> file.toFile().delete());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -1,9 +1,13 @@
-package dev.bookpost.tests.databases;
+package dev.bookpost.bench.internal;
 
 import dev.bookpost.domain.outbox.MailState;
 import javax.sql.DataSource;
+import org.jooq.SQLDialect;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.NullMarked;
 
 /** Fills the outbox on MySQL or MariaDB with emails that no claim should take. */
+@NullMarked
 public final class IdleEmails {
 
     private static final int BATCH = 1_000;
@@ -16,7 +20,7 @@ public final class IdleEmails {
                 state.equals("PENDING") ? "(unix_timestamp() + 365 * 86400) * 1000000" : "unix_timestamp() * 1000000";
         String group = state.equals("PENDING") ? "null" : "concat('group ', n % 10)";
         for (int start = 0; start < count; start += BATCH) {
-            Jdbc.query(database, """
+            DSL.using(database, SQLDialect.MYSQL).execute("""
                     insert into bookpost_email (id, kind, version, reference, group_key, recipient, bulk, payload,
                         payload_bytes, tracking_id, enqueued_at, due_at, next_attempt_at, state, log)
                     with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < %1$d)

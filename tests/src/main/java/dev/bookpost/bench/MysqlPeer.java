@@ -1,0 +1,126 @@
+package dev.bookpost.bench;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.github.kagkarlsson.scheduler.Scheduler;
+import com.github.kagkarlsson.scheduler.SchedulerBuilder;
+import com.github.kagkarlsson.scheduler.task.helper.Tasks;
+import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.application.outbox.DispatcherSettings;
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.outbox.MailServer;
+import dev.bookpost.outbox.OutgoingEmail;
+import dev.bookpost.smtp.outbox.MessageComposer;
+import dev.bookpost.smtp.outbox.Relay;
+import dev.bookpost.smtp.outbox.SmtpMailGateway;
+import dev.bookpost.smtp.outbox.SmtpOptions;
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import javax.sql.DataSource;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * An application on MariaDB or MySQL that sends a backlog through the packaged library's SMTP client. Each line of input
+ * starts or stops it.
+ */
+@NullMarked
+final class MysqlPeer {
+
+    /** What takes the emails from the database. The library comes first. */
+    enum Mode {
+        LIBRARY("the library"),
+        FETCH("db-scheduler with fetch-and-lock-on-execute"),
+        LOCK_AND_FETCH("db-scheduler with lock-and-fetch");
+
+        final String label;
+
+        Mode(String label) {
+            this.label = label;
+        }
+    }
+
+    static final String STOPPED = "stopped";
+
+    private MysqlPeer() {}
+
+    /** Takes the mode, the database URL and the SMTP port. */
+    public static void main(String[] arguments) throws Exception {
+        Mode mode = Mode.valueOf(arguments[0]);
+        int port = Integer.parseInt(arguments[2]);
+        BufferedReader commands = new BufferedReader(new InputStreamReader(System.in, UTF_8));
+        try (HikariDataSource pool = new HikariDataSource()) {
+            pool.setJdbcUrl(arguments[1]);
+            while (commands.readLine() != null) {
+                AutoCloseable sending = mode == Mode.LIBRARY
+                        ? MailOutbox.builder(pool)
+                                .smtp(MailServer.unencrypted("localhost", port))
+                                .from(LibraryPeer.FROM)
+                                .open()
+                        : startScheduler(mode, pool, port);
+                try (sending) {
+                    commands.readLine();
+                }
+                System.out.println(STOPPED);
+            }
+        }
+    }
+
+    static OutgoingEmail email() {
+        return OutgoingEmail.to(LibraryPeer.TO)
+                .subject(LibraryPeer.SUBJECT)
+                .text(LibraryPeer.TEXT)
+                .html(LibraryPeer.HTML);
+    }
+
+    private static AutoCloseable startScheduler(Mode mode, DataSource pool, int port) {
+        DispatcherSettings defaults = DispatcherSettings.DEFAULT;
+        EmailAddress from = new EmailAddress(LibraryPeer.FROM);
+        SmtpMailGateway gateway = new SmtpMailGateway(
+                new Relay("localhost", port, Relay.Security.NONE, null, null),
+                from,
+                new MessageComposer(from, null),
+                defaults.sendDeadline(),
+                SmtpOptions.DEFAULT);
+        SchedulerBuilder builder = Scheduler.create(
+                        pool,
+                        Tasks.oneTime("mail", String.class)
+                                .execute((task, context) -> gateway.send(mail(task.getData()))))
+                .threads(defaults.senders())
+                .pollingInterval(defaults.poll())
+                .alwaysPersistTimestampInUTC();
+        Scheduler scheduler = mode == Mode.FETCH
+                ? builder.pollUsingFetchAndLockOnExecute(4, 20).build()
+                : builder.pollUsingLockAndFetch(4, 20).build();
+        scheduler.start();
+        return () -> {
+            scheduler.stop();
+            gateway.close();
+        };
+    }
+
+    private static Mail mail(String payload) {
+        UUID id = UUID.randomUUID();
+        Instant now = Instant.now();
+        return new Mail(
+                id,
+                "email",
+                id,
+                LibraryPeer.TO,
+                Locale.ENGLISH,
+                payload,
+                now,
+                null,
+                false,
+                now,
+                null,
+                List.of(),
+                id,
+                null);
+    }
+}
