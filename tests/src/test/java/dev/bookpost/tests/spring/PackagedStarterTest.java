@@ -218,7 +218,7 @@ class PackagedStarterTest {
 
     @Test
     void the_examples_build_against_the_repository_alone() throws IOException, InterruptedException {
-        for (String example : List.of("jdbc", "spring", "spring-boot3")) {
+        for (String example : List.of("jdbc", "spring", "spring-boot3", "reservations")) {
             Path target = PublishedLibrary.build(Path.of("../library/examples", example), example, "package");
 
             assertThat(target.resolve("classes/example")).isNotEmptyDirectory();
