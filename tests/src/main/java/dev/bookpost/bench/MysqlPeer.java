@@ -35,7 +35,7 @@ final class MysqlPeer {
     /** What takes the emails from the database. The library comes first. */
     enum Mode {
         LIBRARY("the library"),
-        FETCH("db-scheduler with fetch-and-lock-on-execute"),
+        FETCH("db-scheduler with fetch"),
         LOCK_AND_FETCH("db-scheduler with lock-and-fetch");
 
         final String label;
@@ -95,7 +95,7 @@ final class MysqlPeer {
                 .pollingInterval(defaults.poll())
                 .alwaysPersistTimestampInUTC();
         Scheduler scheduler = mode == Mode.FETCH
-                ? builder.pollUsingFetchAndLockOnExecute(4, 20).build()
+                ? builder.pollUsingFetch(4, 20).build()
                 : builder.pollUsingLockAndFetch(4, 20).build();
         scheduler.start();
         return () -> {
