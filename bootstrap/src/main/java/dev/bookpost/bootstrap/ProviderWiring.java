@@ -19,7 +19,10 @@ import dev.bookpost.smtp.outbox.MessageComposer;
 import dev.bookpost.smtp.outbox.SmtpMailGateway;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.smtp.outbox.SmtpRelayCheck;
+import dev.bookpost.smtp.outbox.TrustedCertificates;
 import dev.bookpost.smtp.outbox.provider.internal.SmtpProviders;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -48,13 +51,13 @@ final class ProviderWiring implements RelayCheck {
                 ? new NamedGateway("custom", replacement)
                 : settings.providers
                         .primary()
-                        .map(url -> open(url, composer, running))
+                        .map(url -> open(url, options, composer, running))
                         .orElseGet(() -> openMailServer(composer, running));
         return new Providers(
                 primary,
                 settings.providers
                         .fallback()
-                        .map(url -> open(url, composer, running))
+                        .map(url -> open(url, fallbackOptions(), composer, running))
                         .orElse(null));
     }
 
@@ -65,12 +68,22 @@ final class ProviderWiring implements RelayCheck {
                         settings.relay(), settings.mailFrom, composer, settings.outboxSendDeadline, options)));
     }
 
-    private NamedGateway open(ProviderUrl url, Composer composer, Running running) {
+    private NamedGateway open(ProviderUrl url, SmtpOptions smtp, Composer composer, Running running) {
         Duration deadline = settings.outboxSendDeadline;
         MailGateway gateway = url.isSmtp()
-                ? running.add(SmtpProviders.gateway(url, settings.mailFrom, composer, deadline, options))
+                ? running.add(SmtpProviders.gateway(url, settings.mailFrom, composer, deadline, smtp))
                 : running.add(ApiProviders.gateway(url, emails(composer), deadline, options.finalReplyTimeout()));
         return new NamedGateway(url.name(), gateway);
+    }
+
+    /** A private certificate authority is usually the primary's, and the fallback has a public one. */
+    private SmtpOptions fallbackOptions() {
+        Path authority = settings.delivery.smtpCa;
+        try {
+            return authority == null ? options : options.withTls(TrustedCertificates.readBesideDefaults(authority));
+        } catch (IOException e) {
+            throw new IllegalArgumentException("BOOKPOST_SMTP_CA: " + e.getMessage(), e);
+        }
     }
 
     private ComposedEmails emails(Composer composer) {
@@ -93,14 +106,14 @@ final class ProviderWiring implements RelayCheck {
         ProviderCheck primary = checkPrimary(recipient);
         return settings.providers
                 .fallback()
-                .map(url -> List.of(primary, check(url, ProviderSettings.FALLBACK, recipient)))
+                .map(url -> List.of(primary, check(url, fallbackOptions(), ProviderSettings.FALLBACK, recipient)))
                 .orElse(List.of(primary));
     }
 
     private ProviderCheck checkPrimary(EmailAddress recipient) {
         return settings.providers
                 .primary()
-                .map(url -> check(url, ProviderSettings.PRIMARY, recipient))
+                .map(url -> check(url, options, ProviderSettings.PRIMARY, recipient))
                 .orElseGet(() -> new ProviderCheck(checkMailServer(recipient), null, null));
     }
 
@@ -118,10 +131,10 @@ final class ProviderWiring implements RelayCheck {
         return new Result(Finding.NOT_CONFIGURED, new Reply(0, problem));
     }
 
-    private ProviderCheck check(ProviderUrl url, String setting, EmailAddress recipient) {
+    private ProviderCheck check(ProviderUrl url, SmtpOptions smtp, String setting, EmailAddress recipient) {
         Duration deadline = settings.outboxSendDeadline;
         RelayCheck check = url.isSmtp()
-                ? SmtpProviders.check(url, settings.mailFrom, deadline, options)
+                ? SmtpProviders.check(url, settings.mailFrom, deadline, smtp)
                 : ApiProviders.check(url, emails(new MessageComposer(settings.mailFrom, null)), deadline);
         return new ProviderCheck(
                 check.run(recipient),

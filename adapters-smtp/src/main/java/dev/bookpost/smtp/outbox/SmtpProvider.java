@@ -55,7 +55,7 @@ public final class SmtpProvider {
     }
 
     boolean needsRepeatableMessages() {
-        return provider != Provider.SMTP;
+        return provider == Provider.RESEND; // the others have no idempotency key
     }
 
     void addHeaders(MimeMessage message, SendRequest request) throws MessagingException {

@@ -102,6 +102,17 @@ class RelaySecurityTest {
         }
     }
 
+    @Test
+    void a_private_authority_can_be_trusted_beside_the_public_ones() throws IOException {
+        SSLContext.setDefault(javasOwn);
+        SmtpOptions options = SmtpOptions.DEFAULT.withTls(TrustedCertificates.readBesideDefaults(certificate));
+        EmailAddress studio = new EmailAddress("studio@hangang.example");
+        try (ScriptedRelay relay = relay(Security.TLS, null, null)) {
+            new SmtpRelayCheck(address(relay, Security.TLS, "relay.example"), studio, deadline, options).run(studio);
+            assertThat(relay.messages).hasValue(1);
+        }
+    }
+
     /** Or a studio whose members use the same provider would never learn that the relay is well again. */
     @Test
     void a_relay_that_knows_the_sender_is_proved_by_mail_to_its_own_domain_too() throws IOException {

@@ -3,6 +3,8 @@ package dev.bookpost.application.outbox;
 import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.DeliveryRepository.Assignment;
 import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.SendOutcome;
+import dev.bookpost.domain.outbox.SendReceipt;
 import dev.bookpost.domain.outbox.SendRequest;
 import java.util.Map;
 import java.util.Optional;
@@ -16,16 +18,16 @@ public final class ClaimedEmail {
 
     private final Mail mail;
     private final long reservedBytes;
-    private final Assignment assignment;
+    private final ProviderAssignments.Choice choice;
     private volatile Lease lease;
-    private volatile @Nullable String providerId;
+    private volatile @Nullable SendReceipt receipt;
 
     ClaimedEmail(Mail mail, Lease lease) {
         this(mail, lease, 0, ProviderAssignments.none().of(mail));
     }
 
-    ClaimedEmail(Mail mail, Lease lease, long reservedBytes, Assignment assignment) {
-        this.assignment = assignment;
+    ClaimedEmail(Mail mail, Lease lease, long reservedBytes, ProviderAssignments.Choice choice) {
+        this.choice = choice;
         this.reservedBytes = reservedBytes;
         this.mail = mail;
         this.lease = lease;
@@ -43,20 +45,35 @@ public final class ClaimedEmail {
 
     /** Returns the name of the provider that the claim chose, which is empty for an unnamed gateway. */
     String provider() {
-        return assignment.provider();
+        return choice.assignment().provider();
     }
 
     String idempotencyKey() {
-        return SendRequest.keyOf(mail, assignment.keyGeneration());
+        return SendRequest.keyOf(mail, choice.assignment().keyGeneration());
     }
 
-    void noteProviderId(@Nullable String id) {
-        providerId = id;
+    void noteReceipt(SendReceipt received) {
+        receipt = received;
+    }
+
+    /**
+     * Returns the assignment to store with the result, if the claim's may be missing or wrong. An email belongs to the
+     * last provider that may have accepted it.
+     */
+    Optional<Assignment> finalAssignment() {
+        SendReceipt received = receipt;
+        return switch (received == null ? null : received.outcome()) {
+            case SendOutcome.Delivered delivered -> Optional.empty();
+            case SendOutcome.Rejected rejected
+            when rejected.uncertain() && !provider().isEmpty() -> Optional.of(choice.assignment());
+            case null, default -> Optional.ofNullable(choice.movedFrom());
+        };
     }
 
     /** Returns what the provider's reply adds to the email's record. */
     Optional<Delivery> delivery() {
-        return Optional.ofNullable(providerId)
+        return Optional.ofNullable(receipt)
+                .map(SendReceipt::providerId)
                 .filter(id -> !provider().isEmpty())
                 .map(id -> new Delivery(provider(), id, null, null));
     }

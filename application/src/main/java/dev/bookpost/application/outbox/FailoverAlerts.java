@@ -14,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
 /** Decides what the operator should know about the fallback provider. */
 @NullMarked
 final class FailoverAlerts {
-    /** A single lost reply causes a switch for a second or two, which alerts nobody. */
+    /** In a burst, a single lost reply causes a switch for a second or two, which alerts nobody. */
     private static final Duration STABLE_AFTER = Duration.ofSeconds(10);
 
     /** An alert that is active or over. The operator hears of it only if that is news. */
@@ -43,11 +43,13 @@ final class FailoverAlerts {
                     false,
                     "Emails are being sent through the primary provider (%s) again.".formatted(primary.name())));
         }
-        if (fallback.state() != RelayState.UNKNOWN) {
-            boolean fails = !fallback.state().isUp();
-            String news = fails ? problemOf(fallback) : "works again";
-            alerts.add(new Alert("fallback", fails, "The fallback provider (%s) %s.".formatted(fallback.name(), news)));
-        }
+        boolean isUnused = fallback.state() == RelayState.UNKNOWN;
+        boolean fails = !isUnused && !fallback.state().isUp();
+        String over = isUnused ? "is no longer needed, and has not been tried again" : "works again";
+        alerts.add(new Alert(
+                "fallback",
+                fails,
+                "The fallback provider (%s) %s.".formatted(fallback.name(), fails ? problemOf(fallback) : over)));
         return alerts.stream().filter(alert -> isStable(alert, now)).toList();
     }
 

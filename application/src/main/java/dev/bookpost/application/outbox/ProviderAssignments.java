@@ -31,7 +31,7 @@ final class ProviderAssignments {
     private final List<? extends Route> routes;
     private final @Nullable Route target;
     private final int maxAttempts;
-    private final Map<UUID, Assignment> assigned = new HashMap<>();
+    private final Map<UUID, Choice> chosen = new HashMap<>();
 
     /**
      * @param routes the primary first
@@ -43,6 +43,13 @@ final class ProviderAssignments {
         this.maxAttempts = maxAttempts;
     }
 
+    /**
+     * What a claim decided for one email.
+     *
+     * @param movedFrom the assignment that an uncertain email has left for another provider
+     */
+    record Choice(Assignment assignment, @Nullable Assignment movedFrom) {}
+
     static ProviderAssignments none() {
         return new ProviderAssignments(List.of(), null, 0);
     }
@@ -50,8 +57,8 @@ final class ProviderAssignments {
     /** Takes the emails as the rules have decided, and returns them with those put back that must wait. */
     List<Mail> assign(OutboxRepository outbox, List<Mail> decided) {
         Optional<DeliveryRepository> deliveries = outbox.deliveries();
-        Route usual = target;
-        if (usual == null || usual.name().isEmpty() || deliveries.isEmpty()) {
+        Route target = this.target;
+        if (target == null || target.name().isEmpty() || deliveries.isEmpty()) {
             return decided;
         }
         List<UUID> retried = decided.stream()
@@ -65,7 +72,7 @@ final class ProviderAssignments {
         for (Mail mail : decided) {
             // A first attempt without a fallback needs no record, so it costs no extra statement.
             boolean needsRecord = mail.isLeased() && (routes.size() > 1 || wasAttempted(mail));
-            result.add(needsRecord ? assign(mail, usual, stored.get(mail.id()), changed) : mail);
+            result.add(needsRecord ? assign(mail, target, stored.get(mail.id()), changed) : mail);
         }
         if (!changed.isEmpty()) {
             deliveries.get().assign(changed);
@@ -73,11 +80,12 @@ final class ProviderAssignments {
         return result;
     }
 
-    private Mail assign(Mail mail, Route usual, @Nullable Assignment stored, Map<UUID, Assignment> changed) {
+    private Mail assign(Mail mail, Route target, @Nullable Assignment stored, Map<UUID, Assignment> changed) {
         Assignment before = stored == null ? new Assignment(routes.getFirst().name(), 0, mail.readAt()) : stored;
-        Route route = mail.progress().uncertain() ? routeForUncertain(mail, before, usual) : usual;
+        Route route = mail.progress().uncertain() ? routeForUncertain(mail, before, target) : target;
         Assignment next = route == null ? before : next(mail, before, route);
-        assigned.put(mail.id(), next);
+        boolean isMoved = mail.progress().uncertain() && !next.equals(before);
+        chosen.put(mail.id(), new Choice(next, isMoved ? before : null));
         if (!next.equals(stored)) {
             changed.put(mail.id(), next);
         }
@@ -99,18 +107,18 @@ final class ProviderAssignments {
     }
 
     /** Returns null if the email must wait. */
-    private @Nullable Route routeForUncertain(Mail mail, Assignment assignment, Route usual) {
+    private @Nullable Route routeForUncertain(Mail mail, Assignment assignment, Route target) {
         Route own = routes.stream()
                 .filter(route -> route.name().equals(assignment.provider()))
                 .findFirst()
                 .orElse(null);
         if (own == null || routes.size() == 1) {
-            return usual; // there is no choice, or its provider is no longer configured
+            return target; // there is no choice, or its provider is no longer configured
         }
         boolean isLastAttempt = mail.progress().attempts() + 1 >= maxAttempts;
         return switch (own.availability()) {
             case READY, PROBE -> own;
-            case BUSY -> own.equals(usual) ? own : null;
+            case BUSY -> own.equals(target) ? own : null;
             case PROBE_MAY_COUNT -> isLastAttempt ? afterWaiting(mail, assignment, own) : own;
             case FAILING -> afterWaiting(mail, assignment, own);
         };
@@ -135,9 +143,11 @@ final class ProviderAssignments {
         return mail.with(mail.progress().waitingFor(LOOK_AGAIN_AFTER), isNoted ? null : note);
     }
 
-    /** Returns the assignment of an email that the claim has leased. */
-    Assignment of(Mail mail) {
-        Assignment assignment = assigned.get(mail.id());
-        return assignment != null ? assignment : new Assignment(target == null ? "" : target.name(), 0, mail.readAt());
+    /** Returns what was decided for an email that the claim has leased. */
+    Choice of(Mail mail) {
+        Choice choice = chosen.get(mail.id());
+        return choice != null
+                ? choice
+                : new Choice(new Assignment(target == null ? "" : target.name(), 0, mail.readAt()), null);
     }
 }

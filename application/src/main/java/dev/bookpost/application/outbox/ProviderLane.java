@@ -67,7 +67,7 @@ final class ProviderLane implements Route {
         return queue.room();
     }
 
-    /** Whether it failed in a way that another provider could make up for, and has accepted nothing since. */
+    /** Whether it failed in a way that another provider could make up for, and has not answered normally since. */
     boolean isDown() {
         return switch (send.health().outage()) {
             case UNREACHABLE, NOT_ENCRYPTED, PASSWORD_REFUSED, QUOTA_EXCEEDED -> true;
@@ -83,7 +83,7 @@ final class ProviderLane implements Route {
         if (send.health().isPaused() || send.isPaused() || !held.isEmpty()) {
             return Availability.FAILING;
         }
-        return send.wasLastReplyLost() ? Availability.PROBE_MAY_COUNT : Availability.PROBE;
+        return send.wasLastOutcomeUncertain() ? Availability.PROBE_MAY_COUNT : Availability.PROBE;
     }
 
     /** Whether a send in flight, a pause or the pace explains why nothing has finished. */
@@ -91,11 +91,16 @@ final class ProviderLane implements Route {
         return !queue.inFlight().isEmpty() || send.isPaused() || send.pacer().isHoldingBack();
     }
 
-    /** Unlike the dispatcher's own report, this keeps showing an outage until an email has been accepted. */
-    ProviderStatus status(boolean isFallback, boolean isActive) {
+    /**
+     * Unlike the dispatcher's own report, this keeps showing an outage until the provider has answered normally.
+     *
+     * @param isUnknown whether its last use says nothing about now
+     */
+    ProviderStatus status(boolean isFallback, boolean isActive, boolean isUnknown) {
         DispatcherReport report = send.report(0, Optional.empty());
-        RelayState usual = isFallback && !send.hasAttempted() ? RelayState.UNKNOWN : report.state();
-        RelayState state = Objects.requireNonNullElse(send.health().outage(), usual);
+        RelayState state = isUnknown
+                ? RelayState.UNKNOWN
+                : Objects.requireNonNullElse(send.health().outage(), report.state());
         ProviderStatus last = lastStatus;
         Instant since = last != null && last.state() == state && last.active() == isActive
                 ? last.since()
@@ -107,7 +112,9 @@ final class ProviderLane implements Route {
                 state,
                 isActive,
                 since,
-                error == null || state.isUp() ? null : IsolatedWrites.inAscii(error)); // which any database can store
+                error == null || state.isUp() || isUnknown
+                        ? null
+                        : IsolatedWrites.inAscii(error)); // which any database can store
         return lastStatus;
     }
 }

@@ -13,6 +13,7 @@ final class ProviderLanes {
     private final ProviderLane primary;
     private final @Nullable ProviderLane fallback;
     private final List<ProviderLane> all;
+    private final FallbackUse fallbackUse = new FallbackUse(System::nanoTime);
 
     ProviderLanes(Providers providers, MailRules rules, DispatcherSettings settings, DispatchObserver observer) {
         Providers.NamedGateway second = providers.fallback();
@@ -61,13 +62,15 @@ final class ProviderLanes {
                                 .findFirst());
     }
 
-    /** Returns nothing for an unnamed gateway. */
+    /** Returns nothing for an unnamed gateway. Call it at each round, because it follows the use of the fallback. */
     List<ProviderStatus> statuses() {
-        ProviderLane active = active();
-        return all.stream()
-                .filter(lane -> !lane.name().isEmpty())
-                .map(lane -> lane.status(!lane.equals(primary), lane.equals(active)))
-                .toList();
+        if (fallback == null) {
+            return primary.name().isEmpty() ? List.of() : List.of(primary.status(false, true, false));
+        }
+        fallbackUse.update(primary.isDown(), fallback.send().attempts());
+        boolean isReplaced = active().equals(fallback) && fallbackUse.isUsedInThisOutage();
+        return List.of(
+                primary.status(false, !isReplaced, false), fallback.status(true, isReplaced, !fallbackUse.isRecent()));
     }
 
     /** Whether any provider is being left alone for now. */

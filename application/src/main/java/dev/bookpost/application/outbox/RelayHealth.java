@@ -1,5 +1,7 @@
 package dev.bookpost.application.outbox;
 
+import static java.net.HttpURLConnection.HTTP_CONFLICT;
+
 import dev.bookpost.domain.outbox.RejectionCause;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
@@ -51,6 +53,10 @@ final class RelayHealth {
                     rejected.clear();
                     rejectedWithoutBlame.clear();
                 }
+                yield false;
+            }
+            case Rejected conflict when conflict.uncertain() && conflict.reply().code() == HTTP_CONFLICT -> {
+                pause = 0; // the provider works, and already has a request with this email's key
                 yield false;
             }
             case Rejected silence when silence.uncertain() -> {

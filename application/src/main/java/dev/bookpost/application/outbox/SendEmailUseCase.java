@@ -21,6 +21,7 @@ import dev.bookpost.domain.outbox.SendRequest;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,7 @@ public final class SendEmailUseCase {
     private final RelayHealth health = new RelayHealth();
     private final Pacer pacer;
     private final UnknownReplies unknownReplies;
+    private final AtomicLong attempts = new AtomicLong();
     private volatile @Nullable SendOutcome lastOutcome;
     private volatile OptionalLong stoppedAt = OptionalLong.empty();
 
@@ -76,7 +78,8 @@ public final class SendEmailUseCase {
         SendReceipt receipt = attempt(email);
         SendOutcome outcome = receipt.outcome();
         lastOutcome = outcome;
-        email.noteProviderId(receipt.providerId());
+        attempts.incrementAndGet();
+        email.noteReceipt(receipt);
         pacer.holdFor(receipt.retryAfter());
         observer.attempted(outcome);
         Mail decided = mail.with(unknownReplies.spread(mail, outcome, decide(mail, outcome)), outcome.reply());
@@ -123,11 +126,12 @@ public final class SendEmailUseCase {
         pacer.endHold();
     }
 
-    boolean hasAttempted() {
-        return lastOutcome != null;
+    /** Returns how many emails it has given to the gateway. */
+    long attempts() {
+        return attempts.get();
     }
 
-    boolean wasLastReplyLost() {
+    boolean wasLastOutcomeUncertain() {
         return lastOutcome instanceof Rejected rejected && rejected.uncertain();
     }
 

@@ -1,6 +1,7 @@
 package dev.bookpost.application.outbox;
 
 import dev.bookpost.domain.outbox.Delivery;
+import dev.bookpost.domain.outbox.DeliveryRepository;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OutboxRepository;
@@ -79,7 +80,7 @@ public final class SettleEmailsUseCase {
             Map<UUID, UUID> stored = outbox.lockLeased(
                     results.stream().map(result -> result.mail().id()).toList());
             outbox.save(held(results, stored));
-            saveProviderIds(outbox, results, stored);
+            saveDeliveries(outbox, results, stored);
             return stored;
         });
         observer.settled(held(results, leases), Duration.ofNanos(System.nanoTime() - start));
@@ -88,17 +89,22 @@ public final class SettleEmailsUseCase {
                 .toList());
     }
 
-    private static void saveProviderIds(OutboxRepository outbox, List<SendResult> results, Map<UUID, UUID> leases) {
-        Map<UUID, Delivery> news = new HashMap<>();
+    private static void saveDeliveries(OutboxRepository outbox, List<SendResult> results, Map<UUID, UUID> leases) {
+        Map<UUID, DeliveryRepository.Assignment> assignments = new HashMap<>();
+        Map<UUID, Delivery> accepted = new HashMap<>();
         for (SendResult result : results) {
-            if (result.claim().isHeld(leases)) {
-                result.claim()
-                        .delivery()
-                        .ifPresent(delivery -> news.put(result.mail().id(), delivery));
+            ClaimedEmail email = result.claim();
+            if (email.isHeld(leases)) {
+                email.finalAssignment()
+                        .ifPresent(assignment -> assignments.put(email.mail().id(), assignment));
+                email.delivery().ifPresent(delivery -> accepted.put(email.mail().id(), delivery));
             }
         }
-        if (!news.isEmpty()) {
-            outbox.deliveries().ifPresent(deliveries -> deliveries.merge(news));
+        if (!assignments.isEmpty()) {
+            outbox.deliveries().ifPresent(deliveries -> deliveries.assign(assignments));
+        }
+        if (!accepted.isEmpty()) {
+            outbox.deliveries().ifPresent(deliveries -> deliveries.merge(accepted));
         }
     }
 

@@ -37,7 +37,8 @@ class FailoverAlertsTest {
     @Test
     void a_restart_that_has_sent_nothing_is_no_recovery() {
         check(0, RelayState.REACHABLE, RelayState.UNKNOWN, false);
-        assertThat(check(60, RelayState.REACHABLE, RelayState.UNKNOWN, false)).isEmpty();
+        assertThat(check(60, RelayState.REACHABLE, RelayState.UNKNOWN, false))
+                .noneMatch(alert -> alert.startsWith("failover"));
     }
 
     @Test
@@ -45,5 +46,10 @@ class FailoverAlertsTest {
         check(0, RelayState.UNREACHABLE, RelayState.PASSWORD_REFUSED, false);
         assertThat(check(10, RelayState.UNREACHABLE, RelayState.PASSWORD_REFUSED, false))
                 .containsExactly("fallback true: The fallback provider (smtp) rejects the credentials.");
+
+        check(900, RelayState.REACHABLE, RelayState.UNKNOWN, true);
+        assertThat(check(910, RelayState.REACHABLE, RelayState.UNKNOWN, true))
+                .anyMatch(
+                        alert -> alert.startsWith("fallback false: The fallback provider (smtp) is no longer needed"));
     }
 }

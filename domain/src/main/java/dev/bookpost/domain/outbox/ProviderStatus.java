@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * How a provider behaved when it was last used.
  *
  * @param fallback whether it is the fallback, not the primary
- * @param state {@link RelayState#UNKNOWN} for a fallback that has not been needed yet
+ * @param state {@link RelayState#UNKNOWN} for a fallback that has not been needed lately
  * @param active whether new emails go to it
  * @param since when its state or {@code active} last changed
  */

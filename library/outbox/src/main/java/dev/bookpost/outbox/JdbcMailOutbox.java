@@ -26,6 +26,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -75,7 +76,7 @@ public abstract sealed class JdbcMailOutbox implements MailOutbox permits Postgr
         observer = listeners.observing(
                 metrics == null ? new DispatchObserver() {} : metrics.observe(runtime, store, clock));
         events = runtime.events(
-                wiring.sending().eventParsers(),
+                wiring.sending().eventParsers(clock.withZone(ZoneOffset.UTC)),
                 recordBounce,
                 observer,
                 id -> listeners.publish(OutboxEvent.Type.DELIVERED, id));

@@ -30,7 +30,7 @@ record Sending(
         @Nullable ProviderUrl url,
         @Nullable ProviderUrl fallbackUrl,
         Senders senders) {
-    /** The addresses of the builder's methods with the same names. */
+    /** The addresses of the builder's methods with the same names. They apply to both providers. */
     record Senders(
             @Nullable EmailAddress from,
             @Nullable String fromName,
@@ -64,16 +64,15 @@ record Sending(
         return Stream.concat(Stream.ofNullable(url), Stream.ofNullable(fallbackUrl));
     }
 
-    List<EventParser> eventParsers() {
-        return urls().flatMap(each -> ApiProviders.events(each, Clock.systemUTC()).stream())
-                .toList();
+    List<EventParser> eventParsers(Clock clock) {
+        return urls().flatMap(each -> ApiProviders.events(each, clock).stream()).toList();
     }
 
     /** Opens the gateways. Those that need closing are added to {@code running}. */
     Providers open(OutboxOptions options, Running running) {
         Duration deadline = options.dispatching().sendDeadline();
         return new Providers(
-                openPrimary(deadline, running), fallbackUrl == null ? null : open(fallbackUrl, deadline, running));
+                openPrimary(deadline, running), fallbackUrl == null ? null : openUrl(fallbackUrl, deadline, running));
     }
 
     private NamedGateway openPrimary(Duration deadline, Running running) {
@@ -81,7 +80,7 @@ record Sending(
             return new NamedGateway("custom", gateway);
         }
         if (url != null) {
-            return open(url, deadline, running);
+            return openUrl(url, deadline, running);
         }
         if (smtp == null) {
             throw new IllegalStateException("No mail server is configured. Call smtp(...) or url(...) on the builder,"
@@ -94,7 +93,7 @@ record Sending(
                 running.add(new SmtpMailGateway(relay, senders.from(), composer(), deadline, options)));
     }
 
-    private NamedGateway open(ProviderUrl provider, Duration deadline, Running running) {
+    private NamedGateway openUrl(ProviderUrl provider, Duration deadline, Running running) {
         SmtpOptions options = SmtpOptions.DEFAULT.withEnvelopeFrom(senders.envelopeFrom());
         MailGateway opened = provider.isSmtp()
                 ? running.add(SmtpProviders.gateway(provider, senders.from(), composer(), deadline, options))

@@ -181,6 +181,16 @@ public abstract class DeliveryContract {
         assertThat(fallback.keys()).hasSize(2).containsOnly(fallback.keys().getFirst());
     }
 
+    @Test
+    void an_uncertain_email_keeps_its_provider_when_a_fallback_becomes_the_primary() throws SQLException {
+        UUID id = enqueue();
+        attempt(NO_REPLY);
+        primary.answer(ACCEPTED);
+        new SendDueUseCase(store(), fallback, rules, DispatcherSettings.DEFAULT, observer)
+                .run(new Providers(new NamedGateway("ses", fallback), new NamedGateway("resend", primary)));
+        assertThat(primary.accepted).containsExactly(id);
+    }
+
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "FAILED")
     void an_event_ends_an_uncertain_email_without_another_send(Type type) throws SQLException {
@@ -255,7 +265,7 @@ public abstract class DeliveryContract {
         }
         assertThat(find(id).state()).isEqualTo(MailState.PENDING);
         assertThat(find(id).bounce()).isNull();
-        assertThat(delivery(id)).isNull();
+        assertThat(delivery(id)).isEqualTo(new Delivery("resend", null, null, null));
     }
 
     @Test

@@ -156,6 +156,40 @@ class FailoverTest {
     }
 
     @Test
+    void an_uncertain_email_stays_with_its_provider_if_the_other_one_does_not_take_it() {
+        primary.answerWith(request -> new SendReceipt(primary.requests.isEmpty() ? NO_REPLY : REFUSED_CONNECTION));
+        fallback.answer(REFUSED_CONNECTION);
+        enqueue(1);
+        await(1, "uncertain and log::text like '%Waiting for resend%'");
+        DB.execute("update email_delivery set assigned_at = assigned_at - interval '1 hour'");
+        Eventually.until(() -> {
+            DB.execute(
+                    "update email_outbox set due_at = now() - interval '1 hour', next_attempt_at = now() where lease is null");
+            return !fallback.requests.isEmpty();
+        });
+        dispatcher.close();
+        assertThat(DB.fetchValue("select provider from email_delivery, email_outbox where id = email_id"))
+                .isEqualTo("resend");
+    }
+
+    @Test
+    void a_conflict_about_the_key_is_no_outage() {
+        primary.answer(new Rejected(new Reply(409, "Conflict"), null, false, true));
+        enqueue(1);
+        await(1, "state = 'DEAD' and uncertain and attempt_count = 3");
+        assertThat(fallback.requests).isEmpty();
+        assertThat(primary.keys()).containsOnly(primary.keys().getFirst());
+    }
+
+    @Test
+    void the_fallback_is_not_reported_as_in_use_before_it_is_given_an_email() {
+        primary.answer(NO_REPLY);
+        enqueue(1);
+        Eventually.until(() -> states().equals(List.of("resend UNREACHABLE active", "ses UNKNOWN")));
+        assertThat(fallback.requests).isEmpty();
+    }
+
+    @Test
     void when_both_fail_sending_stops_and_no_attempt_counts() {
         primary.answer(REFUSED_CONNECTION);
         fallback.answer(Rejected.because(RejectionCause.QUOTA, REPLY));
