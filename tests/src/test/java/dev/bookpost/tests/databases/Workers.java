@@ -69,7 +69,8 @@ final class Workers implements AutoCloseable {
     static void assertRunsQuietly(String url, Path folder) throws IOException {
         try (Workers one = new Workers(url, folder, 1)) {
             one.awaitStart();
-            assertThat(one.log().lines()).allMatch(line -> line.contains("newer than the version Flyway has been verified with"));
+            assertThat(one.log().lines())
+                    .allMatch(line -> line.contains("newer than the version Flyway has been verified with"));
         }
     }
 
