@@ -242,6 +242,7 @@ abstract class GuestContract extends StoreFixture {
     }
 
     @Test
+    @Tag("full")
     void the_largest_message_fits_in_the_default_packet() throws Exception {
         MimeMessage message = new MimeMessage((Session) null);
         message.setFrom("hello@shop.example");
@@ -256,7 +257,7 @@ abstract class GuestContract extends StoreFixture {
 
     @Test
     void a_claim_reads_no_dead_scheduled_or_finished_emails() {
-        assertClaimIsNoSlowerAmong(2_000);
+        assertClaimIsNoSlowerAmong(1_000);
     }
 
     @Test

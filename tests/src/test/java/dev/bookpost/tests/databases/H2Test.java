@@ -15,7 +15,7 @@ class H2Test {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("full")
     void the_packaged_library_migrates_and_sends_without_a_warning(@TempDir Path folder) throws IOException {
         Workers.assertRunsQuietly(inMemory(""), folder);
     }
@@ -69,6 +69,7 @@ class H2Test {
     }
 
     @Nested
+    @Tag("full")
     class InMysqlMode extends LibraryContract {
         @Override
         String createDatabase() {

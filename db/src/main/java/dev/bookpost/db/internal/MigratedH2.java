@@ -1,5 +1,7 @@
-package dev.bookpost.db.schema.internal;
+package dev.bookpost.db.internal;
 
+import dev.bookpost.db.schema.internal.DatabaseKind;
+import dev.bookpost.db.schema.internal.PrefixedMigrations;
 import org.jooq.DSLContext;
 import org.jooq.meta.h2.H2Database;
 import org.jooq.tools.jdbc.SingleConnectionDataSource;
