@@ -19,6 +19,7 @@ import dev.bookpost.smtp.outbox.SmtpOptions;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
@@ -106,7 +107,7 @@ final class MysqlPeer {
 
     private static Mail mail(String payload) {
         UUID id = UUID.randomUUID();
-        Instant now = Instant.now();
+        Instant now = InstantSource.system().instant();
         return new Mail(
                 id,
                 "email",
