@@ -1,20 +1,29 @@
 package dev.bookpost.persistence.outbox.internal.mysql;
 
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.NullMarked;
 
-/** Creates UUIDs of version 7. They begin with the time, so that new rows are stored together in InnoDB's primary key. */
+/**
+ * Creates UUIDs of version 7, which ascend within a process. New rows are stored together in InnoDB's primary key, and a
+ * claim that locks only some of its candidates, in key order, takes the oldest.
+ */
 @NullMarked
 final class RowIds {
 
     private static final int VERSION = 7;
+    private static final int COUNTER_BITS = 12;
+
+    /** Milliseconds, followed by a counter. */
+    private static final AtomicLong LAST_TICK = new AtomicLong();
 
     private RowIds() {}
 
     static UUID next() {
-        UUID random = UUID.randomUUID();
-        long high = (System.currentTimeMillis() << 16) | (VERSION << 12) | (random.getMostSignificantBits() & 0xfff);
-        return new UUID(high, random.getLeastSignificantBits());
+        long now = System.currentTimeMillis() << COUNTER_BITS;
+        long tick = LAST_TICK.updateAndGet(last -> Math.max(last + 1, now));
+        long high = ((tick >>> COUNTER_BITS) << 16) | (VERSION << COUNTER_BITS) | (tick & 0xfff);
+        return new UUID(high, UUID.randomUUID().getLeastSignificantBits());
     }
 
     static boolean mayExist(UUID id) {
