@@ -37,7 +37,8 @@ class ProviderSettingsTest {
     @ValueSource(strings = {"BOOKPOST_MAIL_URL", "BOOKPOST_MAIL_FALLBACK_URL"})
     void the_urls_are_secrets(String name) {
         assertThat(Secrets.mask(name, "postmark://token@default?webhookSecret=s3cret"))
-                .isEqualTo("***");
+                .isEqualTo("postmark://default (credentials and parameters hidden)");
+        assertThat(Secrets.mask(name, "s3cret")).isEqualTo("***");
     }
 
     /** Such as a URL that was given to a misspelled option. */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
 /** Decides what the operator should know about the fallback provider. */
 @NullMarked
 final class FailoverAlerts {
-    /** In a burst, a single lost reply causes a switch for a second or two, which alerts nobody. */
+    /** A dropped connection causes a switch for a second or two, which alerts nobody. */
     private static final Duration STABLE_AFTER = Duration.ofSeconds(10);
 
     /** An alert that is active or over. The operator hears of it only if that is news. */
@@ -31,19 +31,19 @@ final class FailoverAlerts {
         ProviderStatus primary = providers.getFirst();
         ProviderStatus fallback = providers.getLast();
         List<Alert> alerts = new ArrayList<>();
-        if (fallback.active()) {
+        boolean isUnused = fallback.state() == RelayState.UNKNOWN;
+        if (fallback.active() && !isUnused) {
             alerts.add(new Alert(
                     "failover",
                     true,
                     "Emails are being sent through the fallback provider (%s), because the primary (%s) %s."
                             .formatted(fallback.name(), primary.name(), problemOf(primary))));
-        } else if (primary.state().isUp() && isSending) { // a process that has just started has not tried it yet
+        } else if (!fallback.active() && primary.state().isUp() && isSending) { // a process that has just started has not tried it yet
             alerts.add(new Alert(
                     "failover",
                     false,
                     "Emails are being sent through the primary provider (%s) again.".formatted(primary.name())));
         }
-        boolean isUnused = fallback.state() == RelayState.UNKNOWN;
         boolean fails = !isUnused && !fallback.state().isUp();
         String over = isUnused ? "is no longer needed, and has not been tried again" : "works again";
         alerts.add(new Alert(

@@ -29,7 +29,6 @@ final class FallbackUse {
         isUsedInThisOutage = isPrimaryDown && (isUsedInThisOutage || wasUsed);
     }
 
-    /** One lost reply on an idle system is no failover that anybody should hear of. */
     boolean isUsedInThisOutage() {
         return isUsedInThisOutage;
     }

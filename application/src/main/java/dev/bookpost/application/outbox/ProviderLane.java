@@ -1,7 +1,6 @@
 package dev.bookpost.application.outbox;
 
 import dev.bookpost.application.outbox.Route.Availability;
-import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.ProviderStatus;
@@ -83,7 +82,7 @@ final class ProviderLane implements Route {
         if (send.health().isPaused() || send.isPaused() || !held.isEmpty()) {
             return Availability.FAILING;
         }
-        return send.wasLastOutcomeUncertain() ? Availability.PROBE_MAY_COUNT : Availability.PROBE;
+        return send.silence().lasts() ? Availability.PROBE_MAY_COUNT : Availability.PROBE;
     }
 
     /** Whether a send in flight, a pause or the pace explains why nothing has finished. */
@@ -91,28 +90,29 @@ final class ProviderLane implements Route {
         return !queue.inFlight().isEmpty() || send.isPaused() || send.pacer().isHoldingBack();
     }
 
-    /**
-     * Unlike the dispatcher's own report, this keeps showing an outage until the provider has answered normally.
-     *
-     * @param isUnknown whether its last use says nothing about now
-     */
-    ProviderStatus status(boolean isFallback, boolean isActive, boolean isUnknown) {
-        DispatcherReport report = send.report(0, Optional.empty());
-        RelayState state = isUnknown
-                ? RelayState.UNKNOWN
-                : Objects.requireNonNullElse(send.health().outage(), report.state());
+    /** Returns its state, in which an outage is forgotten after two minutes without an attempt. */
+    RelayState recentState() {
+        return send.report(0, Optional.empty()).state();
+    }
+
+    /** Returns its state when it was last used, however long ago that was. */
+    RelayState lastState() {
+        return Objects.requireNonNullElseGet(send.health().outage(), this::recentState);
+    }
+
+    ProviderStatus status(boolean isFallback, RelayState state, boolean isActive) {
         ProviderStatus last = lastStatus;
         Instant since = last != null && last.state() == state && last.active() == isActive
                 ? last.since()
                 : InstantSource.system().instant();
-        String error = report.lastError();
+        String error = send.health().lastError();
         lastStatus = new ProviderStatus(
                 name(),
                 isFallback,
                 state,
                 isActive,
                 since,
-                error == null || state.isUp() || isUnknown
+                error == null || state.isUp() || state == RelayState.UNKNOWN
                         ? null
                         : IsolatedWrites.inAscii(error)); // which any database can store
         return lastStatus;

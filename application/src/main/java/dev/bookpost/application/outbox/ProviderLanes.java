@@ -3,6 +3,7 @@ package dev.bookpost.application.outbox;
 import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.ProviderStatus;
+import dev.bookpost.domain.outbox.RelayState;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +45,7 @@ final class ProviderLanes {
         if (fallback == null || !primary.isDown()) {
             return new Demand(primary, primary.wanted());
         }
-        if (primary.availability() != Route.Availability.FAILING) {
+        if (primary.availability() != Route.Availability.FAILING && primary.send().silence().allowsNewEmail()) {
             return new Demand(primary, 1);
         }
         ProviderLane lane = fallback.isDown() && fallback.wanted() == 0 ? primary : fallback;
@@ -65,18 +66,20 @@ final class ProviderLanes {
     /** Returns nothing for an unnamed gateway. Call it at each round, because it follows the use of the fallback. */
     List<ProviderStatus> statuses() {
         if (fallback == null) {
-            return primary.name().isEmpty() ? List.of() : List.of(primary.status(false, true, false));
+            return primary.name().isEmpty() ? List.of() : List.of(primary.status(false, primary.lastState(), true));
         }
         fallbackUse.update(primary.isDown(), fallback.send().attempts());
-        boolean isReplaced = active().equals(fallback) && fallbackUse.isUsedInThisOutage();
-        return List.of(
-                primary.status(false, !isReplaced, false), fallback.status(true, isReplaced, !fallbackUse.isRecent()));
+        // An outage that no other email has met, such as one lost reply on an idle system, is soon forgotten.
+        RelayState first = fallbackUse.isUsedInThisOutage() ? primary.lastState() : primary.recentState();
+        RelayState second = fallbackUse.isRecent() ? fallback.lastState() : RelayState.UNKNOWN;
+        boolean isReplaced = active().equals(fallback) && !first.isUp();
+        return List.of(primary.status(false, first, !isReplaced), fallback.status(true, second, isReplaced));
     }
 
     /** Whether any provider is being left alone for now. */
     boolean hasPause() {
         return all.stream()
-                .anyMatch(lane -> lane.send().health().isPaused() || lane.send().isPaused());
+                .anyMatch(lane -> lane.send().health().isPaused() || lane.send().isPaused() || (fallback != null && !lane.send().silence().allowsNewEmail()));
     }
 
     /** Ends all pauses, because an operator has asked for it. */

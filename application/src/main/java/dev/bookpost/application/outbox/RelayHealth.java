@@ -1,7 +1,5 @@
 package dev.bookpost.application.outbox;
 
-import static java.net.HttpURLConnection.HTTP_CONFLICT;
-
 import dev.bookpost.domain.outbox.RejectionCause;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
@@ -55,8 +53,8 @@ final class RelayHealth {
                 }
                 yield false;
             }
-            case Rejected conflict when conflict.uncertain() && conflict.reply().code() == HTTP_CONFLICT -> {
-                pause = 0; // the provider works, and already has a request with this email's key
+            case Rejected conflict when conflict.uncertain() && !Silence.isShownBy(conflict) -> {
+                pause = 0;
                 yield false;
             }
             case Rejected silence when silence.uncertain() -> {

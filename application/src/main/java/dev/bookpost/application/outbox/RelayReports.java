@@ -55,7 +55,7 @@ final class RelayReports {
                 log.warn("The sending state is now {}: {}", state, report.lastError());
             }
         }
-        logSwitch(providers);
+        logProviders(providers);
         toldProviders = providers;
         told = state;
         toldSlowSends = report.slowSends();
@@ -63,15 +63,20 @@ final class RelayReports {
         retryAt = asked;
     }
 
-    private void logSwitch(List<ProviderStatus> providers) {
-        if (toldProviders.isEmpty() || toldProviders.getFirst().active() == providers.getFirst().active()) {
+    /** The sending state is only that of the provider in use. */
+    private void logProviders(List<ProviderStatus> providers) {
+        if (providers.size() < 2 || toldProviders.isEmpty()) {
             return;
         }
-        ProviderStatus primary = providers.getFirst();
-        if (!primary.active()) {
-            log.warn("Sending through the fallback provider, because {} failed: {}", primary.name(), primary.lastError());
-        } else if (primary.state().isUp()) {
-            log.info("Sending through the primary provider again");
+        for (int i = 0; i < providers.size(); i++) {
+            ProviderStatus now = providers.get(i);
+            String role = now.fallback() ? "fallback" : "primary";
+            if (now.state() != toldProviders.get(i).state() && now.lastError() != null) {
+                log.warn("The {} provider, {}, is now {}: {}", role, now.name(), now.state(), now.lastError());
+            }
+            if (now.active() && !toldProviders.get(i).active()) {
+                log.info("New emails now go to the {} provider, {}", role, now.name());
+            }
         }
     }
 

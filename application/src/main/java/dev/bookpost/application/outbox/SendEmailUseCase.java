@@ -24,7 +24,6 @@ import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,7 +44,7 @@ public final class SendEmailUseCase {
     private final Pacer pacer;
     private final UnknownReplies unknownReplies;
     private final AtomicLong attempts = new AtomicLong();
-    private volatile @Nullable SendOutcome lastOutcome;
+    private final Silence silence;
     private volatile OptionalLong stoppedAt = OptionalLong.empty();
 
     public SendEmailUseCase(
@@ -65,6 +64,7 @@ public final class SendEmailUseCase {
         this.settings = settings;
         this.observer = new GuardedObserver(observer);
         this.pacer = new Pacer(settings.maxPerSecond(), clock);
+        this.silence = new Silence(clock);
         this.unknownReplies = new UnknownReplies(pacer, clock);
     }
 
@@ -77,7 +77,7 @@ public final class SendEmailUseCase {
         pacer.onStart();
         SendReceipt receipt = attempt(email);
         SendOutcome outcome = receipt.outcome();
-        lastOutcome = outcome;
+        silence.learn(outcome);
         attempts.incrementAndGet();
         email.noteReceipt(receipt);
         pacer.holdFor(receipt.retryAfter());
@@ -124,6 +124,7 @@ public final class SendEmailUseCase {
     void endPause() {
         health.endPause();
         pacer.endHold();
+        silence.endWait();
     }
 
     /** Returns how many emails it has given to the gateway. */
@@ -131,8 +132,8 @@ public final class SendEmailUseCase {
         return attempts.get();
     }
 
-    boolean wasLastOutcomeUncertain() {
-        return lastOutcome instanceof Rejected rejected && rejected.uncertain();
+    Silence silence() {
+        return silence;
     }
 
     /** Whether the last attempt failed, so that the next one should probe with a single email. */

@@ -35,6 +35,15 @@ class FailoverAlertsTest {
     }
 
     @Test
+    void a_switch_is_not_announced_before_the_fallback_has_been_given_an_email() {
+        List<ProviderStatus> providers = List.of(
+                new ProviderStatus("ses", false, RelayState.UNREACHABLE, false, Instant.EPOCH, null),
+                new ProviderStatus("smtp", true, RelayState.UNKNOWN, true, Instant.EPOCH, null));
+        alerts.check(providers, true, Instant.EPOCH);
+        assertThat(alerts.check(providers, true, Instant.ofEpochSecond(60))).noneMatch(FailoverAlerts.Alert::active);
+    }
+
+    @Test
     void a_restart_that_has_sent_nothing_is_no_recovery() {
         check(0, RelayState.REACHABLE, RelayState.UNKNOWN, false);
         assertThat(check(60, RelayState.REACHABLE, RelayState.UNKNOWN, false))

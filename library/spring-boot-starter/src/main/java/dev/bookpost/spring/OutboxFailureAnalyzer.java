@@ -38,6 +38,9 @@ final class OutboxFailureAnalyzer implements FailureAnalyzer, Ordered {
                         "Use one of those, or set bookpost.outbox.enabled=false to send without the outbox.",
                         unsupported);
             }
+            if (cause instanceof IllegalStateException refusal && isAboutMissingSdk(refusal)) {
+                return new FailureAnalysis("The outbox cannot use Amazon SES.", refusal.getMessage(), refusal);
+            }
             if (cause instanceof NoSuchBeanDefinitionException missing && isTurnedOff(missing.getBeanType())) {
                 return new FailureAnalysis(
                         "A bean needs the outbox, but bookpost.outbox.enabled is false. " + missing.getMessage(),
@@ -47,6 +50,10 @@ final class OutboxFailureAnalyzer implements FailureAnalyzer, Ordered {
             }
         }
         return null;
+    }
+
+    private static boolean isAboutMissingSdk(IllegalStateException refusal) {
+        return refusal.getCause() instanceof ClassNotFoundException && String.valueOf(refusal.getMessage()).contains("ses://");
     }
 
     private boolean isTurnedOff(@Nullable Class<?> type) {

@@ -16,7 +16,7 @@ class OneRuntimeTest {
 
     private static final ArchRule RULE = noClasses()
             .that()
-            .doNotBelongToAnyOf(OutboxRuntime.class)
+            .doNotBelongToAnyOf(OutboxRuntime.class, Dispatcher.class) // one of its constructors calls the other
             .and()
             .resideOutsideOfPackage("dev.bookpost.bench..")
             .should()

@@ -182,11 +182,17 @@ class FailoverTest {
     }
 
     @Test
-    void the_fallback_is_not_reported_as_in_use_before_it_is_given_an_email() {
+    void new_emails_are_not_spent_on_probing_a_primary_that_loses_replies() {
         primary.answer(NO_REPLY);
         enqueue(1);
-        Eventually.until(() -> states().equals(List.of("resend UNREACHABLE active", "ses UNKNOWN")));
-        assertThat(fallback.requests).isEmpty();
+        await(1, "attempt_count = 2 and log::text like '%Waiting for resend%'");
+        assertThat(states()).containsExactly("resend UNREACHABLE", "ses UNKNOWN active");
+
+        for (int email = 1; email <= 3; email++) {
+            enqueue(1);
+            await(email, "state = 'SENT'");
+        }
+        assertThat(primary.requests).hasSize(2);
     }
 
     @Test

@@ -99,7 +99,8 @@ public final class ProviderUrl {
                         && parts.port() == 0
                         && parts.host().matches(REGION)
                         && (parts.user() == null || parts.user().matches(HEADER_SAFE)),
-                "The provider URL must look like ses://KEY:SECRET@us-east-1, or ses://us-east-1 for the default credentials. "
+                "The provider URL must look like ses://KEY:SECRET@us-east-1, or ses://us-east-1 for the default credentials."
+ + " Check the region. "
                         + UrlParts.ESCAPES);
     }
 
