@@ -38,7 +38,9 @@ final class FailoverAlerts {
                     true,
                     "Emails are being sent through the fallback provider (%s), because the primary (%s) %s."
                             .formatted(fallback.name(), primary.name(), problemOf(primary))));
-        } else if (!fallback.active() && primary.state().isUp() && isSending) { // a process that has just started has not tried it yet
+        } else if (!fallback.active()
+                && primary.state().isUp()
+                && isSending) { // a process that has just started has not tried it yet
             alerts.add(new Alert(
                     "failover",
                     false,

@@ -45,7 +45,8 @@ final class ProviderLanes {
         if (fallback == null || !primary.isDown()) {
             return new Demand(primary, primary.wanted());
         }
-        if (primary.availability() != Route.Availability.FAILING && primary.send().silence().allowsNewEmail()) {
+        if (primary.availability() != Route.Availability.FAILING
+                && primary.send().silence().allowsNewEmail()) {
             return new Demand(primary, 1);
         }
         ProviderLane lane = fallback.isDown() && fallback.wanted() == 0 ? primary : fallback;
@@ -79,7 +80,9 @@ final class ProviderLanes {
     /** Whether any provider is being left alone for now. */
     boolean hasPause() {
         return all.stream()
-                .anyMatch(lane -> lane.send().health().isPaused() || lane.send().isPaused() || (fallback != null && !lane.send().silence().allowsNewEmail()));
+                .anyMatch(lane -> lane.send().health().isPaused()
+                        || lane.send().isPaused()
+                        || (fallback != null && !lane.send().silence().allowsNewEmail()));
     }
 
     /** Ends all pauses, because an operator has asked for it. */

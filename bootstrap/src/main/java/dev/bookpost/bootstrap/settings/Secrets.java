@@ -10,15 +10,15 @@ import org.jspecify.annotations.NullMarked;
 public final class Secrets {
 
     private static final Pattern DATABASE_URL = Pattern.compile("BOOKPOST_DB_(MIGRATE_)?URL");
-    private static final Pattern SECRET =
-            Pattern.compile(".*_(PASSWORD|SECRET|SECRET_KEY|TOKEN|WEBHOOK_URL)");
+    private static final Pattern SECRET = Pattern.compile(".*_(PASSWORD|SECRET|SECRET_KEY|TOKEN|WEBHOOK_URL)");
     private static final Pattern PROVIDER_URL = Pattern.compile("BOOKPOST_MAIL_(FALLBACK_)?URL");
 
     private Secrets() {}
 
     /** Returns whether the setting with this name, such as {@code BOOKPOST_DB_URL}, can hold a secret. */
     public static boolean isSecret(String name) {
-        return Stream.of(SECRET, DATABASE_URL, PROVIDER_URL).anyMatch(pattern -> pattern.matcher(name).matches());
+        return Stream.of(SECRET, DATABASE_URL, PROVIDER_URL)
+                .anyMatch(pattern -> pattern.matcher(name).matches());
     }
 
     /** Returns the value of a setting as it may be printed. */

@@ -53,7 +53,8 @@ final class OutboxFailureAnalyzer implements FailureAnalyzer, Ordered {
     }
 
     private static boolean isAboutMissingSdk(IllegalStateException refusal) {
-        return refusal.getCause() instanceof ClassNotFoundException && String.valueOf(refusal.getMessage()).contains("ses://");
+        return refusal.getCause() instanceof ClassNotFoundException
+                && String.valueOf(refusal.getMessage()).contains("ses://");
     }
 
     private boolean isTurnedOff(@Nullable Class<?> type) {

@@ -100,7 +100,7 @@ public final class ProviderUrl {
                         && parts.host().matches(REGION)
                         && (parts.user() == null || parts.user().matches(HEADER_SAFE)),
                 "The provider URL must look like ses://KEY:SECRET@us-east-1, or ses://us-east-1 for the default credentials."
- + " Check the region. "
+                        + " Check the region. "
                         + UrlParts.ESCAPES);
     }
 
