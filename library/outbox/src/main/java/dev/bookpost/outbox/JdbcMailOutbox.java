@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * share one. It adds lifecycle and operations to the interface.
  */
 @NullMarked
-public abstract sealed class JdbcMailOutbox implements MailOutbox permits PostgresMailOutbox {
+public abstract class JdbcMailOutbox implements MailOutbox {
 
     private static final int MAX_PAGE = 200;
 

@@ -84,16 +84,20 @@ record OutboxDatabase(DataSource dataSource, String schema) {
         }
     }
 
-    /** Without migrations, an outbox on PostgreSQL can be built while its database is unavailable. */
+    /** Without migrations, an outbox on PostgreSQL can be built while its database is unavailable, if no other driver could be meant. */
     private DatabaseKind detectOrAssumePostgres() {
         try {
             return detect();
         } catch (FlywayException e) {
-            if (OutboxDatabase.class.getResource("/org/postgresql/Driver.class") == null) {
+            if (!hasDriver("org/postgresql") || hasDriver("com/mysql/cj/jdbc") || hasDriver("org/mariadb/jdbc")) {
                 throw e;
             }
             LoggerFactory.getLogger(OutboxDatabase.class).warn("{}. Assuming that it is PostgreSQL", e.getMessage());
             return DatabaseKind.POSTGRESQL;
         }
+    }
+
+    private static boolean hasDriver(String folder) {
+        return OutboxDatabase.class.getResource("/" + folder + "/Driver.class") != null;
     }
 }

@@ -153,7 +153,9 @@ abstract class GuestContract extends StoreFixture {
                     MailOutbox.builderFor(store).gateway(gateway).build()) {
                 assertThat(other.sendDue()).isEqualTo(2);
             }
-            store.applyRetention(Duration.ofDays(1), 100);
+            assertThat(store.applyRetention(Duration.ofDays(1), 2))
+                    .as("a full batch, although one of its emails has to stay")
+                    .isEqualTo(2);
             try (Connection second = Jdbc.begin(pool)) {
                 enqueueOneOfEachShape(second);
             }
@@ -204,6 +206,23 @@ abstract class GuestContract extends StoreFixture {
             assertThatThrownBy(() ->
                             outbox.enqueue(connection, welcome(ANN).kind("bad").dedupKey("once")))
                     .isInstanceOf(SQLException.class);
+            connection.commit();
+        }
+
+        assertThat(outbox.status(commit(welcome(ANN).dedupKey("once")))).isPresent();
+    }
+
+    /** MySQL's driver reports it with the SQLSTATE of a deadlock, but only the statement is rolled back. */
+    @Test
+    void a_lock_timeout_does_not_use_up_a_key() throws SQLException {
+        String url = database.url.replace("jdbc:mariadb:", "jdbc:mysql:").replace("=disable&", "=DISABLED&");
+        try (Connection blocker = begin();
+                Connection connection = DriverManager.getConnection(url)) {
+            Jdbc.query(blocker, "select payload from bookpost_email for update");
+            Jdbc.query(connection, "set innodb_lock_wait_timeout = 0");
+            connection.setAutoCommit(false);
+            assertThatThrownBy(() -> outbox.enqueue(connection, welcome(ANN).dedupKey("once")))
+                    .hasMessageContaining("Lock wait timeout");
             connection.commit();
         }
 

@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TimeZone;
 import java.util.UUID;
@@ -210,6 +211,9 @@ abstract class LibraryContract extends StoreFixture {
             assertThat(outbox.withdraw(connection, large)).isTrue();
             assertThat(outbox.withdraw(connection, large)).isFalse();
             assertThat(outbox.withdraw(connection, inFlight)).isFalse();
+            assertThat(database.store.<Map<UUID, UUID>>call(tx -> tx.lockLeased(List.of(inFlight))))
+                    .as("its result can still be written")
+                    .hasSize(1);
             assertThat(outbox.withdraw(connection, UUID.randomUUID())).isFalse();
             connection.commit();
         }
@@ -353,6 +357,16 @@ abstract class LibraryContract extends StoreFixture {
         assertThat(database.contents()).isZero();
         assertThat(commit(welcome(ANN).dedupKey("old"))).isNotEqualTo(old);
         assertThat(commit(welcome(ANN).dedupKey("recent"))).isEqualTo(recent);
+    }
+
+    @Test
+    void erasure_removes_a_key_that_has_outlived_its_email() {
+        UUID deleted = commit(welcome(ANN).dedupKey("welcome:" + ANN));
+        database.store.call(tx -> tx.deleteWithoutHistory(deleted));
+
+        outbox.erase(ANN);
+
+        assertThat(commit(welcome(ANN).dedupKey("welcome:" + ANN))).isNotEqualTo(deleted);
     }
 
     @Test

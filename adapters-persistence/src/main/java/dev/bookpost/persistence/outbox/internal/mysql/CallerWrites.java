@@ -62,7 +62,7 @@ record CallerWrites(DSLContext db) {
             try {
                 insert.run();
             } catch (DataAccessException e) {
-                if (key != null && !String.valueOf(e.sqlState()).matches("(08|40).*")) {
+                if (key != null && !Sql.isDeadlock(e) && !String.valueOf(e.sqlState()).startsWith("08")) {
                     // Only the statement was rolled back. If the application commits, the key must not swallow a retry.
                     Sql.delete(db, DEDUP.DEDUP_KEY, List.of(key));
                 }
@@ -122,6 +122,9 @@ record CallerWrites(DSLContext db) {
             return false; // looking for it would lock the gap where new emails go
         }
         Condition isWithdrawable = Lane.IS_WAITING.or(Lane.DEAD.hasEmail());
+        if (db.fetchExists(EMAIL, EMAIL.ID.eq(id), DSL.not(isWithdrawable))) {
+            return false; // the lock below would stay, and keep a sender from writing its result
+        }
         Record1<UUID> content = db.select(EMAIL.CONTENT_ID)
                 .from(Sql.byKey(db, EMAIL))
                 .where(EMAIL.ID.eq(id), isWithdrawable)
@@ -130,7 +133,7 @@ record CallerWrites(DSLContext db) {
         if (content == null) {
             return false;
         }
-        Progress.finish(db, MailState.WITHDRAWN, null).where(EMAIL.ID.eq(id)).execute();
+        EmailWrites.finish(db, MailState.WITHDRAWN, null).where(EMAIL.ID.eq(id)).execute();
         if (id.equals(content.value1())) {
             Sql.delete(db, CONTENT.ID, List.of(id));
         }

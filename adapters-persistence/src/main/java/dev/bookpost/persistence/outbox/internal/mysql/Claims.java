@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -82,7 +83,7 @@ record Claims(DSLContext db, ClaimLimits limits, Set<String> skippedDomains) {
         return EMAIL.GROUP_KEY
                 .isNull()
                 .or(EMAIL.SEQ.eq(DSL.select(first.SEQ)
-                        .from(Sql.through(db, first, "by_group"))
+                        .from(Sql.forceIndex(db, first, "by_group"))
                         .where(first.GROUP_KEY.eq(EMAIL.GROUP_KEY), first.HOLDS_GROUP.eq(DSL.inline(true)))
                         .orderBy(first.GROUP_KEY, first.HOLDS_GROUP, first.SEQ)
                         .limit(DSL.inline(1))));
@@ -111,24 +112,21 @@ record Claims(DSLContext db, ClaimLimits limits, Set<String> skippedDomains) {
         return EMAIL.STATE.eq(MailState.PUBLISHED.name()).or(EMAIL.LEASE.in(Set.copyOf(leases.values())));
     }
 
-    /**
-     * Reads further while other transactions are taking the same candidates.
-     *
-     * @param state is checked again under the lock
-     */
-    private List<Mail> lock(Table<?> index, Condition state, Condition filter, int limit) {
-        List<Record> locked = new ArrayList<>();
+    /** Reads further while other transactions are taking the same candidates. */
+    private List<Mail> lock(Table<?> index, Condition recheckedUnderLock, Condition candidateFilter, int limit) {
+        // By id, because an email whose time has just changed can be on two pages.
+        Map<UUID, Record> locked = new HashMap<>();
         Condition isUnseen = DSL.noCondition();
         int pageSize = Math.min(limit, MAX_CANDIDATES);
         while (locked.size() < limit) {
-            Result<Record3<UUID, Instant, Long>> page = candidates(index, DSL.and(state, isUnseen, filter), pageSize);
+            Result<Record3<UUID, Instant, Long>> page = candidates(index, DSL.and(recheckedUnderLock, isUnseen, candidateFilter), pageSize);
             if (page.isNotEmpty()) {
-                locked.addAll(select(db)
-                        .where(EMAIL.ID.in(page.getValues(EMAIL.ID)), state)
+                locked.putAll(select(db)
+                        .where(EMAIL.ID.in(page.getValues(EMAIL.ID)), recheckedUnderLock)
                         .limit(limit - locked.size())
                         .forUpdate()
                         .skipLocked()
-                        .fetch());
+                        .fetchMap(EMAIL.ID));
             }
             if (page.size() < pageSize) {
                 break;
@@ -141,9 +139,8 @@ record Claims(DSLContext db, ClaimLimits limits, Set<String> skippedDomains) {
                             .or(EMAIL.SEQ.gt(page.getLast().value3())));
             pageSize = Math.min(2 * pageSize, MAX_CANDIDATES);
         }
-        locked.sort(Comparator.comparing((Record row) -> row.get(EMAIL.NEXT_ATTEMPT_AT))
-                .thenComparing(row -> row.get(EMAIL.SEQ)));
-        return load(locked);
+        return load(locked.values().stream().sorted(Comparator.comparing((Record row) -> row.get(EMAIL.NEXT_ATTEMPT_AT))
+                .thenComparing(row -> row.get(EMAIL.SEQ))).toList());
     }
 
     private Result<Record3<UUID, Instant, Long>> candidates(Table<?> index, Condition condition, int limit) {

@@ -22,17 +22,20 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record Cleanup(DSLContext db, Instant before) {
 
-    /** Returns how many emails it deleted or discarded, whichever is more. */
+    /** Returns the size of the larger batch. Locked emails count too, unless nothing else was left in it. */
     int apply(int limit) {
         db.deleteFrom(DISPATCHER).where(DISPATCHER.SEEN_AT.lt(before)).execute();
         db.deleteFrom(MAILBOX_FAILURE).where(MAILBOX_FAILURE.SEEN_AT.lt(before)).execute();
         db.deleteFrom(PROVIDER).where(PROVIDER.SEEN_AT.lt(before)).execute();
         Sql.delete(db, DELIVERY.EMAIL_ID, orphanedDeliveries(limit));
-        List<UUID> dead = lockOld(Lane.DEAD, limit);
-        new Progress(db).discard(dead, Reason.TOO_OLD);
+        List<UUID> dead = findOld(Lane.DEAD, limit);
+        List<UUID> discarded = Sql.lockAvailable(db, EMAIL.ID, dead, isOld(Lane.DEAD));
+        new EmailWrites(db).discard(discarded, Reason.TOO_OLD);
         new Contents(db).deleteUnused();
         // Last, because an enqueue with one of these keys has to wait for our commit.
-        return Math.max(dead.size(), deleteWithKeys(lockOld(Lane.FINISHED, limit)));
+        List<UUID> finished = findOld(Lane.FINISHED, limit);
+        int deleted = deleteWithKeys(Sql.lockAvailable(db, EMAIL.ID, finished, isOld(Lane.FINISHED)));
+        return Math.max(discarded.isEmpty() ? 0 : dead.size(), deleted == 0 ? 0 : finished.size());
     }
 
     /** An event can arrive while its email is being deleted. */
@@ -45,14 +48,12 @@ record Cleanup(DSLContext db, Instant before) {
                 .fetch(DELIVERY.EMAIL_ID);
     }
 
-    private List<UUID> lockOld(Lane lane, int limit) {
-        Condition isOld = lane.hasEmail().and(EMAIL.NEXT_ATTEMPT_AT.lt(before));
-        List<UUID> ids = db.select(EMAIL.ID)
-                .from(Lane.index(db))
-                .where(isOld)
-                .limit(limit)
-                .fetch(EMAIL.ID);
-        return Sql.lock(db, EMAIL.ID, ids, isOld);
+    private Condition isOld(Lane lane) {
+        return lane.hasEmail().and(EMAIL.NEXT_ATTEMPT_AT.lt(before));
+    }
+
+    private List<UUID> findOld(Lane lane, int limit) {
+        return db.select(EMAIL.ID).from(Lane.index(db)).where(isOld(lane)).limit(limit).fetch(EMAIL.ID);
     }
 
     /** Keeps an email whose key an application is using at this moment. */
@@ -63,11 +64,11 @@ record Cleanup(DSLContext db, Instant before) {
                 .on(DEDUP.DEDUP_KEY.eq(EMAIL.DEDUP_KEY), DEDUP.EMAIL_ID.eq(EMAIL.ID))
                 .where(EMAIL.ID.in(ids))
                 .fetchMap(DEDUP.DEDUP_KEY, EMAIL.ID);
-        List<String> free = Sql.lock(db, DEDUP.DEDUP_KEY, byKey.keySet(), DSL.noCondition());
+        List<String> free = Sql.lockAvailable(db, DEDUP.DEDUP_KEY, byKey.keySet(), DSL.noCondition());
         free.forEach(byKey::remove);
         List<UUID> deleted = new ArrayList<>(ids);
         deleted.removeAll(byKey.values());
-        new Progress(db).delete(deleted);
+        new EmailWrites(db).delete(deleted);
         Sql.delete(db, DEDUP.DEDUP_KEY, free);
         return deleted.size();
     }

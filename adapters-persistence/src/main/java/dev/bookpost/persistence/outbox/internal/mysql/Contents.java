@@ -56,7 +56,7 @@ record Contents(DSLContext db) {
                 .where(CONTENT.SHARED_KEY.eq(key))
                 .fetch(row -> new Stored(row.value1(), row.value2()))
                 .stream()
-                .filter(stored -> !Sql.lock(db, CONTENT.ID, List.of(stored.id()), DSL.noCondition())
+                .filter(stored -> !Sql.lockAvailable(db, CONTENT.ID, List.of(stored.id()), DSL.noCondition())
                         .isEmpty())
                 .findFirst();
     }
@@ -76,8 +76,8 @@ record Contents(DSLContext db) {
     }
 
     /** Deletes those that no email uses. It looks only after locking them, because an enqueue may be adding one. */
-    void release(Collection<UUID> ids) {
-        List<UUID> unused = new ArrayList<>(Sql.lock(db, CONTENT.ID, ids, DSL.noCondition()));
+    void deleteIfUnused(Collection<UUID> ids) {
+        List<UUID> unused = new ArrayList<>(Sql.lockAvailable(db, CONTENT.ID, ids, DSL.noCondition()));
         if (!unused.isEmpty()) {
             unused.removeAll(db.fetchValues(
                     DSL.selectDistinct(EMAIL.CONTENT_ID).from(EMAIL).where(EMAIL.CONTENT_ID.in(unused))));
@@ -91,6 +91,6 @@ record Contents(DSLContext db) {
                         .from(CONTENT)
                         .whereNotExists(DSL.selectOne().from(EMAIL).where(EMAIL.CONTENT_ID.eq(CONTENT.ID)))
                         .fetch(CONTENT.ID))
-                .forEach(this::release);
+                .forEach(this::deleteIfUnused);
     }
 }

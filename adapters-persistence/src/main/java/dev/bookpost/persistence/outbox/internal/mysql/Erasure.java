@@ -67,6 +67,7 @@ final class Erasure {
                     .fetchInto(EMAIL)
                     .forEach(this::erase);
         }
+        deleteKeysWithoutEmail();
         new Contents(db).deleteUnused();
         db.deleteFrom(SUPPRESSION).where(SUPPRESSION.RECIPIENT.eq(address)).execute();
         db.selectFrom(SUPPRESSION).where(contains(SUPPRESSION.REPLY)).fetch().stream()
@@ -75,6 +76,15 @@ final class Erasure {
                         .set(SUPPRESSION.REPLY, without(row.getReply()))
                         .where(SUPPRESSION.RECIPIENT.eq(row.getRecipient()))
                         .execute());
+    }
+
+    private void deleteKeysWithoutEmail() {
+        List<String> keys = db.select(DEDUP.DEDUP_KEY)
+                .from(DEDUP)
+                .where(contains(DEDUP.DEDUP_KEY))
+                .andNotExists(DSL.selectOne().from(EMAIL).where(EMAIL.ID.eq(DEDUP.EMAIL_ID)))
+                .fetch(DEDUP.DEDUP_KEY);
+        Sql.delete(db, DEDUP.DEDUP_KEY, keys.stream().filter(wholeAddress.asPredicate()).toList());
     }
 
     /** Other keys of finished emails stay, so that a retrying application does not write to the address again. */
@@ -87,7 +97,7 @@ final class Erasure {
             email.setDedupKey(null);
         }
         if (isDeleted) {
-            new Progress(db).delete(List.of(email.getId()));
+            new EmailWrites(db).delete(List.of(email.getId()));
             return;
         }
         removeMentions(email);

@@ -21,7 +21,7 @@ enum Lane {
     static final Condition IS_DUE = EMAIL.NEXT_ATTEMPT_AT.le(Sql.NOW);
 
     static Table<?> index(DSLContext db) {
-        return Sql.through(db, EMAIL, "by_lane");
+        return Sql.forceIndex(db, EMAIL, "by_lane");
     }
 
     Condition hasEmail() {

@@ -7,6 +7,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.DeliveryRepository;
+import dev.bookpost.domain.outbox.DeliveryRepository.Assignment;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.RelayState;

@@ -87,7 +87,7 @@ record MysqlOutboxRepository(DSLContext db, Claims claims) implements OutboxRepo
 
     @Override
     public void save(Collection<Mail> mails) {
-        new Progress(db).save(mails);
+        new EmailWrites(db).save(mails);
     }
 
     @Override
@@ -102,7 +102,7 @@ record MysqlOutboxRepository(DSLContext db, Claims claims) implements OutboxRepo
     /** The deduplication key stays, because the email may have been sent. */
     @Override
     public boolean deleteWithoutHistory(UUID id) {
-        new Progress(db).delete(List.of(id));
+        new EmailWrites(db).delete(List.of(id));
         return true;
     }
 

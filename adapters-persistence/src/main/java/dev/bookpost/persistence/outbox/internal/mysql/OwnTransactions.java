@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 record OwnTransactions(DataSource dataSource, Configuration configuration) {
 
-    private static final String DEADLOCK = "40001";
     private static final int MAX_ATTEMPTS = 5;
     private static final int NETWORK_TIMEOUT_MILLIS = 30_000;
 
@@ -34,7 +33,7 @@ record OwnTransactions(DataSource dataSource, Configuration configuration) {
             } catch (SQLException e) {
                 throw new DataAccessException("Transaction failed", e);
             } catch (DataAccessException e) {
-                if (attempt == MAX_ATTEMPTS || !DEADLOCK.equals(e.sqlState())) {
+                if (attempt == MAX_ATTEMPTS || !Sql.isDeadlock(e)) {
                     throw e;
                 }
             }

@@ -3,6 +3,7 @@ package dev.bookpost.persistence.outbox.internal.mysql;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
 import static java.util.Objects.requireNonNull;
 
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import org.jooq.InsertSetMoreStep;
 import org.jooq.SQLDialect;
 import org.jooq.Table;
 import org.jooq.TableField;
+import org.jooq.exception.DataAccessException;
 import org.jooq.exception.IntegrityConstraintViolationException;
 import org.jooq.impl.CustomField;
 import org.jooq.impl.DSL;
@@ -44,6 +46,8 @@ final class Sql {
     private static final int ROWS_PER_STATEMENT = 100;
 
     private static final String DUPLICATE_KEY = "23505";
+    private static final String DEADLOCK = "40001";
+    private static final int LOCK_TIMEOUT = 1205;
 
     private Sql() {}
 
@@ -61,20 +65,27 @@ final class Sql {
                 DSL.field(isH2(db) ? "utf8tostring({0})" : "convert({0} using utf8mb4)", String.class, binary));
     }
 
+    /** MySQL's driver gives a lock timeout the same SQLSTATE, although that rolls back only one statement. */
+    static boolean isDeadlock(DataAccessException error) {
+        return error.getCause() instanceof SQLException cause
+                && DEADLOCK.equals(cause.getSQLState())
+                && cause.getErrorCode() != LOCK_TIMEOUT;
+    }
+
     static boolean isH2(DSLContext db) {
         return db.family() == SQLDialect.H2;
     }
 
-    static Table<?> through(DSLContext db, Table<?> table, String index) {
+    static Table<?> forceIndex(DSLContext db, Table<?> table, String index) {
         return isH2(db) ? table : table.forceIndex(index);
     }
 
     static Table<?> byKey(DSLContext db, Table<?> table) {
-        return through(db, table, "primary");
+        return forceIndex(db, table, "primary");
     }
 
     /** Locks those of the rows that still meet the condition and that nobody else has locked, and returns their keys. */
-    static <K> List<K> lock(DSLContext db, TableField<?, K> key, Collection<K> keys, Condition condition) {
+    static <K> List<K> lockAvailable(DSLContext db, TableField<?, K> key, Collection<K> keys, Condition condition) {
         return keys.isEmpty()
                 ? List.of()
                 : db.select(key)

@@ -52,7 +52,7 @@ record TrackedEmails(DSLContext db) {
                 .from(EMAIL)
                 .where(EMAIL.STATE.in(states.stream().map(MailState::name).toList()))
                 // Lets the optimizer skip the history.
-                .and(states.stream().anyMatch(Progress::isFinal) ? DSL.noCondition() : Lane.IS_UNFINISHED)
+                .and(states.stream().anyMatch(EmailWrites::isFinal) ? DSL.noCondition() : Lane.IS_UNFINISHED)
                 .and(
                         page.after() == null
                                 ? DSL.noCondition()
@@ -91,7 +91,7 @@ record TrackedEmails(DSLContext db) {
                 row.getUncertain(),
                 row.getEnqueuedAt(),
                 isWaiting ? row.getNextAttemptAt() : null,
-                Progress.isFinal(state) ? row.getNextAttemptAt() : null,
+                EmailWrites.isFinal(state) ? row.getNextAttemptAt() : null,
                 StoredJson.readLog(row.getLog()),
                 bounce,
                 row.getDueAt(),
@@ -107,7 +107,7 @@ record TrackedEmails(DSLContext db) {
                         .where(later.GROUP_KEY.eq(EMAIL.GROUP_KEY), later.SEQ.gt(EMAIL.SEQ))),
                 DSL.notExists(DSL.selectOne().from(SUPPRESSION).where(SUPPRESSION.RECIPIENT.eq(EMAIL.RECIPIENT))));
         return db.fetchExists(EMAIL, EMAIL.ID.eq(id), hasNoObjection)
-                && Progress.enter(db, MailState.PENDING, null)
+                && EmailWrites.enter(db, MailState.PENDING, null)
                                 .set(EMAIL.ATTEMPT_COUNT, 0)
                                 .setNull(EMAIL.FAILING_SINCE)
                                 .set(EMAIL.DUE_AT, Sql.NOW)
@@ -130,7 +130,7 @@ record TrackedEmails(DSLContext db) {
         if (row.getLease() != null) {
             db.update(EMAIL).set(EMAIL.UNCERTAIN, true).where(EMAIL.ID.eq(id)).execute();
         }
-        new Progress(db).discard(List.of(id), Reason.OPERATOR);
+        new EmailWrites(db).discard(List.of(id), Reason.OPERATOR);
         return true;
     }
 }

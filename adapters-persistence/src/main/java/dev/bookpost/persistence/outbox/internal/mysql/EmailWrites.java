@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes the new state of locked emails. */
 @NullMarked
-record Progress(DSLContext db) {
+record EmailWrites(DSLContext db) {
 
     private static final Set<MailState> FINAL = EnumSet.range(MailState.SENT, MailState.DISCARDED);
 
@@ -56,10 +56,10 @@ record Progress(DSLContext db) {
                 .set(EMAIL.UNCERTAIN, progress.uncertain())
                 .set(
                         EMAIL.LOG,
-                        each(mails, EMAIL.LOG, mail -> Json.write(mail.log()).data()))
+                        valuePerEmail(mails, EMAIL.LOG, mail -> Json.write(mail.log()).data()))
                 .where(EMAIL.ID.in(ids))
                 .execute();
-        new Contents(db).release(contents);
+        new Contents(db).deleteIfUnused(contents);
         if (progress.reason() == Reason.NO_SUCH_ADDRESS) {
             mails.forEach(mail ->
                     suppress(mail.recipient(), mail.id(), mail.log().getLast().text()));
@@ -78,13 +78,13 @@ record Progress(DSLContext db) {
         return update.set(EMAIL.PUBLISHED_AT, Sql.NOW)
                 .set(
                         EMAIL.PUBLISHED_POSITION,
-                        each(
+                        valuePerEmail(
                                 mails,
                                 EMAIL.PUBLISHED_POSITION,
                                 mail -> publication.apply(mail).position()))
                 .set(
                         EMAIL.REPUBLISH_COUNT,
-                        each(
+                        valuePerEmail(
                                 mails,
                                 EMAIL.REPUBLISH_COUNT,
                                 mail -> publication.apply(mail).republishCount()));
@@ -110,7 +110,7 @@ record Progress(DSLContext db) {
         for (List<UUID> batch : Sql.batches(ids)) {
             List<UUID> contents = contentsOf(batch);
             finish(db, MailState.DISCARDED, reason).where(EMAIL.ID.in(batch)).execute();
-            new Contents(db).release(contents);
+            new Contents(db).deleteIfUnused(contents);
         }
     }
 
@@ -121,7 +121,7 @@ record Progress(DSLContext db) {
             Sql.delete(db, EMAIL.ID, batch);
             Sql.delete(db, BOUNCE.EMAIL_ID, batch);
             Sql.delete(db, DELIVERY.EMAIL_ID, batch);
-            new Contents(db).release(contents);
+            new Contents(db).deleteIfUnused(contents);
         }
     }
 
@@ -144,7 +144,7 @@ record Progress(DSLContext db) {
     }
 
     /** Returns an expression that gives each email its own value. */
-    private static <T> Field<T> each(List<Mail> mails, Field<T> column, Function<Mail, @Nullable T> value) {
+    private static <T> Field<T> valuePerEmail(List<Mail> mails, Field<T> column, Function<Mail, @Nullable T> value) {
         Map<Field<UUID>, Field<T>> byId = new LinkedHashMap<>();
         Set<@Nullable T> distinct = new HashSet<>();
         for (Mail mail : mails) {
