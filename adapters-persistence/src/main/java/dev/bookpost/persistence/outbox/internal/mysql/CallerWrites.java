@@ -62,7 +62,9 @@ record CallerWrites(DSLContext db) {
             try {
                 insert.run();
             } catch (DataAccessException e) {
-                if (key != null && !Sql.isDeadlock(e) && !String.valueOf(e.sqlState()).startsWith("08")) {
+                if (key != null
+                        && !Sql.isDeadlock(e)
+                        && !String.valueOf(e.sqlState()).startsWith("08")) {
                     // Only the statement was rolled back. If the application commits, the key must not swallow a retry.
                     Sql.delete(db, DEDUP.DEDUP_KEY, List.of(key));
                 }

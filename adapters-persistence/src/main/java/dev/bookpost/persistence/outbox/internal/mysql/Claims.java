@@ -119,7 +119,8 @@ record Claims(DSLContext db, ClaimLimits limits, Set<String> skippedDomains) {
         Condition isUnseen = DSL.noCondition();
         int pageSize = Math.min(limit, MAX_CANDIDATES);
         while (locked.size() < limit) {
-            Result<Record3<UUID, Instant, Long>> page = candidates(index, DSL.and(recheckedUnderLock, isUnseen, candidateFilter), pageSize);
+            Result<Record3<UUID, Instant, Long>> page =
+                    candidates(index, DSL.and(recheckedUnderLock, isUnseen, candidateFilter), pageSize);
             if (page.isNotEmpty()) {
                 locked.putAll(select(db)
                         .where(EMAIL.ID.in(page.getValues(EMAIL.ID)), recheckedUnderLock)
@@ -139,8 +140,10 @@ record Claims(DSLContext db, ClaimLimits limits, Set<String> skippedDomains) {
                             .or(EMAIL.SEQ.gt(page.getLast().value3())));
             pageSize = Math.min(2 * pageSize, MAX_CANDIDATES);
         }
-        return load(locked.values().stream().sorted(Comparator.comparing((Record row) -> row.get(EMAIL.NEXT_ATTEMPT_AT))
-                .thenComparing(row -> row.get(EMAIL.SEQ))).toList());
+        return load(locked.values().stream()
+                .sorted(Comparator.comparing((Record row) -> row.get(EMAIL.NEXT_ATTEMPT_AT))
+                        .thenComparing(row -> row.get(EMAIL.SEQ)))
+                .toList());
     }
 
     private Result<Record3<UUID, Instant, Long>> candidates(Table<?> index, Condition condition, int limit) {

@@ -53,7 +53,11 @@ record Cleanup(DSLContext db, Instant before) {
     }
 
     private List<UUID> findOld(Lane lane, int limit) {
-        return db.select(EMAIL.ID).from(Lane.index(db)).where(isOld(lane)).limit(limit).fetch(EMAIL.ID);
+        return db.select(EMAIL.ID)
+                .from(Lane.index(db))
+                .where(isOld(lane))
+                .limit(limit)
+                .fetch(EMAIL.ID);
     }
 
     /** Keeps an email whose key an application is using at this moment. */

@@ -56,7 +56,8 @@ record EmailWrites(DSLContext db) {
                 .set(EMAIL.UNCERTAIN, progress.uncertain())
                 .set(
                         EMAIL.LOG,
-                        valuePerEmail(mails, EMAIL.LOG, mail -> Json.write(mail.log()).data()))
+                        valuePerEmail(
+                                mails, EMAIL.LOG, mail -> Json.write(mail.log()).data()))
                 .where(EMAIL.ID.in(ids))
                 .execute();
         new Contents(db).deleteIfUnused(contents);

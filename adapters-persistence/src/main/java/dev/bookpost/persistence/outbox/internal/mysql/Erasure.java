@@ -84,7 +84,10 @@ final class Erasure {
                 .where(contains(DEDUP.DEDUP_KEY))
                 .andNotExists(DSL.selectOne().from(EMAIL).where(EMAIL.ID.eq(DEDUP.EMAIL_ID)))
                 .fetch(DEDUP.DEDUP_KEY);
-        Sql.delete(db, DEDUP.DEDUP_KEY, keys.stream().filter(wholeAddress.asPredicate()).toList());
+        Sql.delete(
+                db,
+                DEDUP.DEDUP_KEY,
+                keys.stream().filter(wholeAddress.asPredicate()).toList());
     }
 
     /** Other keys of finished emails stay, so that a retrying application does not write to the address again. */
