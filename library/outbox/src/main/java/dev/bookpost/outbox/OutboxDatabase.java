@@ -12,6 +12,8 @@ import dev.bookpost.persistence.outbox.internal.mysql.MysqlOutboxStore;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
+import java.util.Objects;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.flywaydb.core.api.FlywayException;
 import org.jooq.Log;
@@ -84,17 +86,24 @@ record OutboxDatabase(DataSource dataSource, String schema) {
         }
     }
 
-    /** Without migrations, an outbox on PostgreSQL can be built while its database is unavailable, if no other driver could be meant. */
+    /** Without migrations, an outbox on PostgreSQL can be built while its database is unavailable. */
     private DatabaseKind detectOrAssumePostgres() {
         try {
             return detect();
         } catch (FlywayException e) {
-            if (!hasDriver("org/postgresql") || hasDriver("com/mysql/cj/jdbc") || hasDriver("org/mariadb/jdbc")) {
+            if (!isPostgresFailure(e)) {
                 throw e;
             }
             LoggerFactory.getLogger(OutboxDatabase.class).warn("{}. Assuming that it is PostgreSQL", e.getMessage());
             return DatabaseKind.POSTGRESQL;
         }
+    }
+
+    /** A pool's timeout can lack the driver's exception, and then only the class path tells. */
+    private static boolean isPostgresFailure(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                        .anyMatch(cause -> cause.getClass().getName().startsWith("org.postgresql."))
+                || (hasDriver("org/postgresql") && !hasDriver("com/mysql/cj/jdbc") && !hasDriver("org/mariadb/jdbc"));
     }
 
     private static boolean hasDriver(String folder) {

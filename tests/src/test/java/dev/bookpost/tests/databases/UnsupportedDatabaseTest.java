@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.db.schema.internal.DatabaseKind;
+import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.UnsupportedDatabaseException;
+import dev.bookpost.tests.Program;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.Optional;
@@ -14,6 +16,7 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 class UnsupportedDatabaseTest {
 
@@ -58,5 +61,20 @@ class UnsupportedDatabaseTest {
         };
         return type.cast(
                 Proxy.newProxyInstance(UnsupportedDatabaseTest.class.getClassLoader(), new Class<?>[] {type}, handler));
+    }
+
+    /** Both drivers are on this class path. */
+    @Test
+    void without_migrations_only_postgresql_may_be_down_at_the_start() {
+        String closed = "://127.0.0.1:" + Program.freePort() + "/shop";
+        DataSource postgres = new DriverManagerDataSource("jdbc:postgresql" + closed);
+        DataSource mariadb = new DriverManagerDataSource("jdbc:mariadb" + closed);
+
+        try (JdbcMailOutbox outbox =
+                MailOutbox.builder(postgres).skipMigrations().build()) {
+            assertThat(outbox.isRunning()).isFalse();
+        }
+        assertThatThrownBy(() -> MailOutbox.builder(mariadb).skipMigrations().build())
+                .hasMessageContaining("Could not connect to the outbox's database");
     }
 }

@@ -156,8 +156,8 @@ class SpringOperationsTest extends SpringHost {
                         Class.forName("dev.bookpost.spring.OutboxProperties").getRecordComponents())
                 .map(component -> component.getName().replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT))
                 .toList();
-        List<String> names =
-                Stream.concat(bound.stream(), Stream.of("enabled", "tracing")).toList();
+        List<String> names = Stream.concat(bound.stream(), Stream.of("enabled", "tracing", "webhooks"))
+                .toList();
 
         assertThat(metadata.get("properties").findValuesAsText("name"))
                 .containsExactlyInAnyOrderElementsOf(
