@@ -37,7 +37,7 @@ record OutboxDatabase(DataSource dataSource, String schema) {
         DatabaseKind kind = detect();
         return kind == DatabaseKind.POSTGRESQL
                 ? Migrator.isUpToDate(dataSource, schema, SchemaPart.OUTBOX)
-                : new PrefixedMigrations(dataSource, kind, prefix()).isUpToDate();
+                : new PrefixedMigrations(dataSource, kind, prefix()).isUsable();
     }
 
     LibraryStore open(boolean migrate) {

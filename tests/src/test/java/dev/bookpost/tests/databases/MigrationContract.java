@@ -8,7 +8,10 @@ import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.testkit.FakeGateway;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import org.flywaydb.core.api.FlywayException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -78,5 +81,27 @@ abstract class MigrationContract {
 
     private String history() {
         return pool.getJdbcUrl().startsWith("jdbc:h2") ? "\"bookpost_flyway\"" : "bookpost_flyway";
+    }
+
+    /** A table without its grant fails in the same way. */
+    @Test
+    void every_table_must_be_usable_for_the_outbox_to_count_as_migrated() throws SQLException {
+        MailOutbox.builder(pool).build().close();
+        List<String> tables = new ArrayList<>();
+        try (Connection connection = pool.getConnection();
+                ResultSet found = connection
+                        .getMetaData()
+                        .getTables(connection.getCatalog(), connection.getSchema(), "%", null)) {
+            while (found.next()) {
+                tables.add(found.getString("TABLE_NAME"));
+            }
+        }
+        tables.remove("bookpost_flyway");
+
+        assertThat(tables).isNotEmpty().allSatisfy(table -> {
+            Jdbc.query(pool, "alter table " + table + " rename to elsewhere");
+            assertThat(MailOutbox.builder(pool).isMigrated()).as(table).isFalse();
+            Jdbc.query(pool, "alter table elsewhere rename to " + table);
+        });
     }
 }

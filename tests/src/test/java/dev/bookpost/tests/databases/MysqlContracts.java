@@ -1,5 +1,9 @@
 package dev.bookpost.tests.databases;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.outbox.MailOutbox;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Nested;
@@ -48,6 +52,23 @@ abstract class MysqlContracts {
     @Test
     void the_packaged_library_migrates_and_sends_without_a_warning(@TempDir Path folder) throws IOException {
         Workers.assertRunsQuietly(server().createDatabase(), folder);
+    }
+
+    /** Flyway tries for ten seconds to create its table. */
+    @Test
+    @Tag("full")
+    void a_user_who_may_not_create_tables_is_told_what_to_do() {
+        String url = server().createDatabase().replaceFirst("\\?.*", "");
+        String name = url.substring(url.lastIndexOf('/') + 1);
+        String accounts = name + "@'%', " + name + "@'localhost'";
+        server().query("create user " + accounts);
+        server().query("grant select, insert, update, delete on " + name + ".* to " + accounts);
+        try (HikariDataSource pool = Jdbc.pool(url + "?user=" + name, 4)) {
+            assertThatThrownBy(() -> MailOutbox.builder(pool).build())
+                    .hasMessageContaining("bookpost.outbox.migrate=false");
+        } finally {
+            server().query("drop user " + accounts);
+        }
     }
 
     @Nested

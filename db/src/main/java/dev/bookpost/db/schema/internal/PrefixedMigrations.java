@@ -1,6 +1,13 @@
 package dev.bookpost.db.schema.internal;
 
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
@@ -16,9 +23,30 @@ public final class PrefixedMigrations {
     /** Flyway's lock on H2 ends with the first DDL statement. */
     private static final Object IN_THIS_PROCESS = new Object();
 
+    /** MySQL's errors for a missing privilege on a database and on a table. */
+    private static final Set<Integer> ACCESS_DENIED = Set.of(1044, 1142);
+
+    /** They cannot be listed from the database, which hides a table from a user who has no grant on it. */
+    private static final List<String> TABLES = List.of(
+            "email",
+            "content",
+            "dedup",
+            "bounce",
+            "suppression",
+            "control",
+            "dispatcher",
+            "alert",
+            "mailbox_failure",
+            "delivery",
+            "provider");
+
+    private final DataSource database;
+    private final String prefix;
     private final Flyway flyway;
 
     public PrefixedMigrations(DataSource database, DatabaseKind kind, String prefix) {
+        this.database = database;
+        this.prefix = prefix;
         flyway = Flyway.configure(PrefixedMigrations.class.getClassLoader())
                 .dataSource(database)
                 .locations(kind == DatabaseKind.H2 ? "classpath:db/h2/outbox" : "classpath:db/mysql/outbox")
@@ -30,8 +58,27 @@ public final class PrefixedMigrations {
                 .load();
     }
 
-    /** Returns whether every migration of this release has been applied, unchanged. It changes nothing. */
-    public boolean isUpToDate() {
+    /** Returns whether every migration of this release has been applied, and this user can use the tables. It changes nothing. */
+    public boolean isUsable() {
+        return isUpToDate() && canUseTables();
+    }
+
+    private boolean canUseTables() {
+        try (Connection connection = database.getConnection();
+                Statement statement = connection.createStatement()) {
+            for (String table : TABLES) {
+                statement.execute("select 1 from " + prefix + table + " where 1 = 0");
+            }
+            return true;
+        } catch (SQLException e) {
+            if (String.valueOf(e.getSQLState()).startsWith("42")) { // a missing table or privilege
+                return false;
+            }
+            throw new FlywayException("Could not check the outbox's tables: " + e.getMessage(), e);
+        }
+    }
+
+    private boolean isUpToDate() {
         return flyway.validateWithResult().validationSuccessful;
     }
 
@@ -45,11 +92,23 @@ public final class PrefixedMigrations {
                 repairAndMigrate();
                 return;
             } catch (FlywayException e) {
+                if (isDenied(e)) {
+                    throw new FlywayException(
+                            "This database user may not create or upgrade the outbox's tables. Let an administrator do"
+                                    + " that, and call skipMigrations() or set bookpost.outbox.migrate=false. See"
+                                    + " docs/databases.md.",
+                            e);
+                }
                 if (attempt == MAX_ATTEMPTS) {
                     throw e;
                 }
             }
         }
+    }
+
+    private static boolean isDenied(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(cause -> cause instanceof SQLException sql && ACCESS_DENIED.contains(sql.getErrorCode()));
     }
 
     private void repairAndMigrate() {
