@@ -25,7 +25,7 @@ final class RepeatableMessage {
 
     /** Changes a message whose changes have been saved. */
     static void replaceRandomValues(MimeMessage message, Mail mail) throws IOException, MessagingException {
-        // Whoever wrote the contents could not know the tracking id, so they cannot imitate a delimiter.
+        // The tracking id is generated after the contents are written, so they cannot imitate a delimiter.
         String seed = mail.id() + "/" + mail.trackingId();
         replaceIn(message, UUID.nameUUIDFromBytes(seed.getBytes(UTF_8)).toString());
     }

@@ -38,7 +38,7 @@ public interface DeliveryRepository {
     Map<UUID, Delivery> find(Collection<UUID> ids);
 
     /**
-     * Locks an unfinished email, whoever has its lease, and waits if another transaction has locked it. The email has
+     * Locks an unfinished email, even if it is leased, and waits if another transaction has locked it. The email has
      * empty contents, and the state {@link MailState#DEAD} if it is dead.
      */
     Optional<Mail> lockUnfinished(UUID id);

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Applies an authentic delivery event to its email. If the event proves that the provider accepted an unfinished email,
- * that email ends as sent, whoever holds it. Applying an event again changes nothing.
+ * that email ends as sent, even if it is leased. Applying an event again changes nothing.
  *
  * @param observer hears of the emails that an event has ended
  * @param onDelivered is given the id of an email when its delivery is first recorded
