@@ -36,6 +36,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +61,7 @@ public abstract class DeliveryContract {
     private final List<Mail> endedByEvents = new CopyOnWriteArrayList<>();
     private final DispatchObserver observer = new DispatchObserver() {};
     private final MailRules rules = new MailRules(MINUTE, 3, MINUTE);
+    private InstantSource clock = InstantSource.system();
 
     protected abstract LibraryStore store();
 
@@ -121,7 +123,7 @@ public abstract class DeliveryContract {
             }
         };
         RecordBounceUseCase bounces = new RecordBounceUseCase(store().bounces(), address -> {});
-        new RecordEventUseCase(store(), bounces, listener, delivered::add).record("resend", event);
+        new RecordEventUseCase(store(), bounces, listener, delivered::add, clock).record("resend", event);
     }
 
     @Test
@@ -240,6 +242,16 @@ public abstract class DeliveryContract {
         assertThat(find(id).state()).isEqualTo(MailState.DEAD);
         report(Type.DELIVERED, find(id).log().getLast().at());
         assertThat(find(id).state()).isEqualTo(MailState.SENT);
+    }
+
+    @Test
+    void a_delivery_far_in_the_future_is_recorded_at_the_current_time() throws SQLException {
+        UUID id = enqueue();
+        attempt(ACCEPTED);
+        clock = InstantSource.fixed(NOON);
+        report(Type.DELIVERED, NOON.plus(Duration.ofDays(2)));
+
+        assertThat(delivery(id).deliveredAt()).isEqualTo(NOON);
     }
 
     @Test

@@ -32,7 +32,11 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public record RecordEventUseCase(
-        OutboxStore store, RecordBounceUseCase recordBounce, DispatchObserver observer, Consumer<UUID> onDelivered) {
+        OutboxStore store,
+        RecordBounceUseCase recordBounce,
+        DispatchObserver observer,
+        Consumer<UUID> onDelivered,
+        InstantSource clock) {
     /** Ignores an event unless it quotes the tracking code and the recipient of one of our emails. */
     public void record(String provider, DeliveryEvent event) {
         Optional<EmailAddress> recipient = EmailAddress.parseAnyHost(event.recipient());
@@ -80,9 +84,9 @@ public record RecordEventUseCase(
         return MailRules.onReportedAcceptance(mail, event.at()).map(progress -> mail.with(progress, proof));
     }
 
-    private static Delivery news(String provider, DeliveryEvent event) {
+    private Delivery news(String provider, DeliveryEvent event) {
         Instant at = event.at();
-        Instant now = InstantSource.system().instant();
+        Instant now = clock.instant();
         boolean isPlausible = at != null && at.isAfter(Instant.EPOCH) && at.isBefore(now.plus(Duration.ofDays(1)));
         // The reason outlives the email's address, and must fit any database encoding.
         String reason = new Reply(0, Objects.requireNonNullElse(event.reason(), "No reason was given."))
