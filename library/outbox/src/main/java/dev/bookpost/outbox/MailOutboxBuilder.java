@@ -132,7 +132,10 @@ public final class MailOutboxBuilder {
         return this;
     }
 
-    /** Leaves the schema as it is, for when you run {@code bookpost migrate} as another database user. */
+    /**
+     * Leaves the schema as it is, for when you migrate it as another database user. The outbox can then be built while its
+     * database is unavailable.
+     */
     public MailOutboxBuilder skipMigrations() {
         migrate = false;
         return this;

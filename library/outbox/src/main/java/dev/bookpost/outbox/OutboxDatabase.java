@@ -12,8 +12,6 @@ import dev.bookpost.persistence.outbox.internal.mysql.MysqlOutboxStore;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
-import java.util.Objects;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.flywaydb.core.api.FlywayException;
 import org.jooq.Log;
@@ -44,29 +42,38 @@ record OutboxDatabase(DataSource dataSource, String schema) {
         // Silences our relocated jOOQ, not the host's. It prints a banner, and warns about all but the newest
         // databases.
         JooqLogger.globalThreshold(Log.Level.ERROR);
-        DatabaseKind kind = migrate ? detect() : detectOrAssumePostgres();
-        return switch (kind) {
-            case POSTGRESQL -> openPostgres(migrate);
-            case MYSQL -> openPrefixed(kind, SQLDialect.MYSQL, migrate);
-            case MARIADB -> openPrefixed(kind, SQLDialect.MARIADB, migrate);
-            case H2 -> openPrefixed(kind, SQLDialect.H2, migrate);
-        };
-    }
-
-    private LibraryStore openPostgres(boolean migrate) {
-        if (migrate) {
-            Migrator.migrateOutbox(dataSource, schema);
-        } else {
-            Migrator.warnAboutOtherRoles(dataSource, schema);
+        DatabaseKind kind;
+        try {
+            kind = detect();
+        } catch (RuntimeException e) { // a routing data source throws its own while it has no target
+            if (migrate || e instanceof UnsupportedDatabaseException) {
+                throw e;
+            }
+            LoggerFactory.getLogger(OutboxDatabase.class)
+                    .warn("Starting without the outbox's database, which is unavailable: {}", e.getMessage());
+            return DeferredStore.of(connection -> store(connection == null ? detect() : detect(connection)));
         }
-        return new JooqOutboxStore(dataSource, schema);
+        prepare(kind, migrate);
+        return store(kind);
     }
 
-    private LibraryStore openPrefixed(DatabaseKind kind, SQLDialect dialect, boolean migrate) {
-        if (migrate) {
+    private void prepare(DatabaseKind kind, boolean migrate) {
+        if (kind == DatabaseKind.POSTGRESQL && migrate) {
+            Migrator.migrateOutbox(dataSource, schema);
+        } else if (kind == DatabaseKind.POSTGRESQL) {
+            Migrator.warnAboutOtherRoles(dataSource, schema);
+        } else if (migrate) {
             new PrefixedMigrations(dataSource, kind, prefix()).migrate();
         }
-        return new MysqlOutboxStore(dataSource, dialect, prefix());
+    }
+
+    private LibraryStore store(DatabaseKind kind) {
+        return switch (kind) {
+            case POSTGRESQL -> new JooqOutboxStore(dataSource, schema);
+            case MYSQL -> new MysqlOutboxStore(dataSource, SQLDialect.MYSQL, prefix());
+            case MARIADB -> new MysqlOutboxStore(dataSource, SQLDialect.MARIADB, prefix());
+            case H2 -> new MysqlOutboxStore(dataSource, SQLDialect.H2, prefix());
+        };
     }
 
     private String prefix() {
@@ -76,37 +83,16 @@ record OutboxDatabase(DataSource dataSource, String schema) {
 
     private DatabaseKind detect() {
         try (Connection connection = dataSource.getConnection()) {
-            DatabaseMetaData database = connection.getMetaData();
-            String product = database.getDatabaseProductName();
-            String version = database.getDatabaseProductVersion();
-            return DatabaseKind.of(product, version)
-                    .orElseThrow(() -> new UnsupportedDatabaseException(product, version));
+            return detect(connection);
         } catch (SQLException e) {
             throw new FlywayException("Could not connect to the outbox's database: " + e.getMessage(), e);
         }
     }
 
-    /** Without migrations, an outbox on PostgreSQL can be built while its database is unavailable. */
-    private DatabaseKind detectOrAssumePostgres() {
-        try {
-            return detect();
-        } catch (FlywayException e) {
-            if (!isPostgresFailure(e)) {
-                throw e;
-            }
-            LoggerFactory.getLogger(OutboxDatabase.class).warn("{}. Assuming that it is PostgreSQL", e.getMessage());
-            return DatabaseKind.POSTGRESQL;
-        }
-    }
-
-    /** A pool's timeout can lack the driver's exception, and then only the class path tells. */
-    private static boolean isPostgresFailure(Throwable failure) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                        .anyMatch(cause -> cause.getClass().getName().startsWith("org.postgresql."))
-                || (hasDriver("org/postgresql") && !hasDriver("com/mysql/cj/jdbc") && !hasDriver("org/mariadb/jdbc"));
-    }
-
-    private static boolean hasDriver(String folder) {
-        return OutboxDatabase.class.getResource("/" + folder + "/Driver.class") != null;
+    private static DatabaseKind detect(Connection connection) throws SQLException {
+        DatabaseMetaData database = connection.getMetaData();
+        String product = database.getDatabaseProductName();
+        String version = database.getDatabaseProductVersion();
+        return DatabaseKind.of(product, version).orElseThrow(() -> new UnsupportedDatabaseException(product, version));
     }
 }

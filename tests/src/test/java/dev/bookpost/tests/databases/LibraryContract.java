@@ -14,20 +14,29 @@ import dev.bookpost.domain.outbox.InvalidCursorException;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.OutboxActivity;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.TrackingCode;
+import dev.bookpost.outbox.JdbcMailOutbox;
+import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.testkit.OutboxContract;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.delivery.Reports;
 import jakarta.mail.Message;
 import jakarta.mail.Session;
 import jakarta.mail.internet.MimeMessage;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -36,10 +45,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TimeZone;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 /** What the library does in the same way on every database. */
 abstract class LibraryContract extends StoreFixture {
@@ -62,6 +74,50 @@ abstract class LibraryContract extends StoreFixture {
         assertThat(gateway.given()).extracting(Mail::recipient).containsExactly(ANN);
         assertThat(status(id).finishedAt()).isAfterOrEqualTo(status(id).enqueuedAt());
         assertThat(status(id).log()).extracting(Attempt::code).containsExactly(250);
+    }
+
+    /** All drivers are on this class path, and a pool's timeout does not say which one it uses. */
+    @Test
+    void without_migrations_the_database_may_be_unavailable_at_the_start() throws SQLException, IOException {
+        AtomicBoolean available = new AtomicBoolean();
+        DataSource pool = new DelegatingDataSource(database.pool) {
+            @Override
+            public Connection getConnection() throws SQLException {
+                if (!available.get()) {
+                    throw new SQLTransientConnectionException("Connection is not available");
+                }
+                return super.getConnection();
+            }
+        };
+        MailOutboxBuilder builder = MailOutbox.builder(pool).gateway(gateway).from("hello@shop.example");
+        assertThatThrownBy(builder::open).hasMessageContaining("Could not connect to the outbox's database");
+
+        try (JdbcMailOutbox early = builder.skipMigrations().open();
+                Connection connection = begin()) {
+            assertThatThrownBy(early::stats).hasMessageContaining("Connection is not available");
+            UUID id = early.enqueue(connection, welcome(ANN)); // needs no second connection
+            connection.commit();
+            available.set(true);
+            early.wakeUp();
+
+            Eventually.until(() -> status(id).state() == MailState.SENT);
+            TrackingCode code = new TrackingCode(id, gateway.given().getFirst().trackingId());
+            String bounce = Reports.bounce(ANN, "failed", "5.1.1", TrackingCode.HEADER + ": " + code.text());
+            assertThat(early.readBounce(new ByteArrayInputStream(bounce.getBytes(StandardCharsets.UTF_8))))
+                    .isTrue();
+        }
+    }
+
+    @Test
+    void a_mailbox_that_cannot_be_read_has_one_row_until_it_can() {
+        MailboxStatus mailbox = database.store.mailboxStatus();
+
+        mailbox.recordFailure("Connection refused");
+        mailbox.recordFailure("No login for " + ANN);
+        assertThat(database.mailboxErrors()).containsExactly("No login for ...");
+
+        database.store.mailboxStatus().recordSuccess();
+        assertThat(database.mailboxErrors()).isEmpty();
     }
 
     @Test

@@ -5,10 +5,12 @@ import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import dev.bookpost.persistence.outbox.internal.mysql.MysqlOutboxStore;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jooq.SQLDialect;
+import org.jooq.impl.DSL;
 import org.jooq.tools.jdbc.JDBCUtils;
 
 /** An outbox in a new database of any kind, and what tests must do behind its back. */
@@ -78,6 +80,15 @@ final class StoreUnderTest implements AutoCloseable {
     /** Counts the copies of contents that are stored apart from their emails. */
     long contents() {
         return Jdbc.count(pool, isPostgres ? "bookpost.email_content" : "bookpost_content");
+    }
+
+    List<String> mailboxErrors() {
+        return DSL.using(pool, SQLDialect.DEFAULT)
+                .fetch(
+                        isPostgres
+                                ? "select convert_to(error, 'UTF8') from bookpost.outbox_mailbox_failure"
+                                : "select last_error from bookpost_mailbox_failure")
+                .map(row -> new String(row.get(0, byte[].class), StandardCharsets.UTF_8));
     }
 
     @Override

@@ -7,6 +7,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.db.schema.internal.DatabaseKind;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.UnsupportedDatabaseException;
 import dev.bookpost.tests.Program;
 import java.lang.reflect.InvocationHandler;
@@ -16,6 +17,8 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 class UnsupportedDatabaseTest {
@@ -41,11 +44,12 @@ class UnsupportedDatabaseTest {
         assertThat(DatabaseKind.of(product, version)).isEqualTo(Optional.ofNullable(kind));
     }
 
-    @Test
-    void the_error_names_the_supported_databases() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void the_error_names_the_supported_databases(boolean migrate) {
         try (HikariDataSource h2 = Jdbc.pool("jdbc:h2:mem:", 1)) {
-            assertThatThrownBy(() ->
-                            MailOutbox.builder(renamed(DataSource.class, h2)).open())
+            MailOutboxBuilder builder = MailOutbox.builder(renamed(DataSource.class, h2));
+            assertThatThrownBy((migrate ? builder : builder.skipMigrations())::open)
                     .isInstanceOf(UnsupportedDatabaseException.class)
                     .hasMessageStartingWith("The outbox cannot use SQLite 2.")
                     .hasMessageContaining("PostgreSQL 15, MySQL 8.0.19, MariaDB 10.11, H2 2.2");
@@ -63,18 +67,24 @@ class UnsupportedDatabaseTest {
                 Proxy.newProxyInstance(UnsupportedDatabaseTest.class.getClassLoader(), new Class<?>[] {type}, handler));
     }
 
-    /** Both drivers are on this class path. */
     @Test
-    void without_migrations_only_postgresql_may_be_down_at_the_start() {
-        String closed = "://127.0.0.1:" + Program.freePort() + "/shop";
-        DataSource postgres = new DriverManagerDataSource("jdbc:postgresql" + closed);
-        DataSource mariadb = new DriverManagerDataSource("jdbc:mariadb" + closed);
+    void without_migrations_an_outbox_is_built_while_its_data_source_has_no_target() {
+        DataSource withoutTarget = new DelegatingDataSource();
 
         try (JdbcMailOutbox outbox =
-                MailOutbox.builder(postgres).skipMigrations().build()) {
-            assertThat(outbox.isRunning()).isFalse();
+                MailOutbox.builder(withoutTarget).skipMigrations().build()) {
+            assertThatThrownBy(outbox::stats).isInstanceOf(IllegalStateException.class);
         }
-        assertThatThrownBy(() -> MailOutbox.builder(mariadb).skipMigrations().build())
-                .hasMessageContaining("Could not connect to the outbox's database");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"postgresql", "mariadb", "mysql"})
+    void without_migrations_an_outbox_is_built_while_its_database_refuses_connections(String driver) {
+        DataSource closed =
+                new DriverManagerDataSource("jdbc:" + driver + "://127.0.0.1:" + Program.freePort() + "/shop");
+
+        try (JdbcMailOutbox outbox = MailOutbox.builder(closed).skipMigrations().build()) {
+            assertThatThrownBy(outbox::stats).hasMessageContaining("Could not connect to the outbox's database");
+        }
     }
 }
