@@ -134,7 +134,7 @@ public final class MailOutboxBuilder {
 
     /**
      * Leaves the schema as it is, for when you migrate it as another database user. The outbox can then be built while its
-     * database is unavailable.
+     * database is unavailable, and the first use detects the database instead.
      */
     public MailOutboxBuilder skipMigrations() {
         migrate = false;
@@ -258,7 +258,7 @@ public final class MailOutboxBuilder {
     /**
      * Creates or upgrades the tables and starts sending. The mail server does not have to be available.
      *
-     * @throws UnsupportedDatabaseException if the database or its version is not supported
+     * @throws UnsupportedDatabaseException if the database is available, but it or its version is not supported
      */
     public JdbcMailOutbox open() {
         return start();

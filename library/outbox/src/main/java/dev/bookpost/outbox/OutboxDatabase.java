@@ -50,8 +50,8 @@ record OutboxDatabase(DataSource dataSource, String schema) {
                 throw e;
             }
             LoggerFactory.getLogger(OutboxDatabase.class)
-                    .warn("Starting without the outbox's database, which is unavailable: {}", e.getMessage());
-            return DeferredStore.of(connection -> store(connection == null ? detect() : detect(connection)));
+                    .warn("Starting without checking the database's version and grants: {}", e.getMessage());
+            return DeferredPort.store(connection -> store(connection == null ? detect() : detect(connection)));
         }
         prepare(kind, migrate);
         return store(kind);

@@ -10,16 +10,18 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands in for the store of a database that was unavailable at startup, and so could not be detected. Each call tries
- * to open the real store until one succeeds, and is then forwarded to it.
+ * Stands in for the store, or a part of it, when the database was unavailable at startup and so could not be detected.
+ * Each call tries to open the real one until that succeeds, and is then forwarded to it.
  */
 @NullMarked
-final class DeferredStore<T> implements InvocationHandler {
+final class DeferredPort<T> implements InvocationHandler {
 
     /** Opens a store, or one of its parts. */
     interface Opener<T> {
@@ -30,26 +32,23 @@ final class DeferredStore<T> implements InvocationHandler {
     private final Opener<T> opener;
     private final AtomicReference<@Nullable T> opened = new AtomicReference<>();
 
-    private DeferredStore(Opener<T> opener) {
+    private DeferredPort(Opener<T> opener) {
         this.opener = opener;
     }
 
-    static LibraryStore of(Opener<LibraryStore> opener) {
-        DeferredStore<LibraryStore> store = new DeferredStore<>(opener);
-        // The parts are requested at startup, so they are deferred too.
+    /** The store's parts are requested at startup, so they are deferred too. */
+    static LibraryStore store(Opener<LibraryStore> opener) {
+        DeferredPort<LibraryStore> whole = new DeferredPort<>(opener);
         return proxy(LibraryStore.class, (proxy, method, arguments) -> switch (method.getName()) {
-            case "bounces" ->
-                defer(BounceRepository.class, none -> store.get(none).bounces());
-            case "mailboxStatus" ->
-                defer(MailboxStatus.class, none -> store.get(none).mailboxStatus());
-            case "alerts" ->
-                defer(AlertRepository.class, none -> store.get(none).alerts());
-            default -> store.invoke(proxy, method, arguments);
+            case "bounces" -> part(BounceRepository.class, whole, LibraryStore::bounces);
+            case "mailboxStatus" -> part(MailboxStatus.class, whole, LibraryStore::mailboxStatus);
+            case "alerts" -> part(AlertRepository.class, whole, LibraryStore::alerts);
+            default -> whole.invoke(proxy, method, arguments);
         });
     }
 
-    private static <P> P defer(Class<P> part, Opener<P> opener) {
-        return proxy(part, new DeferredStore<>(opener));
+    private static <P> P part(Class<P> port, DeferredPort<LibraryStore> whole, Function<LibraryStore, P> getter) {
+        return proxy(port, new DeferredPort<>(connection -> getter.apply(whole.get(connection))));
     }
 
     private static <P> P proxy(Class<P> port, InvocationHandler handler) {
@@ -58,16 +57,19 @@ final class DeferredStore<T> implements InvocationHandler {
 
     /** Takes no lock, so that an enqueue does not wait for a thread that is waiting for the pool. */
     private T get(@Nullable Connection connection) throws SQLException {
-        T target = opened.get();
-        if (target == null) {
-            target = opener.open(connection);
-            opened.set(target);
+        if (opened.get() == null) {
+            opened.compareAndSet(null, opener.open(connection));
         }
-        return target;
+        return Objects.requireNonNull(opened.get());
     }
 
     @Override
     public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments) throws Throwable {
+        if (method.getDeclaringClass() == Object.class) { // logging a port must not wait for the database
+            return method.getName().equals("equals")
+                    ? proxy == Objects.requireNonNull(arguments)[0]
+                    : method.invoke(this);
+        }
         Connection connection = arguments != null && arguments[0] instanceof Connection given ? given : null;
         try {
             return method.invoke(get(connection), arguments);
