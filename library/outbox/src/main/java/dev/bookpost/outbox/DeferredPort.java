@@ -64,6 +64,7 @@ final class DeferredPort<T> implements InvocationHandler {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // equals would call this method again
     public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments) throws Throwable {
         if (method.getDeclaringClass() == Object.class) { // logging a port must not wait for the database
             return method.getName().equals("equals")
