@@ -84,6 +84,8 @@ packages_for() {
     apt-get:dovecot) echo dovecot-imapd ;;
     apt-get:dkimverify) echo python3-dkim python3-nacl ;;
     dnf:dkimverify) echo python3-dkimpy python3-pynacl ;;
+    apt-get:korean-font) echo fontconfig fonts-noto-cjk ;;
+    dnf:korean-font) echo fontconfig google-noto-sans-cjk-fonts ;;
     apt-get:mariadbd) echo mariadb-server-core mariadb-client-core ;;
     dnf:mariadbd) echo mariadb-server ;;
     *:mariadbd) echo mariadb ;;
@@ -99,6 +101,8 @@ packages_for() {
 is_installed() {
   if [ "$1" = pg_basebackup ] && has apt-get; then # Debian has that program without the server, too.
     compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null
+  elif [ "$1" = korean-font ]; then # Browser tests measure Korean pages.
+    [ "$(uname -s)" = Darwin ] || [ -n "$(fc-list :lang=ko 2>/dev/null)" ]
   else
     has "$1" || [ -x "/usr/sbin/$1" ] || [ -x "/usr/libexec/$1" ]
   fi
