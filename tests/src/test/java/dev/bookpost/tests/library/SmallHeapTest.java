@@ -44,6 +44,9 @@ class SmallHeapTest {
     private static final int EMAILS = Integer.getInteger("large.emails", 200);
     private static final int API_EMAILS = EMAILS / 10;
 
+    /** A backlog takes minutes of CPU time, and shares the cores with other long tests. */
+    private static final Duration PATIENCE = Duration.ofMinutes(30);
+
     /** The shapes of the largest emails. */
     enum Largest {
         KOREAN_TEXT_AND_ATTACHMENT,
@@ -136,7 +139,7 @@ class SmallHeapTest {
         serve.command().addAll(1, List.of("-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError"));
         Process service = serve.redirectOutput(folder.resolve("log").toFile()).start();
         try {
-            Eventually.within(Duration.ofMinutes(10), () -> !service.isAlive() || isDrained(database, service));
+            Eventually.within(PATIENCE, () -> !service.isAlive() || isDrained(database, service));
         } finally {
             service.destroyForcibly();
         }
