@@ -24,7 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ChaosTest {
 
     private static final Duration LENGTH = Duration.parse(System.getProperty("chaos", "PT20S"));
-    private static final Duration LONGEST_DRAIN = Duration.ofMinutes(3);
+    /** An uncounted retry can wait for as long as its email has been failing, so longer chaos takes longer to drain. */
+    private static final Duration LONGEST_DRAIN = Duration.ofMinutes(3).plus(LENGTH.multipliedBy(2));
     private static final int STEPS_PER_WAVE = 15;
 
     @ParameterizedTest
