@@ -84,6 +84,7 @@ class UnsupportedDatabaseTest {
                 new DriverManagerDataSource("jdbc:" + driver + "://127.0.0.1:" + Program.freePort() + "/shop");
 
         try (JdbcMailOutbox outbox = MailOutbox.builder(closed).skipMigrations().build()) {
+            assertThat(outbox.isRunning()).isFalse();
             assertThatThrownBy(outbox::stats).hasMessageContaining("Could not connect to the outbox's database");
         }
     }
