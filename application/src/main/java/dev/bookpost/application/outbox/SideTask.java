@@ -13,15 +13,15 @@ final class SideTask {
     private static final Logger log = LoggerFactory.getLogger(SideTask.class);
     private static final long RETRY_AFTER = TimeUnit.SECONDS.toNanos(1);
 
-    private final String description;
+    private final OutageLog outage;
     private OptionalLong failedAt = OptionalLong.empty();
 
     /** Takes the words that complete "Could not". */
     SideTask(String description) {
-        this.description = description;
+        outage = new OutageLog(log, "Could not " + description);
     }
 
-    /** Runs the work, unless it has just failed. Only the first of a series of failures is logged. */
+    /** Runs the work, unless it has just failed. */
     void run(Runnable work) {
         if (failedAt.isPresent() && System.nanoTime() - failedAt.getAsLong() < RETRY_AFTER) {
             return;
@@ -29,10 +29,9 @@ final class SideTask {
         try {
             work.run();
             failedAt = OptionalLong.empty();
+            outage.onSuccess();
         } catch (RuntimeException e) {
-            if (failedAt.isEmpty()) {
-                log.warn("Could not {}", description, e);
-            }
+            outage.onFailure(e);
             failedAt = OptionalLong.of(System.nanoTime());
         }
     }

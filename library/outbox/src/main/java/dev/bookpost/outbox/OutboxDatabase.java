@@ -50,7 +50,7 @@ record OutboxDatabase(DataSource dataSource, String schema) {
                 throw e;
             }
             LoggerFactory.getLogger(OutboxDatabase.class)
-                    .warn("Starting without checking the database's version and grants: {}", e.getMessage());
+                    .warn("Starting without checking the database: {}", e.getMessage());
             return DeferredPort.store(connection -> store(connection == null ? detect() : detect(connection)));
         }
         prepare(kind, migrate);
