@@ -7,6 +7,7 @@ import dev.bookpost.tests.Client.Answer;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ public final class Browser {
 
     private final Map<String, String> cookies = new TreeMap<>();
     private final Client client;
+    private final Duration timeout;
     private String path;
     private int status;
 
@@ -30,7 +32,12 @@ public final class Browser {
     }
 
     public Browser(Client client) {
+        this(client, Client.LONGEST);
+    }
+
+    public Browser(Client client, Duration timeout) {
         this.client = client;
+        this.timeout = timeout;
     }
 
     public String open(String link) {
@@ -64,7 +71,7 @@ public final class Browser {
     private String read(String link, HttpRequest.Builder request) {
         path = link;
         cookies.forEach((name, value) -> request.header("Cookie", name + "=" + value));
-        Answer answer = Client.send(request);
+        Answer answer = Client.send(request.timeout(timeout));
         answer.response().headers().allValues("Set-Cookie").forEach(cookie -> {
             String[] parts = cookie.split("[=;]", 3);
             cookies.put(parts[0], parts[1]);

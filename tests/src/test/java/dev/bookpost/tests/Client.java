@@ -22,7 +22,7 @@ import java.time.Duration;
 public record Client(String url, String token) {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
-    private static final Duration LONGEST = Duration.ofSeconds(10);
+    static final Duration LONGEST = Duration.ofSeconds(10);
     private static final JsonMapper JSON = new JsonMapper();
 
     /** @param json missing if there was none */

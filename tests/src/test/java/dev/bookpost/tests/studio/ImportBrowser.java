@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 /** Uses the import pages as a browser does: each button sends the preview's form with its current values. */
 final class ImportBrowser {
     private static final String PATH = "/studio/members/import";
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Pattern FIELD = Pattern.compile("(?s)<input type=\"hidden\" name=\"(\\w+)\" value=\"([^\"]*)\""
             + "|<select [^>]*name=\"(\\w+)\"(?:(?!</select>).)*?<option value=\"(\\w*)\" selected"
             + "|<input type=\"checkbox\" name=\"(\\w+)\" value=\"(\\w+)\" checked");
@@ -25,7 +26,7 @@ final class ImportBrowser {
         String body = "--edge\r\nContent-Disposition: form-data; name=\"file\"; filename=\"members.csv\"\r\n\r\n" + csv
                 + "\r\n--edge--\r\n";
         html = Client.send(client.request(PATH)
-                        .timeout(Duration.ofMinutes(2))
+                        .timeout(TIMEOUT)
                         .header("Content-Type", "multipart/form-data; boundary=edge")
                         .POST(BodyPublishers.ofString(body)))
                 .response()
@@ -58,7 +59,7 @@ final class ImportBrowser {
     ImportBrowser press(String query, String... changes) {
         Map<String, String> fields = fields();
         Stream.of(changes).map(change -> change.split("=")).forEach(change -> fields.put(change[0], change[1]));
-        html = new Browser(client)
+        html = new Browser(client, TIMEOUT)
                 .send(
                         PATH + query,
                         fields.entrySet().stream().map(Object::toString).toArray(String[]::new));
