@@ -43,8 +43,8 @@ public final class Dispatcher implements AutoCloseable {
 
     // Used only by the dispatcher thread:
     private final Settlements settlements;
-    private final OutageLog outage =
-            new OutageLog(log, "Could not read or write the outbox. Retrying until it is available");
+    private final OutageLog outageLog = new OutageLog(
+            e -> log.warn("Could not read or write the outbox. Retrying until it is available", e), System::nanoTime);
     private final SideTask renewal = new SideTask("renew leases");
     private final SideTask reporting = new SideTask("report the sending state");
     private boolean lastBatchWasFull;
@@ -141,9 +141,9 @@ public final class Dispatcher implements AutoCloseable {
             try {
                 moreMayBeDue = round();
                 schedule.onRoundEnd(false);
-                outage.onSuccess();
+                outageLog.onSuccess();
             } catch (RuntimeException | Error e) { // whatever it is, mails must go on
-                outage.onFailure(e);
+                outageLog.onFailure(e);
                 schedule.onRoundEnd(true);
             }
             if (!moreMayBeDue && !isDone()) {

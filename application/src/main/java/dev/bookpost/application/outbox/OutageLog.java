@@ -1,35 +1,52 @@
 package dev.bookpost.application.outbox;
 
-import java.util.HashSet;
-import java.util.Set;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.SequencedSet;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
-import org.slf4j.Logger;
 
 /**
- * Logs each cause once while work that is retried every second keeps failing. The cause can change during an outage, as
- * when a database comes back without its tables. Not thread-safe.
+ * Logs each new cause while retried work keeps failing. The cause can change during an outage, as when a database comes
+ * back without its tables. Not thread-safe.
  */
 @NullMarked
 final class OutageLog {
 
-    /** Some messages differ at every attempt. */
+    /** How many causes are remembered, and how many are logged without delay. */
     private static final int MAX_CAUSES = 5;
 
-    /** Causes can form a cycle. */
+    /** Spaces out further causes, because some messages differ at every attempt. */
+    private static final Duration MIN_INTERVAL = Duration.ofMinutes(1);
+
+    /** Ends the search for the root of causes that form a cycle. */
     private static final int MAX_DEPTH = 20;
 
-    private final Logger log;
-    private final String message;
-    private final Set<String> loggedCauses = new HashSet<>();
+    private static final Pattern NUMBER = Pattern.compile("\\d+");
 
-    OutageLog(Logger log, String message) {
+    private final Consumer<Throwable> log;
+    private final LongSupplier clock;
+    private final SequencedSet<String> loggedCauses = new LinkedHashSet<>();
+    private long loggedAt;
+
+    /** Takes a monotonic clock in nanoseconds. */
+    OutageLog(Consumer<Throwable> log, LongSupplier clock) {
         this.log = log;
-        this.message = message;
+        this.clock = clock;
     }
 
     void onFailure(Throwable failure) {
-        if (loggedCauses.size() < MAX_CAUSES && loggedCauses.add(rootCauseWithoutNumbers(failure))) {
-            log.warn(message, failure);
+        if (loggedCauses.size() == MAX_CAUSES && clock.getAsLong() - loggedAt < MIN_INTERVAL.toNanos()) {
+            return;
+        }
+        if (loggedCauses.add(rootCauseWithoutNumbers(failure))) {
+            log.accept(failure);
+            loggedAt = clock.getAsLong();
+            if (loggedCauses.size() > MAX_CAUSES) {
+                loggedCauses.removeFirst();
+            }
         }
     }
 
@@ -43,6 +60,6 @@ final class OutageLog {
         for (int depth = 0; depth < MAX_DEPTH && root.getCause() != null; depth++) {
             root = root.getCause();
         }
-        return root.toString().replaceAll("\\d+", "");
+        return NUMBER.matcher(root.toString()).replaceAll("");
     }
 }

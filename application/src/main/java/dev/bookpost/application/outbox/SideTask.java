@@ -13,12 +13,12 @@ final class SideTask {
     private static final Logger log = LoggerFactory.getLogger(SideTask.class);
     private static final long RETRY_AFTER = TimeUnit.SECONDS.toNanos(1);
 
-    private final OutageLog outage;
+    private final OutageLog outageLog;
     private OptionalLong failedAt = OptionalLong.empty();
 
     /** Takes the words that complete "Could not". */
     SideTask(String description) {
-        outage = new OutageLog(log, "Could not " + description);
+        outageLog = new OutageLog(e -> log.warn("Could not {}", description, e), System::nanoTime);
     }
 
     /** Runs the work, unless it has just failed. */
@@ -29,9 +29,9 @@ final class SideTask {
         try {
             work.run();
             failedAt = OptionalLong.empty();
-            outage.onSuccess();
+            outageLog.onSuccess();
         } catch (RuntimeException e) {
-            outage.onFailure(e);
+            outageLog.onFailure(e);
             failedAt = OptionalLong.of(System.nanoTime());
         }
     }

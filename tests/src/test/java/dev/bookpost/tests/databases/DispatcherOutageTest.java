@@ -10,9 +10,8 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.application.outbox.Dispatcher;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
-import dev.bookpost.outbox.MailServer;
+import dev.bookpost.testkit.FakeGateway;
 import dev.bookpost.tests.Eventually;
-import dev.bookpost.tests.Program;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Locale;
@@ -23,11 +22,12 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
-class OutageLogTest {
+class DispatcherOutageTest {
 
     private final Logger logger = (Logger) LoggerFactory.getLogger(Dispatcher.class);
     private final ListAppender<ILoggingEvent> log = new ListAppender<>();
     private final AtomicInteger refusals = new AtomicInteger();
+    private final FakeGateway gateway = new FakeGateway();
     private volatile boolean down = true;
 
     @BeforeEach
@@ -42,23 +42,32 @@ class OutageLogTest {
     }
 
     @Test
-    void each_cause_of_an_outage_is_logged_once() {
+    void each_cause_is_logged_once_per_outage() throws SQLException {
         try (HikariDataSource h2 = Jdbc.pool("jdbc:h2:mem:outage", 4);
                 JdbcMailOutbox outbox = MailOutbox.builder(new Unreliable(h2))
                         .schema("absent")
                         .skipMigrations()
-                        .smtp(MailServer.unencrypted("127.0.0.1", Program.freePort()))
+                        .gateway(gateway)
                         .from("hello@shop.example")
                         .open()) {
             Eventually.until(() -> logged("not up yet") > 0);
             int soFar = refusals.get();
-            Eventually.until(() -> refusals.get() > soFar + 3);
+            Eventually.until(() -> refusals.get() > soFar + 3); // a round asks for up to two connections
 
             down = false;
             Eventually.until(() -> logged("absent_") > 0);
 
             assertThat(logged("not up yet")).isOne();
-            assertThat(outbox.isRunning()).isTrue();
+
+            MailOutbox.builder(h2).schema("absent").build().close();
+            try (Connection connection = Jdbc.begin(h2)) {
+                outbox.enqueue(connection, StoreFixture.welcome("ann@mail.example"));
+                connection.commit();
+            }
+            Eventually.until(() -> gateway.given().size() == 1 && outbox.stats().sending() == 0);
+
+            down = true;
+            Eventually.until(() -> logged("not up yet") == 2);
         }
     }
 
