@@ -32,7 +32,7 @@ public final class Browser {
     }
 
     public Browser(Client client) {
-        this(client, Client.LONGEST);
+        this(client, Client.DEFAULT_TIMEOUT);
     }
 
     public Browser(Client client, Duration timeout) {

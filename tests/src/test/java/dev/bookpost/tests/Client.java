@@ -22,7 +22,7 @@ import java.time.Duration;
 public record Client(String url, String token) {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
-    static final Duration LONGEST = Duration.ofSeconds(10);
+    static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
     private static final JsonMapper JSON = new JsonMapper();
 
     /** @param json missing if there was none */
@@ -70,7 +70,7 @@ public record Client(String url, String token) {
     }
 
     public HttpRequest.Builder request(String path) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + path)).timeout(LONGEST);
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + path)).timeout(DEFAULT_TIMEOUT);
         return token == null ? request
                 : request.header("Authorization", "Bearer " + token).header("Cookie", "session=" + token);
     }
