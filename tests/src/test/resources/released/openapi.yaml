@@ -171,6 +171,11 @@ paths:
     get:
       tags: [Me]
       summary: List my emails
+      description: Returns the latest emails, oldest first. `next` leads to the ones before them.
+      parameters:
+        - { $ref: '#/components/parameters/Cursor' }
+        - { name: limit, in: query, description: 'Without it, a page has up to 5,000 emails',
+            schema: { type: integer, minimum: 1, maximum: 200 } }
       responses:
         '200': { $ref: '#/components/responses/Mails' }
         default: { $ref: '#/components/responses/Refused' }
@@ -298,7 +303,9 @@ paths:
     post:
       tags: [Bookings]
       summary: Reschedule a booking
-      description: Operators can change the end of a running booking by keeping its start.
+      description: >-
+        Operators can change the end of a running booking by keeping its start. Refused with `wrong-state` if the
+        member was marked present.
       parameters: [{ $ref: '#/components/parameters/Id' }, { $ref: '#/components/parameters/IfMatch' }]
       requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/Slot' } } } }
       responses:
@@ -309,6 +316,7 @@ paths:
     post:
       tags: [Bookings]
       summary: Cancel a booking
+      description: Refused with `wrong-state` if the member was marked present.
       parameters: [{ $ref: '#/components/parameters/Id' }, { $ref: '#/components/parameters/IfMatch' }]
       requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/Reason' } } } }
       responses:
@@ -319,6 +327,7 @@ paths:
     post:
       tags: [Bookings]
       summary: Approve a booking (operators)
+      description: A date of a weekly request decides all its dates.
       parameters: [{ $ref: '#/components/parameters/Id' }, { $ref: '#/components/parameters/IfMatch' }]
       responses:
         '200': { $ref: '#/components/responses/Booking' }
@@ -328,6 +337,7 @@ paths:
     post:
       tags: [Bookings]
       summary: Reject a booking (operators)
+      description: A date of a weekly request decides all its dates.
       parameters: [{ $ref: '#/components/parameters/Id' }, { $ref: '#/components/parameters/IfMatch' }]
       requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/Reason' } } } }
       responses:
@@ -402,6 +412,7 @@ paths:
     get:
       tags: [Outbox]
       summary: Preview a queued email (operators, viewers)
+      description: Only operators can preview an email that an application enqueued, because its links cannot be masked.
       parameters:
         - { $ref: '#/components/parameters/Id' }
         - { name: part, in: query, schema: { enum: [html, text, calendar, source], default: html } }
@@ -443,6 +454,17 @@ paths:
       parameters: [{ name: address, in: path, required: true, schema: { type: string } }]
       responses:
         '204': { description: Removed }
+        default: { $ref: '#/components/responses/Refused' }
+
+  /webhooks/{provider}:
+    post:
+      tags: [Outbox]
+      summary: Receive a provider's delivery events
+      description: The provider signs the request, or sends the webhook secret as a Basic password. The limit is 1 MiB.
+      security: []
+      parameters: [{ name: provider, in: path, required: true, schema: { type: string, enum: [ses, resend, postmark] } }]
+      responses:
+        '200': { description: 'Stored, or ignored because it is a repeat or concerns no email of ours' }
         default: { $ref: '#/components/responses/Refused' }
 
   /api/members/me/confirmation:
@@ -505,6 +527,7 @@ paths:
       summary: Import members (operators, front desk)
       description: All or nothing, up to 50,000 rows and 10 MB. Errors name the line and column.
       parameters:
+        - { name: dateOrder, in: query, description: For dates such as 03/04/2027, schema: { type: string, enum: [DAY_FIRST, MONTH_FIRST, YEAR_FIRST] } }
         - { name: dryRun, in: query, schema: { type: boolean } }
         - { name: invite, in: query, schema: { type: boolean } }
       requestBody:
@@ -576,10 +599,14 @@ paths:
       summary: List waitlist entries (members see their own)
       parameters:
         - { name: resourceId, in: query, schema: { $ref: '#/components/schemas/Id' } }
+        - { $ref: '#/components/parameters/Cursor' }
+        - { name: limit, in: query, description: 'Without it, a page has up to 5,000 entries',
+            schema: { type: integer, minimum: 1, maximum: 200 } }
       responses:
         '200':
-          description: OK
-          content: { application/json: { schema: { type: object, required: [items], properties: {
+          description: Sorted by start and position
+          content: { application/json: { schema: { type: object, required: [items, next], properties: {
+            next: { $ref: '#/components/schemas/Next' },
             items: { type: array, items: { $ref: '#/components/schemas/WaitlistEntry' } } } } } }
         default: { $ref: '#/components/responses/Refused' }
   /api/waitlist/{id}:
@@ -687,6 +714,23 @@ paths:
           content: { application/json: { schema: { $ref: '#/components/schemas/Pass' } } }
         default: { $ref: '#/components/responses/Refused' }
   /api/members/{id}/passes/{passId}:
+    patch:
+      tags: [Running a studio]
+      summary: Edit or extend a pass (operators, front desk)
+      description: >-
+        Missing fields stay as they are, and null removes a date. `visits` is the total, and cannot be less than the
+        visits already used. Bookings already charged to the pass stay. A revoked pass cannot be edited.
+      parameters:
+        - { $ref: '#/components/parameters/Id' }
+        - { name: passId, in: path, required: true, schema: { type: string } }
+      requestBody:
+        content: { application/json: { schema: { $ref: '#/components/schemas/PassChange' } } }
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { $ref: '#/components/schemas/Pass' } } }
+        '409': { $ref: '#/components/responses/Conflict' }
+        default: { $ref: '#/components/responses/Refused' }
     delete:
       tags: [Running a studio]
       summary: Revoke a pass (operators, front desk)
@@ -827,6 +871,7 @@ components:
     Mails:
       description: Oldest first
       content: { application/json: { schema: { type: object, required: [items], properties: {
+        next: { $ref: '#/components/schemas/Next' },
         items: { type: array, items: { $ref: '#/components/schemas/Mail' } } } } } }
     Outbox:
       description: Newest first
@@ -1062,7 +1107,11 @@ components:
             type: { enum: [hard, soft, complaint] }
             status: { type: string, examples: [5.1.1] }
             at: { $ref: '#/components/schemas/Time' }
+        deliveredAt: { $ref: '#/components/schemas/Time', description: When the provider reported the delivery. The state stays SENT. }
         recipient: { type: string, description: 'This and the following fields are visible to staff only' }
+        provider: { type: string, examples: [ses], description: 'The provider that last had the email. It can be absent for SMTP without a fallback.' }
+        providerId: { type: string, description: The provider's own id for the email }
+        providerFailure: { type: string, description: Why the provider did not send an email that it had taken }
         locale: { $ref: '#/components/schemas/Locale' }
         referenceText: { type: string, description: The reference that an application gave when it enqueued the email }
         group: { type: string, description: Emails in the same group are sent in order. }
@@ -1126,6 +1175,18 @@ components:
                      THROTTLED, QUOTA_EXCEEDED, KAFKA_UNAVAILABLE, KEY_MISSING]
             since: { type: [string, 'null'], format: date-time }
             lastError: { type: [string, 'null'] }
+        providers:
+          type: array
+          description: The primary provider, followed by the fallback if there is one. `relay` describes the one in use.
+          items:
+            type: object
+            properties:
+              name: { type: string, examples: [resend] }
+              fallback: { type: boolean }
+              state: { $ref: '#/components/schemas/Stats/properties/relay/properties/state' }
+              active: { type: boolean, description: New emails go to this provider. }
+              since: { $ref: '#/components/schemas/Time' }
+              lastError: { type: string }
     Suppression:
       type: object
       properties:
@@ -1145,6 +1206,8 @@ components:
       type: object
       required: [created, updated, unchanged]
       properties:
+        passes: { type: integer }
+        warnings: { type: array, description: The first 50, items: { type: string } }
         created: { type: integer }
         updated: { type: integer }
         unchanged: { type: integer }
@@ -1212,6 +1275,12 @@ components:
         validFrom: { type: string, format: date }
         validUntil: { type: string, format: date }
         resourceIds: { type: array, items: { $ref: '#/components/schemas/Id' } }
+    PassChange:
+      type: object
+      properties:
+        visits: { type: integer }
+        validFrom: { type: [string, 'null'], format: date }
+        validUntil: { type: [string, 'null'], format: date }
     Pass:
       type: object
       required: [id, memberId, remaining, visits]

@@ -66,7 +66,9 @@ class CommandsTest {
         Released.assertKept(
                 "settings.txt",
                 Stream.concat(
-                                printed.stream().filter(line -> !line.endsWith("=***")),
+                                printed.stream()
+                                        .filter(line -> !line.endsWith("=***"))
+                                        .map(line -> line.replace(" (credentials and parameters hidden)", "")),
                                 secrets.stream().map(name -> name + "=" + environment.get(name)))
                         .toList());
     }
