@@ -2,10 +2,13 @@ package dev.bookpost.tests.databases;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.tests.upgrade.ReleasedLibraryContract;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -76,6 +79,19 @@ abstract class MysqlContracts {
         @Override
         String createDatabase() {
             return server().createDatabase();
+        }
+    }
+
+    @Nested
+    class Upgrade extends ReleasedLibraryContract {
+        @Override
+        protected String load() throws SQLException {
+            return loadMariaDbDump(server().createDatabase());
+        }
+
+        @Override
+        protected JsonNode emails() throws IOException {
+            return fixture("format-4-library").path("mariadb");
         }
     }
 

@@ -9,28 +9,30 @@ import dev.bookpost.tests.database.TestService;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** The file is what {@code bookpost backup} of version 0.3 wrote for {@link ReleasedDatabase#FORMAT_3}. */
+/** Each file is what {@code bookpost backup} of a released version wrote for its {@link ReleasedDatabase}. */
 @Tag("slow")
 class ReleasedBackupTest {
 
-    private static final String BACKUP = "src/test/resources/formats/format-3-backup.gz";
-
-    @Test
-    void a_backup_of_version_0_3_restores_to_the_same_data_as_an_upgrade() throws IOException {
-        Sql upgraded = ReleasedDatabase.FORMAT_3.loadUnshifted();
+    @ParameterizedTest
+    @CsvSource({"FORMAT_3, format-3-backup.gz", "FORMAT_4, format-4-backup.gz"})
+    void a_released_backup_restores_to_the_same_data_as_an_upgrade(ReleasedDatabase release, String file)
+            throws IOException {
+        String backup = "src/test/resources/formats/" + file;
+        Sql upgraded = release.loadUnshifted();
         // A restore deliberately changes the tables that are left out here.
         List<String> queries = upgraded.column("""
                 select format('select row(%s) from %I', string_agg(quote_ident(column_name), ', '), table_name)
                 from information_schema.columns join pg_tables on (schemaname, tablename) = (table_schema, table_name)
                 where table_schema = 'public'
-                    and table_name !~ '^(flyway_.*|email_outbox|outbox_control|outbox_dispatcher|member_token)$'
+                    and table_name !~ '^(flyway_.*|email_outbox|outbox_control|outbox_dispatcher|outbox_provider|member_token)$'
                 group by table_name""");
         Cli.on(upgraded.url(), "migrate").succeeded();
 
         Sql restored = Sql.emptyDatabase();
-        assertThat(Cli.on(restored.url(), "restore", BACKUP).succeeded()).contains("paused");
+        assertThat(Cli.on(restored.url(), "restore", backup).succeeded()).contains("paused");
 
         assertThat(queries).hasSizeGreaterThan(10);
         queries.add("select (id, seq, kind, recipient, payload, dead, reason, log) from email_outbox");
@@ -38,7 +40,7 @@ class ReleasedBackupTest {
         for (String query : queries) {
             assertThat(restored.column(query)).as(query).containsExactlyInAnyOrderElementsOf(upgraded.column(query));
         }
-        String key = ReleasedDatabase.FORMAT_3.expectations().path("secretKey").asText();
+        String key = release.expectations().path("secretKey").asText();
         // The dates in the file are fixed. This email has no expiry, so it is sent in any year.
         try (TestService service = new TestService(restored.url(), 4, settings -> settings.secretKey = key)) {
             service.operator().post("/api/outbox/resume", "").expect(200);

@@ -15,8 +15,10 @@ public enum ReleasedDatabase {
     FORMAT_1("format-1"),
     FORMAT_2("format-2"),
     FORMAT_3("format-3"),
+    FORMAT_4("format-4"),
     /** The {@code bookpost} schema of an application that uses the library of 0.3. */
-    LIBRARY_3("library-3");
+    LIBRARY_3("library-3"),
+    LIBRARY_4("format-4-library-postgresql");
 
     private static final Pattern DATE = Pattern.compile("20\\d\\d-\\d\\d-\\d\\d(?=[ T]\\d\\d:|['\"])");
 

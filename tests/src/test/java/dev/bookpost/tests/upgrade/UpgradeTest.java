@@ -14,6 +14,7 @@ import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.database.Sql;
 import dev.bookpost.tests.database.TestService;
 import java.io.IOException;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,7 @@ import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("slow")
@@ -67,11 +69,13 @@ class UpgradeTest {
         }
     }
 
-    @Test
-    void a_database_of_version_0_3_opens_with_everything_intact() throws IOException {
-        Sql database = ReleasedDatabase.FORMAT_3.load();
+    @ParameterizedTest
+    @CsvSource({"FORMAT_3, 15, 9", "FORMAT_4, 28, 10"})
+    void a_database_with_studio_features_opens_with_everything_intact(
+            ReleasedDatabase release, int waiting, int reminders) throws IOException {
+        Sql database = release.load();
         int emails = database.count("email");
-        JsonNode expected = ReleasedDatabase.FORMAT_3.expectations();
+        JsonNode expected = release.expectations();
         String key = expected.path("secretKey").asText();
         try (TestService service = new TestService(database.url(), 4, settings -> settings.secretKey = key)) {
             assertSameAnswers(service.operator(), expected);
@@ -84,20 +88,37 @@ class UpgradeTest {
                                     .body())
                             .startsWith("BEGIN:VCALENDAR"));
 
-            assertThat(expected.path("waiting")).hasSize(15).allSatisfy(id -> await(service, id.asText()));
+            assertThat(expected.path("waiting")).hasSize(waiting).allSatisfy(id -> await(service, id.asText()));
             assertThat(await(service, database.value("select email_id from email_dedup where key = 'receipt-42'")))
                     .contains("Thank you.");
             database.execute("update email_outbox set next_attempt_at = now() where kind = 'booking-reminder'");
             assertThat(expected.path("reminders"))
-                    .hasSize(9)
+                    .hasSize(reminders)
                     .allSatisfy(id -> assertThat(await(service, id.asText())).contains("/unsubscribe"));
             database.execute("select outbox_enqueue('shop@example.test', 'Again', 'Again', dedup_key => 'receipt-41')");
             assertThat(database.count("email")).isEqualTo(emails);
+            if (release == ReleasedDatabase.FORMAT_4) {
+                assertGroupOrderAndImport(service, expected);
+            }
 
             assertLinksWork(service, database);
             assertThat(service.invite("new@example.test")).isEqualTo(201);
             assertThat(database.column("select seq from email")).doesNotHaveDuplicates();
         }
+    }
+
+    private static void assertGroupOrderAndImport(TestService service, JsonNode expected) {
+        List<String> group =
+                expected.path("parkedGroup").valueStream().map(JsonNode::asText).toList();
+        assertThat(service.emails().stream()
+                        .flatMap(caught -> group.stream().filter(caught.mail().getId()::contains)))
+                .containsExactlyElementsOf(group);
+
+        Client.Answer again = Client.send(service.operator()
+                .request("/api/members/import")
+                .header("Content-Type", "text/csv")
+                .POST(BodyPublishers.ofString(expected.path("importAgain").asText())));
+        assertThat(List.of(again.text("unchanged"), again.text("passes"))).containsExactly("2", "0");
     }
 
     private static void assertSameAnswers(Client operator, JsonNode expected) {
