@@ -8,6 +8,7 @@ import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.Reply;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -36,10 +38,11 @@ public final class ClaimEmailsUseCase {
     private final MailRules rules;
     private final DispatchObserver observer;
     private final Supplier<MemoryBudget> budget;
+    private final LongSupplier clock;
+    private final DatabaseClock databaseClock;
+    private final RejectedRows rejectedClaims;
 
-    private final RejectedRows rejectedClaims = new RejectedRows(System::nanoTime);
-
-    /** Limits the memory of each claim separately. A {@link Dispatcher} limits it for the whole process. */
+    /** Limits the memory of each claim separately. A {@link Dispatcher} limits it for all of its claims together. */
     public ClaimEmailsUseCase(
             OutboxTransactions transactions, MailGateway gateway, MailRules rules, DispatchObserver observer) {
         this(
@@ -47,7 +50,8 @@ public final class ClaimEmailsUseCase {
                 gateway,
                 rules,
                 observer,
-                () -> new MemoryBudget(Runtime.getRuntime().maxMemory()));
+                () -> new MemoryBudget(Runtime.getRuntime().maxMemory()),
+                System::nanoTime);
     }
 
     /** The caller must release the reserved bytes of each leased email. */
@@ -56,12 +60,16 @@ public final class ClaimEmailsUseCase {
             MailGateway gateway,
             MailRules rules,
             DispatchObserver observer,
-            Supplier<MemoryBudget> budget) {
+            Supplier<MemoryBudget> budget,
+            LongSupplier clock) {
         this.transactions = transactions;
         this.gateway = gateway;
         this.rules = rules;
         this.observer = new GuardedObserver(observer);
         this.budget = budget;
+        this.clock = clock;
+        databaseClock = new DatabaseClock(clock);
+        rejectedClaims = new RejectedRows(clock);
     }
 
     /**
@@ -78,26 +86,38 @@ public final class ClaimEmailsUseCase {
     }
 
     Batch claimDue(int limit, Set<String> busyDomains, ProviderAssignments providers) {
-        return claim(limit, providers, (outbox, most) -> gateway.lockDue(outbox.skippingDomains(busyDomains), most));
+        return claim(
+                limit,
+                Set.of(),
+                providers,
+                (outbox, most) -> gateway.lockDue(outbox.skippingDomains(busyDomains), most));
     }
 
     /** Claims at most one email whose lease expired because its process crashed or froze. */
     public Batch claimAbandoned() {
-        return claimAbandoned(ProviderAssignments.none());
+        return claimAbandoned(Set.of(), ProviderAssignments.none());
     }
 
-    Batch claimAbandoned(ProviderAssignments providers) {
+    /** Takes the emails that this process still has. Their leases look expired if the database's clock jumps ahead. */
+    Batch claimAbandoned(Set<UUID> own, ProviderAssignments providers) {
         return claim(
                 1,
+                own,
                 providers,
-                (outbox, most) -> gateway.lockLost(outbox).stream().toList());
+                (outbox, most) -> gateway.lockLost(outbox).filter(mail -> !own.contains(mail.id())).stream()
+                        .toList());
     }
 
     private Batch claim(
-            int limit, ProviderAssignments providers, BiFunction<OutboxRepository, Integer, List<Mail>> lock) {
-        Lease lease = Lease.begin(rules.leaseLength());
-        long start = System.nanoTime();
-        try (ClaimReservations limits = new ClaimReservations(budget.get(), skippedIds())) {
+            int limit,
+            Set<UUID> own,
+            ProviderAssignments providers,
+            BiFunction<OutboxRepository, Integer, List<Mail>> lock) {
+        Lease lease = Lease.begin(rules.leaseLength(), clock);
+        long start = clock.getAsLong();
+        Set<UUID> skipped = new HashSet<>(skippedIds());
+        skipped.addAll(own);
+        try (ClaimReservations limits = new ClaimReservations(budget.get(), skipped)) {
             BiFunction<OutboxRepository, Integer, List<Mail>> lockAndDecide = (outbox, most) -> providers.assign(
                     outbox,
                     lock.apply(outbox.within(limits), most).stream()
@@ -117,11 +137,15 @@ public final class ClaimEmailsUseCase {
                         e, outbox -> lockAndDecide.apply(outbox, 1).stream().findFirst());
                 found = limit; // the rest of the batch is still due
             }
-            observer.claimed(claimed, Duration.ofNanos(System.nanoTime() - start));
+            if (!claimed.isEmpty()) {
+                databaseClock.adjust(claimed.getFirst().readAt(), start);
+            }
+            observer.claimed(claimed, Duration.ofNanos(clock.getAsLong() - start));
             return new Batch(
                     claimed.stream()
                             .filter(Mail::isLeased)
-                            .map(mail -> new ClaimedEmail(mail, lease, limits.handOver(mail.id()), providers.of(mail)))
+                            .map(mail -> new ClaimedEmail(
+                                    mail, lease, limits.handOver(mail.id()), providers.of(mail), databaseClock))
                             .toList(),
                     found);
         }
@@ -181,7 +205,7 @@ public final class ClaimEmailsUseCase {
     }
 
     private void renewTogether(List<ClaimedEmail> emails) {
-        long newEnd = System.nanoTime() + rules.leaseLength().toNanos();
+        long newEnd = clock.getAsLong() + rules.leaseLength().toNanos();
         List<ClaimedEmail> renewed = transactions.call(outbox -> {
             Map<UUID, UUID> leases = outbox.lockLeased(
                     emails.stream().map(email -> email.mail().id()).toList());
@@ -190,6 +214,6 @@ public final class ClaimEmailsUseCase {
             outbox.save(held.stream().map(ClaimedEmail::mail).toList()); // saving a claim again restarts its lease
             return held;
         });
-        renewed.forEach(email -> email.renew(new Lease(email.lease().id(), newEnd)));
+        renewed.forEach(email -> email.renew(new Lease(email.lease().id(), newEnd, clock)));
     }
 }

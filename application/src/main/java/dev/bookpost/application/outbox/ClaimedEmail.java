@@ -6,6 +6,8 @@ import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendReceipt;
 import dev.bookpost.domain.outbox.SendRequest;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -19,14 +21,23 @@ public final class ClaimedEmail {
     private final Mail mail;
     private final long reservedBytes;
     private final ProviderAssignments.Choice choice;
+    private final InstantSource databaseClock;
+    private final long claimedAt;
     private volatile Lease lease;
     private volatile @Nullable SendReceipt receipt;
 
     ClaimedEmail(Mail mail, Lease lease) {
-        this(mail, lease, 0, ProviderAssignments.none().of(mail));
+        this(mail, lease, 0, ProviderAssignments.none().of(mail), mail::readAt);
     }
 
-    ClaimedEmail(Mail mail, Lease lease, long reservedBytes, ProviderAssignments.Choice choice) {
+    ClaimedEmail(
+            Mail mail,
+            Lease lease,
+            long reservedBytes,
+            ProviderAssignments.Choice choice,
+            InstantSource databaseClock) {
+        this.databaseClock = databaseClock;
+        this.claimedAt = lease.clock().getAsLong();
         this.choice = choice;
         this.reservedBytes = reservedBytes;
         this.mail = mail;
@@ -36,6 +47,16 @@ public final class ClaimedEmail {
     /** Returns the email as it was claimed. */
     public Mail mail() {
         return mail;
+    }
+
+    /** Returns the current time by the clock that the email's own times come from. */
+    Instant now() {
+        return databaseClock.instant();
+    }
+
+    /** Returns when the claim ended, on the monotonic clock. */
+    long claimedAt() {
+        return claimedAt;
     }
 
     /** Returns its share of the {@link MemoryBudget}. */

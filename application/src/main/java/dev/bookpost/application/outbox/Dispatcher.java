@@ -5,49 +5,33 @@ import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Schedules the three use cases of the outbox. One thread runs {@link ClaimEmailsUseCase} and
+ * Runs the three use cases of the outbox. One thread runs {@link ClaimEmailsUseCase} and
  * {@link SettleEmailsUseCase}, and a few run {@link SendEmailUseCase}. At full speed, settling gets a thread of its
  * own. Any number of processes may do this at once.
  */
 public final class Dispatcher implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(Dispatcher.class);
-    private static final Duration BUSY_DOMAIN_DELAY = Duration.ofSeconds(1);
     private static final Duration TIME_TO_SETTLE = Duration.ofSeconds(3);
+    private static final long WAIT_AFTER_ERROR = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private final ClaimEmailsUseCase claim;
-    private final ProviderLanes lanes;
-    private final SettleEmailsUseCase settle;
     private final DispatcherSettings settings;
-    private final Duration renewWhenLeft;
+    private final DispatchRounds rounds;
+    private final ProviderLanes lanes;
     private final DispatchSchedule schedule;
-    private final int maxAttempts;
-    private final RelayReports reports;
-    private final BlockingQueue<SendResult> results = new LinkedBlockingQueue<>();
+    private final ExecutorService settler =
+            Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("outbox-settler").factory());
     private final Thread thread = Thread.ofPlatform().daemon().name("outbox").unstarted(this::run);
-    private volatile List<ClaimedEmail> lastAbandoned = List.of();
-    private volatile boolean hasUnsettled;
     private volatile boolean closed;
-
-    // Used only by the dispatcher thread:
-    private final Settlements settlements;
-    private final OutageLog outageLog = new OutageLog(
-            e -> log.warn("Could not read or write the outbox. Retrying until it is available", e), System::nanoTime);
-    private final SideTask renewal = new SideTask("renew leases");
-    private final SideTask reporting = new SideTask("report the sending state");
-    private boolean lastBatchWasFull;
 
     public Dispatcher(
             OutboxTransactions transactions, MailGateway gateway, MailRules rules, DispatcherSettings settings,
@@ -60,16 +44,12 @@ public final class Dispatcher implements AutoCloseable {
             OutboxTransactions transactions, MailRules rules, DispatcherSettings settings, DispatchObserver observer,
             Providers providers) {
         settings.requireShorterThan(rules.leaseLength());
-        MailGateway gateway = providers.primary().gateway();
         this.settings = settings;
-        claim = new ClaimEmailsUseCase(transactions, gateway, rules, observer, () -> MemoryBudget.PROCESS);
-        lanes = new ProviderLanes(providers, rules, settings, observer);
-        settle = new SettleEmailsUseCase(transactions, observer);
-        settlements = new Settlements(settle, this::forget);
-        schedule = new DispatchSchedule(settings, System::nanoTime);
-        maxAttempts = rules.maxAttempts();
-        reports = new RelayReports(transactions, lanes);
-        renewWhenLeft = rules.leaseLength().plus(settings.margin()).dividedBy(2);
+        rounds = new DispatchRounds(
+                transactions, rules, settings, observer, providers,
+                new DispatchRounds.Environment(System::nanoTime, settler, this::gatherCommits));
+        lanes = rounds.lanes();
+        schedule = rounds.schedule();
     }
 
     public void start() {
@@ -77,7 +57,7 @@ public final class Dispatcher implements AutoCloseable {
         Thread.Builder senders = Thread.ofPlatform().daemon().name("outbox-sender-", 1);
         for (ProviderLane lane : lanes.all()) {
             for (int i = 0; i < lane.queue().maxConnections(); i++) {
-                senders.start(() -> sendUntilClosed(lane));
+                senders.start(() -> repeat(() -> sendNext(lane)));
             }
         }
         schedule.restart();
@@ -100,27 +80,23 @@ public final class Dispatcher implements AutoCloseable {
      * empty outbox is no reason: finding that out counts as progress.
      */
     public boolean isStalled() {
-        return !closed && schedule.isStalled() && !isWaitingForMailServer();
+        return !closed && schedule.isStalled() && !rounds.isWaitingForMailServer();
     }
 
     /** Whether it holds results that it could not write. Ending the process now would send those emails again. */
     public boolean hasUnwrittenResults() {
-        return !results.isEmpty() || hasUnsettled;
+        return rounds.hasUnwrittenResults();
     }
 
-    private boolean isWaitingForMailServer() {
-        return lanes.active().isWaitingForProvider();
-    }
-
-    private List<ClaimedEmail> held() {
-        return lanes.all().stream().flatMap(lane -> lane.held().stream()).toList();
+    /** Whether it has been started, and its thread has not ended. */
+    public boolean isAlive() {
+        return thread.isAlive();
     }
 
     /** Finishes the sends under way and gives back the other mails. */
     @Override
     public void close() {
-        lanes.all().forEach(lane -> lane.send().stop());
-        settle.stop();
+        rounds.stop();
         closed = true;
         wakeUp();
         try {
@@ -135,39 +111,41 @@ public final class Dispatcher implements AutoCloseable {
     }
 
     private void run() {
-        while (!isDone()) {
-            boolean moreMayBeDue = false;
-            schedule.onRoundStart();
-            try {
-                moreMayBeDue = round();
-                schedule.onRoundEnd(false);
-                outageLog.onSuccess();
-            } catch (RuntimeException | Error e) { // whatever it is, mails must go on
-                outageLog.onFailure(e);
-                schedule.onRoundEnd(true);
-            }
-            if (!moreMayBeDue && !isDone()) {
-                LockSupport.parkNanos(schedule.nextWait(!held().isEmpty(), !results.isEmpty()));
-            }
-        }
-        settlements.close();
-        held().forEach(this::forget);
-        if (!schedule.isFailing()) {
-            reporting.run(reports::end);
-        }
+        repeat(this::runRound);
+        settler.shutdown(); // a write that has started finishes on its own
+        rounds.end();
     }
 
-    private void forget(ClaimedEmail email) {
-        if (lanes.of(email).held().remove(email)) {
-            MemoryBudget.PROCESS.release(email.reservedBytes());
+    private boolean runRound() {
+        if (isDone()) {
+            return false;
         }
-        if (lastAbandoned.contains(email)) {
-            lastAbandoned = List.of();
+        if (!rounds.run() && !isDone()) {
+            LockSupport.parkNanos(rounds.nextWait());
         }
+        return true;
     }
 
     private boolean isDone() {
-        return closed && (held().isEmpty() || thread.isInterrupted());
+        return closed && (!rounds.holdsEmails() || thread.isInterrupted());
+    }
+
+    /** Runs the step until it returns false. No error ends that: the host may have run out of memory for a moment. */
+    private static void repeat(Callable<Boolean> step) {
+        while (true) {
+            try {
+                if (!step.call()) {
+                    return;
+                }
+            } catch (Throwable e) {
+                try {
+                    log.error("A thread of the outbox failed, and continues", e);
+                } catch (Throwable again) {
+                    // Logging needs memory too.
+                }
+                LockSupport.parkNanos(WAIT_AFTER_ERROR);
+            }
+        }
     }
 
     /** In a burst, waits briefly after a partial batch, so that the next claim serves many commits at once. */
@@ -183,124 +161,6 @@ public final class Dispatcher implements AutoCloseable {
         }
     }
 
-    /** Returns whether more emails may be due. */
-    private boolean round() {
-        lanes.all().forEach(this::releaseBlocked);
-        try {
-            settleResults();
-        } finally {
-            hasUnsettled = !settlements.isEmpty();
-            renewal.run(this::renewLeases);
-            reporting.run(reports::exchange);
-        }
-        if (isWaitingForMailServer()) {
-            schedule.onProgress();
-        }
-        // While many results cannot be written, sending more would only put more emails at risk of being repeated.
-        if (closed || lanes.demand().lane().send().isPaused() || settle.rejectedResults() >= settings.batch()) {
-            return false;
-        }
-        claimAbandoned();
-        ProviderLanes.Demand demand = lanes.demand();
-        SendQueue queue = demand.lane().queue();
-        int wanted = demand.emails();
-        if (wanted == 0) {
-            return false;
-        }
-        ClaimEmailsUseCase.Batch batch = claim.claimDue(wanted, queue.busyDomains(), assignTo(demand.lane()));
-        hold(batch).forEach((lane, emails) -> lane.queue().add(emails));
-        if (queue.isEmpty()) {
-            schedule.onProgress(); // there is nothing to send
-        }
-        lastBatchWasFull = batch.found() == wanted;
-        if (!lastBatchWasFull) {
-            gatherCommits();
-        }
-        // Settling may unblock the next email of a group.
-        return lastBatchWasFull || !results.isEmpty() || settlements.hasBackgroundWrite();
-    }
-
-    private ProviderAssignments assignTo(ProviderLane lane) {
-        return new ProviderAssignments(lanes.all(), lane, maxAttempts);
-    }
-
-    /** An uncertain email can belong to another provider than the rest of its batch. */
-    private Map<ProviderLane, List<ClaimedEmail>> hold(ClaimEmailsUseCase.Batch batch) {
-        Map<ProviderLane, List<ClaimedEmail>> byLane = batch.leased().stream().collect(Collectors.groupingBy(lanes::of));
-        byLane.forEach((lane, emails) -> lane.held().addAll(emails));
-        return byLane;
-    }
-
-    /** Also keeps the leases of results that cannot be written yet, or another process would send those emails again. */
-    private void renewLeases() {
-        Stream<ClaimedEmail> inFlight = lanes.all().stream().flatMap(lane -> lane.queue().inFlight().stream());
-        claim.renew(Stream.concat(inFlight, settlements.unsettled().stream())
-                .filter(email -> !email.lease().lastsAnother(renewWhenLeft))
-                .toList());
-    }
-
-    /** Returns emails that cannot start soon to the outbox, which makes room for others. */
-    private void releaseBlocked(ProviderLane lane) {
-        SendQueue queue = lane.queue();
-        Set<String> busyDomains = queue.busyDomains();
-        release(queue.removeIf(email -> !lane.send().mayStart(email)), Duration.ZERO);
-        if (!busyDomains.isEmpty()) {
-            release(queue.removeIf(email -> busyDomains.contains(email.mail().recipientDomain())), BUSY_DOMAIN_DELAY);
-        }
-        release(queue.removeExcess(), Duration.ZERO);
-        queue.recheck();
-    }
-
-    private void release(List<ClaimedEmail> emails, Duration delay) {
-        emails.forEach(email -> results.add(lanes.of(email).send().release(email, delay)));
-    }
-
-    private void settleResults() {
-        SendQueue queue = lanes.active().queue();
-        // After a failure, the results must be written before anything more is claimed.
-        boolean isDraining = !closed && !schedule.isFailing() && (queue.room() == 0 || lastBatchWasFull);
-        if (!schedule.shouldSettle(isDraining && !isAbandonedEmailDone(), results.size())) {
-            return;
-        }
-        if (isDraining && queue.isFast()) {
-            settlements.writeInBackground(results); // the senders would run out of emails meanwhile
-        } else {
-            settlements.write(results);
-        }
-    }
-
-    /**
-     * One at a time: if an email crashes its process, no other abandoned email loses an attempt with it. It has already
-     * waited for a whole lease, so it goes before the emails that are queued.
-     */
-    private void claimAbandoned() {
-        if (!lastAbandoned.isEmpty() || !schedule.shouldLookForAbandoned()) {
-            return;
-        }
-        boolean seesAll = MemoryBudget.PROCESS.maxBytes() == Integer.MAX_VALUE;
-        ClaimEmailsUseCase.Batch batch = claim.claimAbandoned(assignTo(lanes.active()));
-        lastAbandoned = batch.leased();
-        hold(batch).forEach((lane, emails) -> emails.forEach(lane.queue()::addFirst));
-        if (batch.found() == 0 && seesAll) {
-            schedule.postponeAbandoned();
-        }
-    }
-
-    /** Whether the next abandoned email is only waiting for a result to be written. */
-    private boolean isAbandonedEmailDone() {
-        return !lastAbandoned.isEmpty() && results.stream().anyMatch(result -> lastAbandoned.contains(result.claim()));
-    }
-
-    private void sendUntilClosed(ProviderLane lane) {
-        try {
-            while (sendNext(lane)) {
-                schedule.onProgress();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
     /** A method of its own, so that an idle sender does not keep its last email in memory. */
     private boolean sendNext(ProviderLane lane) throws InterruptedException {
         SendQueue queue = lane.queue();
@@ -309,12 +169,13 @@ public final class Dispatcher implements AutoCloseable {
             return false;
         }
         try {
-            results.add(lane.send().send(email));
+            rounds.add(lane.send().send(email));
         } finally {
             queue.finish(email);
         }
         Thread.interrupted(); // a gateway may leave the flag set, which must not end this sender
-        if (queue.room() > 0 || lastAbandoned.contains(email)) {
+        schedule.onProgress();
+        if (rounds.isWaitingFor(email)) {
             LockSupport.unpark(thread);
         }
         return true;

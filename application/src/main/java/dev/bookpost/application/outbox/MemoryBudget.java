@@ -5,7 +5,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Limits the contents of large emails that are in memory, from their claim until they are settled. Small emails are
- * limited by their number instead, so they never wait for large ones.
+ * limited by their number instead, so they never wait for large ones. Each dispatcher has its own budget, so that one
+ * whose database is unavailable does not hold up another.
  *
  * <p>An email is admitted while any of the budget is left, so the total can exceed it by one email. Requiring an email to
  * fit would let a stream of smaller ones hold it back indefinitely.
@@ -23,9 +24,6 @@ final class MemoryBudget {
 
     /** Emails up to this size have a budget of their own, so that one slow attachment does not hold up HTML emails. */
     static final int MEDIUM_BYTES = 512 * 1024;
-
-    /** Shared by all dispatchers, because they share the heap. */
-    static final MemoryBudget PROCESS = new MemoryBudget(Runtime.getRuntime().maxMemory());
 
     private final long limit;
     private final long largestEmail;
@@ -60,6 +58,12 @@ final class MemoryBudget {
     /** Releases what was reserved for one email. */
     synchronized void release(long bytes) {
         add(bytes, -bytes);
+    }
+
+    /** Releases everything, including what was reserved for an email that an error has lost. */
+    synchronized void clear() {
+        usedByMedium = 0;
+        usedByLarge = 0;
     }
 
     private void add(long emailBytes, long change) {

@@ -50,8 +50,11 @@ final class OutageLog {
         }
     }
 
-    void onSuccess() {
+    /** Returns whether this ends an outage. */
+    boolean onSuccess() {
+        boolean wasFailing = !loggedCauses.isEmpty();
         loggedCauses.clear();
+        return wasFailing;
     }
 
     /** Drivers and pools put connection ids and waiting times in their messages. */

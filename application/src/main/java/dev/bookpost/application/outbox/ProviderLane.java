@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -27,10 +28,14 @@ final class ProviderLane implements Route {
     private @Nullable ProviderStatus lastStatus;
 
     ProviderLane(
-            Providers.NamedGateway provider, MailRules rules, DispatcherSettings settings, DispatchObserver observer) {
+            Providers.NamedGateway provider,
+            MailRules rules,
+            DispatcherSettings settings,
+            DispatchObserver observer,
+            LongSupplier clock) {
         this.provider = provider;
-        send = new SendEmailUseCase(provider.gateway(), rules, settings, observer);
-        queue = new SendQueue(settings, send.pacer(), System::nanoTime);
+        send = new SendEmailUseCase(provider.gateway(), rules, settings, observer, clock);
+        queue = new SendQueue(settings, send.pacer(), clock);
     }
 
     @Override

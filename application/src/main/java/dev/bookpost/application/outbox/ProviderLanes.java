@@ -5,6 +5,7 @@ import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.RelayState;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -14,12 +15,18 @@ final class ProviderLanes {
     private final ProviderLane primary;
     private final @Nullable ProviderLane fallback;
     private final List<ProviderLane> all;
-    private final FallbackUse fallbackUse = new FallbackUse(System::nanoTime);
+    private final FallbackUse fallbackUse;
 
-    ProviderLanes(Providers providers, MailRules rules, DispatcherSettings settings, DispatchObserver observer) {
+    ProviderLanes(
+            Providers providers,
+            MailRules rules,
+            DispatcherSettings settings,
+            DispatchObserver observer,
+            LongSupplier clock) {
+        fallbackUse = new FallbackUse(clock);
         Providers.NamedGateway second = providers.fallback();
-        primary = new ProviderLane(providers.primary(), rules, settings, observer);
-        fallback = second == null ? null : new ProviderLane(second, rules, settings, observer);
+        primary = new ProviderLane(providers.primary(), rules, settings, observer, clock);
+        fallback = second == null ? null : new ProviderLane(second, rules, settings, observer, clock);
         all = fallback == null ? List.of(primary) : List.of(primary, fallback);
     }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,13 +24,15 @@ final class RelayReports {
     private final UUID dispatcher = UUID.randomUUID();
     private final OutboxTransactions transactions;
     private final ProviderLanes lanes;
+    private final LongSupplier clock;
     private RelayState told;
     private int toldSlowSends;
     private List<ProviderStatus> toldProviders = List.of();
     private long toldAt;
     private Instant retryAt;
 
-    RelayReports(OutboxTransactions transactions, ProviderLanes lanes) {
+    RelayReports(OutboxTransactions transactions, ProviderLanes lanes, LongSupplier clock) {
+        this.clock = clock;
         this.transactions = transactions;
         this.lanes = lanes;
     }
@@ -41,7 +44,7 @@ final class RelayReports {
         RelayState state = report.state();
         long interval = state == RelayState.THROTTLED ? EVERY / 5 : EVERY; // the console estimates from the rate
         boolean unchanged = state == told && report.slowSends() == toldSlowSends && providers.equals(toldProviders);
-        if (unchanged && System.nanoTime() - toldAt < (lanes.hasPause() ? DURING_PAUSE : interval)) {
+        if (unchanged && clock.getAsLong() - toldAt < (lanes.hasPause() ? DURING_PAUSE : interval)) {
             return;
         }
         Instant asked = write(report, providers);
@@ -59,7 +62,7 @@ final class RelayReports {
         toldProviders = providers;
         told = state;
         toldSlowSends = report.slowSends();
-        toldAt = System.nanoTime();
+        toldAt = clock.getAsLong();
         retryAt = asked;
     }
 

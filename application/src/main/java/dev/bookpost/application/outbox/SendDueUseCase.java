@@ -30,7 +30,7 @@ public record SendDueUseCase(
     public int run(Providers providers) {
         ClaimEmailsUseCase claim =
                 new ClaimEmailsUseCase(transactions, providers.primary().gateway(), rules, observer);
-        ProviderLanes lanes = new ProviderLanes(providers, rules, settings, observer);
+        ProviderLanes lanes = new ProviderLanes(providers, rules, settings, observer, System::nanoTime);
         SettleEmailsUseCase settle = new SettleEmailsUseCase(transactions, observer);
         settle.stop(); // no later round could write a result
         Set<Map.Entry<UUID, String>> attempted = new HashSet<>();

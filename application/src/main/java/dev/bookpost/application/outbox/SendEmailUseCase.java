@@ -41,6 +41,7 @@ public final class SendEmailUseCase {
     private final DispatcherSettings settings;
     private final DispatchObserver observer;
     private final RelayHealth health = new RelayHealth();
+    private final LongSupplier clock;
     private final Pacer pacer;
     private final UnknownReplies unknownReplies;
     private final AtomicLong attempts = new AtomicLong();
@@ -59,6 +60,7 @@ public final class SendEmailUseCase {
             DispatcherSettings settings,
             DispatchObserver observer,
             LongSupplier clock) {
+        this.clock = clock;
         this.gateway = gateway;
         this.rules = rules;
         this.settings = settings;
@@ -161,14 +163,14 @@ public final class SendEmailUseCase {
     private boolean mayKeepWaiting(ClaimedEmail email) {
         OptionalLong stop = stoppedAt;
         boolean shutdownIsOverdue = stop.isPresent()
-                && System.nanoTime() - stop.getAsLong()
+                && clock.getAsLong() - stop.getAsLong()
                         > settings.deadlineWithMargin().toNanos();
         return !shutdownIsOverdue && email.lease().lastsAnother(settings.margin());
     }
 
     /** Starts no further sends, and limits how long those in flight may still wait. */
     void stop() {
-        stoppedAt = OptionalLong.of(System.nanoTime());
+        stoppedAt = OptionalLong.of(clock.getAsLong());
     }
 
     RelayHealth health() {

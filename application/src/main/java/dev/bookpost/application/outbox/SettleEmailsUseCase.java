@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,12 +29,19 @@ public final class SettleEmailsUseCase {
 
     private final OutboxTransactions transactions;
     private final DispatchObserver observer;
-
-    private final RejectedRows rejectedRows = new RejectedRows(System::nanoTime);
+    private final LongSupplier clock;
+    private final RejectedRows rejectedRows;
 
     private volatile boolean stopping;
 
     public SettleEmailsUseCase(OutboxTransactions transactions, DispatchObserver observer) {
+        this(transactions, observer, System::nanoTime);
+    }
+
+    /** Takes a monotonic clock in nanoseconds. */
+    SettleEmailsUseCase(OutboxTransactions transactions, DispatchObserver observer, LongSupplier clock) {
+        this.clock = clock;
+        this.rejectedRows = new RejectedRows(clock);
         this.transactions = transactions;
         this.observer = new GuardedObserver(observer);
     }
@@ -75,7 +83,7 @@ public final class SettleEmailsUseCase {
     }
 
     private List<SendResult> settleTogether(List<SendResult> results) {
-        long start = System.nanoTime();
+        long start = clock.getAsLong();
         Map<UUID, UUID> leases = transactions.call(outbox -> {
             Map<UUID, UUID> stored = outbox.lockLeased(
                     results.stream().map(result -> result.mail().id()).toList());
@@ -83,7 +91,7 @@ public final class SettleEmailsUseCase {
             saveDeliveries(outbox, results, stored);
             return stored;
         });
-        observer.settled(held(results, leases), Duration.ofNanos(System.nanoTime() - start));
+        observer.settled(held(results, leases), Duration.ofNanos(clock.getAsLong() - start));
         return stillPending(results.stream()
                 .filter(result -> !result.claim().isHeld(leases))
                 .toList());
@@ -159,7 +167,7 @@ public final class SettleEmailsUseCase {
     }
 
     private IsolatedWrites.Outcome write(SendResult result, List<IsolatedWrites.Form> forms) {
-        long start = System.nanoTime();
+        long start = clock.getAsLong();
         UUID id = result.mail().id();
         IsolatedWrites.Outcome outcome = new IsolatedWrites(transactions)
                 .write(
@@ -171,7 +179,7 @@ public final class SettleEmailsUseCase {
         }
         Mail written = outcome.written();
         if (written != null) {
-            observer.settled(List.of(written), Duration.ofNanos(System.nanoTime() - start));
+            observer.settled(List.of(written), Duration.ofNanos(clock.getAsLong() - start));
         }
         return outcome;
     }

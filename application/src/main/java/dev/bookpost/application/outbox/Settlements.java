@@ -4,8 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -15,16 +14,16 @@ import org.jspecify.annotations.Nullable;
  * After a failure, the same results are part of the next write.
  */
 @NullMarked
-final class Settlements implements AutoCloseable {
+final class Settlements {
 
     private final SettleEmailsUseCase settle;
     private final Consumer<ClaimedEmail> onSettled;
     private final List<SendResult> unwritten = new ArrayList<>();
-    private final ExecutorService background = Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().daemon().name("outbox-settler").factory());
+    private final Executor background;
     private @Nullable CompletableFuture<List<SendResult>> backgroundWrite;
 
-    Settlements(SettleEmailsUseCase settle, Consumer<ClaimedEmail> onSettled) {
+    Settlements(SettleEmailsUseCase settle, Consumer<ClaimedEmail> onSettled, Executor background) {
+        this.background = background;
         this.settle = settle;
         this.onSettled = onSettled;
     }
@@ -71,11 +70,5 @@ final class Settlements implements AutoCloseable {
                 .map(SendResult::claim)
                 .forEach(onSettled);
         unwritten.retainAll(pending);
-    }
-
-    /** Lets a write that has started finish on its own. */
-    @Override
-    public void close() {
-        background.shutdown();
     }
 }

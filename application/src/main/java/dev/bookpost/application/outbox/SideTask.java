@@ -2,6 +2,7 @@ package dev.bookpost.application.outbox;
 
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,17 +14,19 @@ final class SideTask {
     private static final Logger log = LoggerFactory.getLogger(SideTask.class);
     private static final long RETRY_AFTER = TimeUnit.SECONDS.toNanos(1);
 
+    private final LongSupplier clock;
     private final OutageLog outageLog;
     private OptionalLong failedAt = OptionalLong.empty();
 
-    /** Takes the words that complete "Could not". */
-    SideTask(String description) {
-        outageLog = new OutageLog(e -> log.warn("Could not {}", description, e), System::nanoTime);
+    /** Takes the words that complete "Could not", and a monotonic clock in nanoseconds. */
+    SideTask(String description, LongSupplier clock) {
+        this.clock = clock;
+        outageLog = new OutageLog(e -> log.warn("Could not {}", description, e), clock);
     }
 
     /** Runs the work, unless it has just failed. */
     void run(Runnable work) {
-        if (failedAt.isPresent() && System.nanoTime() - failedAt.getAsLong() < RETRY_AFTER) {
+        if (failedAt.isPresent() && clock.getAsLong() - failedAt.getAsLong() < RETRY_AFTER) {
             return;
         }
         try {
@@ -32,7 +35,7 @@ final class SideTask {
             outageLog.onSuccess();
         } catch (RuntimeException e) {
             outageLog.onFailure(e);
-            failedAt = OptionalLong.of(System.nanoTime());
+            failedAt = OptionalLong.of(clock.getAsLong());
         }
     }
 }

@@ -17,6 +17,6 @@ final class ClaimedEmails {
         Instant time = Instant.EPOCH;
         Mail mail = new Mail(
                 id, "test", id, "ann@mail.example", Locale.ENGLISH, "{}", time, null, false, time, null, List.of());
-        return new ClaimedEmail(mail, Lease.begin(Duration.ofMinutes(1)));
+        return new ClaimedEmail(mail, Lease.begin(Duration.ofMinutes(1), System::nanoTime));
     }
 }

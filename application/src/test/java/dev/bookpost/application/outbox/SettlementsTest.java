@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
@@ -34,12 +36,13 @@ class SettlementsTest {
         }
     };
 
+    private final ExecutorService background = Executors.newSingleThreadExecutor();
     private final Settlements settlements =
-            new Settlements(new SettleEmailsUseCase(transactions, new DispatchObserver() {}), settled::add);
+            new Settlements(new SettleEmailsUseCase(transactions, new DispatchObserver() {}), settled::add, background);
 
     @AfterEach
     void close() {
-        settlements.close();
+        background.shutdown();
     }
 
     @Test

@@ -225,7 +225,7 @@ class UnknownRepliesSimulationTest {
 
     private List<ClaimedEmail> claim(MailRules rules, int limit) {
         List<ClaimedEmail> batch = new ArrayList<>();
-        Lease lease = Lease.begin(Duration.ofHours(1));
+        Lease lease = Lease.begin(Duration.ofHours(1), () -> now);
         while (batch.size() < limit && !outbox.isEmpty() && outbox.element().dueAt() <= now) {
             Waiting next = outbox.remove();
             Mail mail = read(next.number(), next.mail().progress(), next.mail().log());

@@ -1,0 +1,301 @@
+package dev.bookpost.application.outbox;
+
+import dev.bookpost.domain.outbox.MailRules;
+import dev.bookpost.domain.outbox.OutboxTransactions;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What a {@link Dispatcher} does in each round: it settles results, renews leases and claims emails for the senders. It
+ * starts no thread and never waits, so a simulation can drive it. One thread runs the rounds.
+ */
+@NullMarked
+final class DispatchRounds {
+
+    /** Log filters know this name. */
+    private static final Logger log = LoggerFactory.getLogger(Dispatcher.class);
+
+    private static final Duration BUSY_DOMAIN_DELAY = Duration.ofSeconds(1);
+
+    /**
+     * How the rounds use time and threads.
+     *
+     * @param clock monotonic, in nanoseconds; the only clock that sending reads, besides the database's
+     * @param settler writes results while the senders are too fast for one thread to keep up with
+     * @param afterPartialBatch may wait for more commits, so that one claim serves many
+     */
+    record Environment(LongSupplier clock, Executor settler, Runnable afterPartialBatch) {}
+
+    private final ClaimEmailsUseCase claim;
+    private final ProviderLanes lanes;
+    private final SettleEmailsUseCase settle;
+    private final DispatcherSettings settings;
+    private final Duration renewWhenLeft;
+    private final DispatchSchedule schedule;
+    private final int maxAttempts;
+    private final RelayReports reports;
+    private final Settlements settlements;
+    private final OutageLog outageLog;
+    private final SideTask renewal;
+    private final SideTask reporting;
+    private final Runnable afterPartialBatch;
+    private final MemoryBudget budget = new MemoryBudget(Runtime.getRuntime().maxMemory());
+    private final BlockingQueue<SendResult> results = new LinkedBlockingQueue<>();
+    private volatile List<ClaimedEmail> lastAbandoned = List.of();
+    private volatile boolean hasUnsettled;
+    private volatile boolean closed;
+    private boolean lastBatchWasFull;
+
+    DispatchRounds(
+            OutboxTransactions transactions,
+            MailRules rules,
+            DispatcherSettings settings,
+            DispatchObserver observer,
+            Providers providers,
+            Environment environment) {
+        LongSupplier clock = environment.clock();
+        this.settings = settings;
+        claim = new ClaimEmailsUseCase(
+                transactions, providers.primary().gateway(), rules, observer, () -> budget, clock);
+        lanes = new ProviderLanes(providers, rules, settings, observer, clock);
+        settle = new SettleEmailsUseCase(transactions, observer, clock);
+        settlements = new Settlements(settle, this::forget, environment.settler());
+        schedule = new DispatchSchedule(settings, clock);
+        maxAttempts = rules.maxAttempts();
+        reports = new RelayReports(transactions, lanes, clock);
+        renewWhenLeft = rules.leaseLength().plus(settings.margin()).dividedBy(2);
+        outageLog = new OutageLog(
+                e -> log.warn("Could not read or write the outbox. Retrying until it is available", e), clock);
+        renewal = new SideTask("renew leases", clock);
+        reporting = new SideTask("report the sending state", clock);
+        afterPartialBatch = environment.afterPartialBatch();
+    }
+
+    ProviderLanes lanes() {
+        return lanes;
+    }
+
+    DispatchSchedule schedule() {
+        return schedule;
+    }
+
+    /** Runs one round, and returns whether more emails may be due. */
+    boolean run() {
+        schedule.onRoundStart();
+        try {
+            boolean moreMayBeDue = settleAndClaim();
+            schedule.onRoundEnd(false);
+            if (outageLog.onSuccess()) {
+                log.info("The outbox can be read and written again");
+            }
+            return moreMayBeDue;
+        } catch (RuntimeException | Error e) {
+            schedule.onRoundEnd(true);
+            outageLog.onFailure(e);
+            return false;
+        }
+    }
+
+    /** Returns how many nanoseconds to wait for the next round, unless something happens sooner. */
+    long nextWait() {
+        return schedule.nextWait(holdsEmails(), !results.isEmpty());
+    }
+
+    /** Takes a result from a sender's thread. */
+    void add(SendResult result) {
+        results.add(result);
+    }
+
+    /** Whether a round has work to do now that this email's sender is free. Any thread may call it. */
+    boolean isWaitingFor(ClaimedEmail email) {
+        return lanes.of(email).queue().room() > 0 || lastAbandoned.contains(email);
+    }
+
+    /** Any thread may call it. */
+    boolean hasUnwrittenResults() {
+        return !results.isEmpty() || hasUnsettled;
+    }
+
+    /** Any thread may call it. */
+    boolean isWaitingForMailServer() {
+        return lanes.active().isWaitingForProvider();
+    }
+
+    /** Whether any claimed email is not settled yet. */
+    boolean holdsEmails() {
+        return lanes.all().stream().anyMatch(lane -> !lane.held().isEmpty());
+    }
+
+    /** From now on, rounds only settle and give back emails. Any thread may call it. */
+    void stop() {
+        lanes.all().forEach(lane -> lane.send().stop());
+        settle.stop();
+        closed = true;
+    }
+
+    /** Call it after the last round. */
+    void end() {
+        if (!schedule.isFailing()) {
+            reporting.run(reports::end);
+        }
+    }
+
+    private boolean settleAndClaim() {
+        lanes.all().forEach(this::releaseBlocked);
+        forgetLost();
+        try {
+            settleResults();
+        } finally {
+            hasUnsettled = !settlements.isEmpty();
+            renewal.run(this::renewLeases);
+            reporting.run(reports::exchange);
+        }
+        if (isWaitingForMailServer()) {
+            schedule.onProgress();
+        }
+        // While many results cannot be written, sending more would only put more emails at risk of being repeated.
+        if (closed || lanes.demand().lane().send().isPaused() || settle.rejectedResults() >= settings.batch()) {
+            return false;
+        }
+        claimAbandoned();
+        ProviderLanes.Demand demand = lanes.demand();
+        SendQueue queue = demand.lane().queue();
+        int wanted = demand.emails();
+        if (wanted == 0) {
+            return false;
+        }
+        ClaimEmailsUseCase.Batch batch = claim.claimDue(wanted, queue.busyDomains(), assignTo(demand.lane()));
+        hold(batch).forEach((lane, emails) -> lane.queue().add(emails));
+        if (queue.isEmpty()) {
+            schedule.onProgress(); // there is nothing to send
+        }
+        lastBatchWasFull = batch.found() == wanted;
+        if (!lastBatchWasFull) {
+            afterPartialBatch.run();
+        }
+        // Settling may unblock the next email of a group.
+        return lastBatchWasFull || !results.isEmpty() || settlements.hasBackgroundWrite();
+    }
+
+    private ProviderAssignments assignTo(ProviderLane lane) {
+        return new ProviderAssignments(lanes.all(), lane, maxAttempts);
+    }
+
+    /** An uncertain email can belong to another provider than the rest of its batch. */
+    private Map<ProviderLane, List<ClaimedEmail>> hold(ClaimEmailsUseCase.Batch batch) {
+        Map<ProviderLane, List<ClaimedEmail>> byLane =
+                batch.leased().stream().collect(Collectors.groupingBy(lanes::of));
+        byLane.forEach((lane, emails) -> lane.held().addAll(emails));
+        return byLane;
+    }
+
+    /** Also keeps the leases of results that cannot be written yet, or another process would send those emails again. */
+    private void renewLeases() {
+        claim.renew(Stream.concat(inFlight(), settlements.unsettled().stream())
+                .filter(email -> !email.lease().lastsAnother(renewWhenLeft))
+                .toList());
+    }
+
+    /** Returns emails that cannot start soon to the outbox, which makes room for others. */
+    private void releaseBlocked(ProviderLane lane) {
+        SendQueue queue = lane.queue();
+        Set<String> busyDomains = queue.busyDomains();
+        release(queue.removeIf(email -> !lane.send().mayStart(email)), Duration.ZERO);
+        if (!busyDomains.isEmpty()) {
+            release(queue.removeIf(email -> busyDomains.contains(email.mail().recipientDomain())), BUSY_DOMAIN_DELAY);
+        }
+        release(queue.removeExcess(), Duration.ZERO);
+        queue.recheck();
+    }
+
+    private void release(List<ClaimedEmail> emails, Duration delay) {
+        emails.forEach(email -> results.add(lanes.of(email).send().release(email, delay)));
+    }
+
+    private void settleResults() {
+        SendQueue queue = lanes.active().queue();
+        // After a failure, the results must be written before anything more is claimed.
+        boolean isDraining = !closed && !schedule.isFailing() && (queue.room() == 0 || lastBatchWasFull);
+        if (!schedule.shouldSettle(isDraining && !isAbandonedEmailDone(), results.size())) {
+            return;
+        }
+        if (isDraining && queue.isFast()) {
+            settlements.writeInBackground(results); // the senders would run out of emails meanwhile
+        } else {
+            settlements.write(results);
+        }
+    }
+
+    /**
+     * One at a time: if an email crashes its process, no other abandoned email loses an attempt with it. It has already
+     * waited for a whole lease, so it goes before the emails that are queued.
+     */
+    private void claimAbandoned() {
+        if (!lastAbandoned.isEmpty() || !schedule.shouldLookForAbandoned()) {
+            return;
+        }
+        boolean seesAll = budget.maxBytes() == Integer.MAX_VALUE;
+        Set<UUID> own = held().stream().map(email -> email.mail().id()).collect(Collectors.toSet());
+        ClaimEmailsUseCase.Batch batch = claim.claimAbandoned(own, assignTo(lanes.active()));
+        lastAbandoned = batch.leased();
+        hold(batch).forEach((lane, emails) -> emails.forEach(lane.queue()::addFirst));
+        if (batch.found() == 0 && seesAll) {
+            schedule.postponeAbandoned();
+        }
+    }
+
+    /** Whether the next abandoned email is only waiting for a result to be written. */
+    private boolean isAbandonedEmailDone() {
+        return !lastAbandoned.isEmpty() && results.stream().anyMatch(result -> lastAbandoned.contains(result.claim()));
+    }
+
+    private List<ClaimedEmail> held() {
+        return lanes.all().stream().flatMap(lane -> lane.held().stream()).toList();
+    }
+
+    private Stream<ClaimedEmail> inFlight() {
+        return lanes.all().stream().flatMap(lane -> lane.queue().inFlight().stream());
+    }
+
+    /**
+     * Forgets emails that will never be settled, because an error lost them on the way or their gateway hangs. Their
+     * leases have run out, so they are claimed again as abandoned.
+     */
+    private void forgetLost() {
+        Set<ClaimedEmail> lost = held().stream()
+                .filter(email -> !email.lease().lastsAnother(Duration.ZERO))
+                .collect(Collectors.toCollection(HashSet::new));
+        if (!lost.isEmpty()) { // in the order in which an email passes through them
+            inFlight().forEach(lost::remove);
+            results.forEach(result -> lost.remove(result.claim()));
+            settlements.unsettled().forEach(lost::remove);
+            lost.forEach(this::forget);
+        }
+        if (!holdsEmails()) {
+            budget.clear();
+            lastAbandoned = List.of();
+        }
+    }
+
+    private void forget(ClaimedEmail email) {
+        if (lanes.of(email).held().remove(email)) {
+            budget.release(email.reservedBytes());
+        }
+        if (lastAbandoned.contains(email)) {
+            lastAbandoned = List.of();
+        }
+    }
+}
