@@ -383,12 +383,7 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
         db.deleteFrom(OUTBOX_MAILBOX_FAILURE).where(OUTBOX_MAILBOX_FAILURE.EXPIRES_AT.lt(before)).execute();
         SharedContents.deleteUnused(db);
         db.deleteFrom(EMAIL_BOUNCE).where(EMAIL_BOUNCE.RECEIVED_AT.lt(before)).execute();
-        UUID[] deleted = db.deleteFrom(EMAIL_HISTORY)
-                .where(EMAIL_HISTORY.FINISHED_AT.lt(before))
-                .limit(limit)
-                .returningResult(EMAIL_HISTORY.ID)
-                .fetchArray(EMAIL_HISTORY.ID);
-        db.deleteFrom(EMAIL_DEDUP).where(EMAIL_DEDUP.EMAIL_ID.eq(any(deleted))).execute();
+        int deleted = new ExpiredHistory(db, before).delete(limit);
         int discarded = History.receive(
                 db, EMAIL_OUTBOX.ID.in(select(EMAIL_OUTBOX.ID)
                         .from(EMAIL_OUTBOX)
@@ -398,6 +393,6 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
                         .forUpdate()
                         .skipLocked()),
                 MailState.DISCARDED, Reason.TOO_OLD);
-        return Math.max(Math.max(deleted.length, discarded), new JooqDeliveries(db).forget(before, limit));
+        return Math.max(Math.max(deleted, discarded), new JooqDeliveries(db).forget(before, limit));
     }
 }
