@@ -36,6 +36,14 @@ abstract class MysqlContracts {
     }
 
     @Nested
+    class BusyApplication extends BusyApplicationContract {
+        @Override
+        String createDatabase() {
+            return server().createDatabase();
+        }
+    }
+
+    @Nested
     class Providers extends ProviderContract {
         @Override
         String createDatabase() {

@@ -15,6 +15,14 @@ class PostgresStoreTest {
     }
 
     @Nested
+    class BusyApplication extends BusyApplicationContract {
+        @Override
+        String createDatabase() {
+            return TestDatabase.createEmpty("busy_application");
+        }
+    }
+
+    @Nested
     class Library extends LibraryContract {
         @Override
         String createDatabase() {

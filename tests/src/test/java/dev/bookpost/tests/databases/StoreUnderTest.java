@@ -1,6 +1,7 @@
 package dev.bookpost.tests.databases;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.bench.internal.IdleEmails;
 import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.persistence.outbox.JooqOutboxStore;
@@ -22,8 +23,12 @@ final class StoreUnderTest implements AutoCloseable {
     private final boolean isPostgres;
 
     StoreUnderTest(String url) {
-        this.url = url;
-        pool = Jdbc.pool(url, 10);
+        this(Jdbc.pool(url, 10));
+    }
+
+    private StoreUnderTest(HikariDataSource pool) {
+        this.pool = pool;
+        url = pool.getJdbcUrl();
         MailOutbox.builder(pool).build().close();
         SQLDialect dialect = dialect(pool);
         isPostgres = dialect == SQLDialect.POSTGRES;
@@ -34,6 +39,31 @@ final class StoreUnderTest implements AutoCloseable {
         // Only MariaDB reads this comment, whichever driver connects to it.
         boolean isMariaDb = Jdbc.query(database, "select 1 /*M! + 1 */").equals(List.of("2"));
         return isMariaDb ? SQLDialect.MARIADB : JDBCUtils.dialect(database.getJdbcUrl());
+    }
+
+    /** Opens the same database with connections that fail instead of waiting for a lock. */
+    StoreUnderTest withLockTimeout() {
+        HikariDataSource impatient = Jdbc.pool(url, 10);
+        impatient.setConnectionInitSql(
+                isPostgres
+                        ? "set lock_timeout = '1s'; set idle_in_transaction_session_timeout = 0"
+                        // With this default of newer MariaDB versions, an UPDATE waits for every locked row that it
+                        // reads.
+                        : "set innodb_lock_wait_timeout = 1 /*M!101108 , innodb_snapshot_isolation = on */");
+        return new StoreUnderTest(impatient);
+    }
+
+    /** Adds emails that are due next year. The count is in whole thousands. */
+    void addScheduled(int count) {
+        if (isPostgres) {
+            Jdbc.query(pool, """
+                    insert into bookpost.email_outbox (kind, version, reference, recipient, locale, payload, due_at,
+                        next_attempt_at)
+                    select 'idle', 1, gen_random_uuid(), 'idle@mail.example', 'en', '{}', now() + '1 year', now() + '1 year'
+                    from generate_series(1, %d)""".formatted(count));
+        } else {
+            IdleEmails.insert(pool, "PENDING", count);
+        }
     }
 
     void empty() {
@@ -80,6 +110,10 @@ final class StoreUnderTest implements AutoCloseable {
     /** Counts the copies of contents that are stored apart from their emails. */
     long contents() {
         return Jdbc.count(pool, isPostgres ? "bookpost.email_content" : "bookpost_content");
+    }
+
+    long keys() {
+        return Jdbc.count(pool, isPostgres ? "bookpost.email_dedup" : "bookpost_dedup");
     }
 
     List<String> mailboxErrors() {

@@ -120,8 +120,8 @@ record EmailWrites(DSLContext db) {
         for (List<UUID> batch : Sql.batches(ids)) {
             List<UUID> contents = contentsOf(batch);
             Sql.delete(db, EMAIL.ID, batch);
-            Sql.delete(db, BOUNCE.EMAIL_ID, batch);
-            Sql.delete(db, DELIVERY.EMAIL_ID, batch);
+            Sql.deleteExisting(db, BOUNCE.EMAIL_ID, batch);
+            Sql.deleteExisting(db, DELIVERY.EMAIL_ID, batch);
             new Contents(db).deleteIfUnused(contents);
         }
     }

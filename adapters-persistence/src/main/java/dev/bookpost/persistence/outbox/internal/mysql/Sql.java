@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jooq.BatchBindStep;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
@@ -96,10 +97,28 @@ final class Sql {
                         .fetch(key);
     }
 
+    /**
+     * Sends one statement for each key, in one JDBC batch. Given a list of keys, DELETE scans a small table despite any
+     * hint, and waits for the rows that other transactions have locked.
+     */
     static <K> void delete(DSLContext db, TableField<?, K> key, List<K> keys) {
-        // Only the multiple-table form of DELETE takes an index hint.
-        String sql = isH2(db) ? "delete from {0} where {1}" : "delete {0} from {0} force index (primary) where {1}";
-        batches(keys).forEach(batch -> db.execute(sql, requireNonNull(key.getTable()), key.in(batch)));
+        if (keys.isEmpty()) {
+            return;
+        }
+        BatchBindStep batch =
+                db.batch(db.deleteFrom(requireNonNull(key.getTable())).where(key.eq(keys.getFirst())));
+        for (K each : keys) {
+            batch = batch.bind(each);
+        }
+        batch.execute();
+    }
+
+    /** Like {@link #delete}, but cheaper when few of the keys have a row. */
+    static <K> void deleteExisting(DSLContext db, TableField<?, K> key, List<K> keys) {
+        delete(
+                db,
+                key,
+                db.selectDistinct(key).from(key.getTable()).where(key.in(keys)).fetch(key));
     }
 
     /** Leaves an existing row as it is. Unlike INSERT IGNORE, it hides no other error. */
