@@ -31,7 +31,7 @@ final class Jetty {
     }
 
     private static void limitRequests(Server server) {
-        QoSHandler requests = new QoSHandler();
+        QoSHandler requests = new QoSHandler(new Uploads(MOST_REQUESTS_AT_ONCE / 2));
         requests.setMaxRequestCount(MOST_REQUESTS_AT_ONCE);
         requests.setMaxSuspendedRequestCount(MOST_REQUESTS_WAITING);
         requests.setMaxSuspend(LONGEST_WAIT);

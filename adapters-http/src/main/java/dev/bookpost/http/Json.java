@@ -5,9 +5,11 @@ import static java.util.stream.Collectors.joining;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.SerializationFeature;
@@ -29,7 +31,12 @@ public final class Json {
 
     private static final int MAX_DEPTH = 32;
 
-    public static final JsonMapper MAPPER = JsonMapper.builder()
+    /** Jackson keeps thousands of the field names that it has read, whoever sent them. */
+    private static final int MAX_NAME_LENGTH = 256;
+
+    public static final JsonMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
+                    .streamReadConstraints(StreamReadConstraints.builder().maxNameLength(MAX_NAME_LENGTH).build())
+                    .build())
             .addModule(new JavaTimeModule())
             .addMixIn(BounceType.class, Labelled.class)
             .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)

@@ -46,6 +46,11 @@ record Refusals(Pages pages) {
 
     private void answerFailedTransfer(Exception e, Context ctx) {
         ctx.header("Connection", "close"); // the rest of the body is never read
+        if (Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
+                .anyMatch(Uploads.DroppedException.class::isInstance)) {
+            answer(ctx, new Refusal(Code.UNAVAILABLE));
+            return;
+        }
         switch (TransferFailure.of(e)) {
             case CLIENT_GONE -> ctx.status(408); // nobody waits for this answer
             case MALFORMED -> answer(ctx, new Refusal(Code.INVALID_REQUEST));

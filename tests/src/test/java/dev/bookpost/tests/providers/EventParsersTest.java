@@ -29,6 +29,7 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -248,6 +249,19 @@ class EventParsersTest {
             assertRefused(genuine.withBody(body));
         }
         assertThat(ses.fetched).containsExactly(SesStandIn.CERTIFICATE_PATH);
+    }
+
+    @Test
+    void an_sns_message_may_have_ten_attributes_but_is_not_parsed_without_limit() throws Exception {
+        SesStandIn ses = ses();
+        ObjectNode message = ses.envelope("Notification", json(Event.DELIVERED), NOW);
+        ObjectNode attributes = message.putObject("MessageAttributes");
+        IntStream.range(0, 10)
+                .forEach(
+                        i -> attributes.putObject("a" + i).put("Type", "String").put("Value", "b"));
+        assertThat(parse(ses.sign(message))).hasSize(1);
+        IntStream.range(0, 1000).forEach(i -> attributes.putObject("b" + i));
+        assertRefused(ses.sign(message));
     }
 
     @Test

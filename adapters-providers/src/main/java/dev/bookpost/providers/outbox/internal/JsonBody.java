@@ -1,5 +1,7 @@
 package dev.bookpost.providers.outbox.internal;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -28,6 +30,14 @@ final class JsonBody extends OutputStream {
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
             .build();
+    /** A tree takes many times the size of its text, and Jackson keeps the field names for later documents. */
+    private static final JsonMapper UNTRUSTED = new JsonMapper(JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxTokenCount(200)
+                    .maxNameLength(256)
+                    .build())
+            .build());
+
     private static final int MIB = 1024 * 1024;
 
     private final List<byte[]> chunks = new ArrayList<>();
@@ -41,8 +51,17 @@ final class JsonBody extends OutputStream {
 
     /** Returns a missing node if the bytes are not JSON, so that every field of it reads as empty. */
     static JsonNode read(byte[] bytes) {
+        return read(JSON, bytes);
+    }
+
+    /** Like {@link #read}, for a sender who is not yet authenticated. More than 200 tokens count as no JSON. */
+    static JsonNode readUntrusted(byte[] bytes) {
+        return read(UNTRUSTED, bytes);
+    }
+
+    private static JsonNode read(JsonMapper mapper, byte[] bytes) {
         try {
-            return JSON.readTree(bytes);
+            return mapper.readTree(bytes);
         } catch (IOException e) {
             return MissingNode.getInstance();
         }

@@ -73,7 +73,7 @@ final class SnsMessages {
 
     /** Returns the text of an authentic notification, and nothing for any other type of message. */
     Optional<String> open(byte[] body) throws NotAuthenticException, IOException {
-        JsonNode message = JsonBody.read(body);
+        JsonNode message = JsonBody.readUntrusted(body);
         require(topic.equals(message.path("TopicArn").asText("")), "The message is not from the topic in topicArn.");
         String type = message.path("Type").asText("");
         URI certificate = atSns(message, "SigningCertURL", CERTIFICATE_PATH);

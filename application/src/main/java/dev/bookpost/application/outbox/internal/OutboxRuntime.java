@@ -146,7 +146,7 @@ public final class OutboxRuntime implements AutoCloseable {
             DispatchObserver metrics,
             Consumer<UUID> onDelivered) {
         return new ReceiveEventsUseCase(
-                parsers, new RecordEventUseCase(store, recordBounce, metrics, onDelivered, clock)::record);
+                parsers, new RecordEventUseCase(store, recordBounce, metrics, onDelivered, clock)::record, clock);
     }
 
     /**

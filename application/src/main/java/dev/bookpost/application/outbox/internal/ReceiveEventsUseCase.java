@@ -4,7 +4,9 @@ import dev.bookpost.domain.outbox.internal.DeliveryEvent;
 import dev.bookpost.domain.outbox.internal.EventParser;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
@@ -17,9 +19,6 @@ import org.slf4j.LoggerFactory;
 /** Handles a provider's webhook request, for any HTTP framework. Several threads may call it at once. */
 @NullMarked
 public final class ReceiveEventsUseCase {
-    /** Four times the largest message that Amazon SNS delivers. */
-    public static final int MAX_BODY_BYTES = 1024 * 1024;
-
     private static final Logger log = LoggerFactory.getLogger(ReceiveEventsUseCase.class);
     private static final long WARN_EVERY = TimeUnit.MINUTES.toNanos(1);
 
@@ -45,12 +44,16 @@ public final class ReceiveEventsUseCase {
 
     private final List<EventParser> parsers;
     private final BiConsumer<String, DeliveryEvent> record;
+    private final InstantSource clock;
+    private final BodyBudget budget = new BodyBudget(4L * WebhookBody.MAX_BYTES, Integer.MAX_VALUE);
     private final AtomicLong warnedAt = new AtomicLong(System.nanoTime() - WARN_EVERY);
 
     /** Takes one parser for each configured account, and what stores an event of the named provider. */
-    public ReceiveEventsUseCase(List<EventParser> parsers, BiConsumer<String, DeliveryEvent> record) {
+    public ReceiveEventsUseCase(
+            List<EventParser> parsers, BiConsumer<String, DeliveryEvent> record, InstantSource clock) {
         this.parsers = List.copyOf(parsers);
         this.record = record;
+        this.clock = clock;
     }
 
     /** Takes the last segment of the path, a lookup of the request's headers, and its body. */
@@ -61,9 +64,9 @@ public final class ReceiveEventsUseCase {
         if (accounts.isEmpty()) {
             return Result.NOT_CONFIGURED;
         }
-        try {
-            byte[] bytes = body.readNBytes(MAX_BODY_BYTES + 1);
-            return bytes.length > MAX_BODY_BYTES ? Result.TOO_LARGE : receive(accounts, header, bytes);
+        try (WebhookBody upload = new WebhookBody(budget, clock)) {
+            Optional<byte[]> bytes = upload.read(body);
+            return bytes.isEmpty() ? Result.TOO_LARGE : receive(accounts, header, bytes.get());
         } catch (IOException e) {
             warn("Could not read or verify a {} event: {}", provider, String.valueOf(e.getMessage()));
         } catch (RuntimeException e) {

@@ -1,0 +1,96 @@
+package dev.bookpost.http;
+
+import dev.bookpost.application.outbox.internal.BodyBudget;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Charges every request body to one budget while a route reads it. A body that is dropped fails its read. */
+@NullMarked
+final class Uploads extends Handler.Wrapper {
+    /** Parsed bodies take about three times this. */
+    private static final int MAX_BYTES = 8 * 1024 * 1024;
+
+    /** Only imports, which follow a login, and webhooks, which have their own budget, read more than this. */
+    private static final int CHARGED_BYTES = 256 * 1024;
+
+    /** A form's field, or a line of a multipart header, becomes several objects however short it is. */
+    private static final int BYTES_PER_FIELD = 48;
+
+    private final BodyBudget budget;
+
+    Uploads(int maxArriving) {
+        budget = new BodyBudget(MAX_BYTES, maxArriving);
+    }
+
+    @Override
+    public boolean handle(Request request, Response response, Callback callback) throws Exception {
+        return super.handle(new Upload(request), response, callback);
+    }
+
+    /** The request should be repeated later. */
+    static final class DroppedException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        private DroppedException() {
+            super("Too many large or slow requests are arriving at once.");
+        }
+    }
+
+    private final class Upload extends Request.Wrapper {
+        private BodyBudget.@Nullable Share share;
+        private long length;
+        private long cost;
+
+        Upload(Request request) {
+            super(request);
+        }
+
+        @Override
+        public Content.@Nullable Chunk read() {
+            BodyBudget.Share held = share();
+            Content.Chunk chunk = super.read();
+            if (chunk == null || Content.Chunk.isFailure(chunk)) {
+                return chunk;
+            }
+            charge(chunk.getByteBuffer());
+            if (held.growTo(Math.min(cost, MAX_BYTES / 4)) && (!chunk.isLast() || held.complete())) {
+                return chunk;
+            }
+            chunk.release();
+            DroppedException dropped = new DroppedException();
+            fail(dropped);
+            return Content.Chunk.from(dropped);
+        }
+
+        private BodyBudget.Share share() {
+            if (share != null) {
+                return share;
+            }
+            BodyBudget.Share opened = budget.open(this::drop);
+            Request.addCompletionListener(this, failure -> opened.close());
+            share = opened;
+            return opened;
+        }
+
+        private void drop() {
+            try {
+                fail(new DroppedException());
+            } catch (IllegalStateException alreadyAnswered) {
+                // It ended just now, which has freed its memory too.
+            }
+        }
+
+        private void charge(ByteBuffer bytes) {
+            for (int i = bytes.position(); i < bytes.limit() && length < CHARGED_BYTES; i++, length++) {
+                cost += bytes.get(i) == '&' || bytes.get(i) == '\n' ? BYTES_PER_FIELD : 1;
+            }
+        }
+    }
+}
