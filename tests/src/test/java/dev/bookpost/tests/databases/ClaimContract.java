@@ -101,6 +101,20 @@ abstract class ClaimContract extends OutboxContract {
     }
 
     @Test
+    void an_abandoned_urgent_email_goes_before_a_bulk_one() {
+        add(greeting("bulk", null).asBulk());
+        save(lockDue(1), leased(UUID.randomUUID()));
+        add(greeting("urgent", null));
+        save(lockDue(1), leased(UUID.randomUUID()));
+        passTime(Duration.ofHours(1));
+
+        List<String> kinds = outbox().call(first -> List.of(
+                first.lockLost().orElseThrow().kind(), lockLost().orElseThrow().kind()));
+
+        assertThat(kinds).containsExactly("urgent", "bulk");
+    }
+
+    @Test
     void emails_that_are_too_new_or_at_a_busy_domain_are_left() {
         add(greeting("too new", null), NewMail.VERSION + 1, "{}");
         add(greeting("known", null));

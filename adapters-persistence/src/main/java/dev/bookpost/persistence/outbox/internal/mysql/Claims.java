@@ -31,6 +31,7 @@ import org.jooq.Field;
 import org.jooq.Record;
 import org.jooq.Record3;
 import org.jooq.Result;
+import org.jooq.SelectConditionStep;
 import org.jooq.SelectJoinStep;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
@@ -99,8 +100,17 @@ record Claims(DSLContext db, ClaimLimits limits, Set<String> skippedDomains) {
     }
 
     Optional<Mail> lockLost() {
-        return lock(Lane.index(db), Lane.SENDING.hasEmail().and(Lane.IS_DUE), DSL.noCondition(), 1).stream()
-                .findFirst();
+        Condition isLost = Lane.SENDING.hasEmail().and(Lane.IS_DUE);
+        for (UUID id : candidates(Lane.index(db), isLost)
+                .orderBy(EMAIL.BULK, EMAIL.SEQ)
+                .limit(MAX_CANDIDATES)
+                .fetch(EMAIL.ID)) {
+            List<Record> locked = lockAvailable(List.of(id), isLost, 1);
+            if (!locked.isEmpty()) {
+                return load(locked).stream().findFirst();
+            }
+        }
+        return Optional.empty();
     }
 
     List<Mail> lockPublished(Map<UUID, UUID> leases, int limit) {
@@ -119,15 +129,14 @@ record Claims(DSLContext db, ClaimLimits limits, Set<String> skippedDomains) {
         Condition isUnseen = DSL.noCondition();
         int pageSize = Math.min(limit, MAX_CANDIDATES);
         while (locked.size() < limit) {
-            Result<Record3<UUID, Instant, Long>> page =
-                    candidates(index, DSL.and(recheckedUnderLock, isUnseen, candidateFilter), pageSize);
+            Result<Record3<UUID, Instant, Long>> page = candidates(
+                            index, DSL.and(recheckedUnderLock, isUnseen, candidateFilter))
+                    .orderBy(EMAIL.NEXT_ATTEMPT_AT, EMAIL.SEQ)
+                    .limit(pageSize)
+                    .fetch();
             if (page.isNotEmpty()) {
-                locked.putAll(select(db)
-                        .where(EMAIL.ID.in(page.getValues(EMAIL.ID)), recheckedUnderLock)
-                        .limit(limit - locked.size())
-                        .forUpdate()
-                        .skipLocked()
-                        .fetchMap(EMAIL.ID));
+                lockAvailable(page.getValues(EMAIL.ID), recheckedUnderLock, limit - locked.size())
+                        .forEach(row -> locked.put(row.get(EMAIL.ID), row));
             }
             if (page.size() < pageSize) {
                 break;
@@ -146,15 +155,21 @@ record Claims(DSLContext db, ClaimLimits limits, Set<String> skippedDomains) {
                 .toList());
     }
 
-    private Result<Record3<UUID, Instant, Long>> candidates(Table<?> index, Condition condition, int limit) {
+    private List<Record> lockAvailable(List<UUID> ids, Condition condition, int limit) {
+        return select(db)
+                .where(EMAIL.ID.in(ids), condition)
+                .limit(limit)
+                .forUpdate()
+                .skipLocked()
+                .fetch();
+    }
+
+    private SelectConditionStep<Record3<UUID, Instant, Long>> candidates(Table<?> index, Condition condition) {
         return db.select(EMAIL.ID, EMAIL.NEXT_ATTEMPT_AT, EMAIL.SEQ)
                 .from(index)
                 .where(condition, HAS_KNOWN_VERSION, EMAIL.PAYLOAD_BYTES.le(limits.maxBytes()))
                 .and(EMAIL.ID.notIn(limits.skippedIds()))
-                .and(DSL.field(DSL.select(CONTROL.PAUSED_SINCE).from(CONTROL)).isNull())
-                .orderBy(EMAIL.NEXT_ATTEMPT_AT, EMAIL.SEQ)
-                .limit(limit)
-                .fetch();
+                .and(DSL.field(DSL.select(CONTROL.PAUSED_SINCE).from(CONTROL)).isNull());
     }
 
     private List<Mail> load(List<Record> rows) {
