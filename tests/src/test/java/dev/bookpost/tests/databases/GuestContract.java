@@ -8,6 +8,7 @@ import dev.bookpost.bench.internal.IdleEmails;
 import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutgoingEmail;
@@ -23,6 +24,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -174,7 +176,7 @@ abstract class GuestContract extends StoreFixture {
             List<Future<Object>> others =
                     List.of(threads.submit(this::idOrErrorCode), threads.submit(this::idOrErrorCode));
             Eventually.until(() -> server().query("select id from information_schema.processlist"
-                                    + " where info like 'insert into bookpost_dedup%'")
+                                    + " where info like 'insert into %bookpost_dedup%'")
                             .size()
                     == 2);
             first.rollback();
@@ -314,6 +316,24 @@ abstract class GuestContract extends StoreFixture {
         long before = rowsRead(one);
         assertThat(own.sendDue()).isEqualTo(20);
         return rowsRead(one) - before;
+    }
+
+    @Test
+    void listing_unfinished_emails_reads_no_history() {
+        try (HikariDataSource one = Jdbc.pool(database.url, 1);
+                JdbcMailOutbox own = MailOutbox.builder(one).build()) {
+            IdleEmails.insert(one, "DEAD", 1_000);
+            IdleEmails.insert(one, "SENT", 10_000);
+            Jdbc.query(one, "analyze table bookpost_email");
+            long before = rowsRead(one);
+
+            assertThat(own.list(Set.of(MailState.DEAD), null, 5).items()).hasSize(5);
+            assertThat(own.list(Set.of(MailState.PENDING, MailState.SENDING), null, 5)
+                            .items())
+                    .isEmpty();
+
+            assertThat(rowsRead(one) - before).isLessThan(1_200);
+        }
     }
 
     private static long rowsRead(DataSource one) {

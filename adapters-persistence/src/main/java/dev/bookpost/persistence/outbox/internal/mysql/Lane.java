@@ -2,6 +2,9 @@ package dev.bookpost.persistence.outbox.internal.mysql;
 
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
 
+import dev.bookpost.domain.outbox.MailState;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Table;
@@ -22,6 +25,19 @@ enum Lane {
 
     static Table<?> index(DSLContext db) {
         return Sql.forceIndex(db, EMAIL, "by_lane");
+    }
+
+    /** Matches the lanes that hold emails in these states. */
+    static Condition hasAny(Set<MailState> states) {
+        return EMAIL.LANE.in(states.stream()
+                .flatMap(state -> switch (state) {
+                    case PENDING, PUBLISHED -> Stream.of(URGENT, BULK);
+                    case SENDING -> Stream.of(SENDING);
+                    case DEAD -> Stream.of(DEAD);
+                    case SENT, WITHDRAWN, EXPIRED, DISCARDED -> Stream.of(FINISHED);
+                })
+                .map(Lane::name)
+                .toList());
     }
 
     Condition hasEmail() {

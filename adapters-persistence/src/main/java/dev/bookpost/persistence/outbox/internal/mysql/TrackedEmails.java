@@ -27,6 +27,7 @@ import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Result;
+import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -48,17 +49,25 @@ record TrackedEmails(DSLContext db) {
     }
 
     Page<TrackedMail> list(Set<MailState> states, Page.Request page) {
-        List<TrackedMail> mails = track(db.select(COLUMNS)
-                .from(EMAIL)
+        // Unfinished emails are sorted from their part of an index, because the whole history may be newer than they
+        // are.
+        boolean inHistory = states.stream().anyMatch(EmailWrites::isFinal);
+        Table<?> newest = DSL.select(EMAIL.ID)
+                .from(inHistory ? EMAIL : Lane.index(db))
                 .where(EMAIL.STATE.in(states.stream().map(MailState::name).toList()))
-                // Lets the optimizer skip the history.
-                .and(states.stream().anyMatch(EmailWrites::isFinal) ? DSL.noCondition() : Lane.IS_UNFINISHED)
+                .and(inHistory ? DSL.noCondition() : Lane.hasAny(states))
                 .and(
                         page.after() == null
                                 ? DSL.noCondition()
                                 : EMAIL.SEQ.lt(StoreConventions.parseCursor(page.after())))
                 .orderBy(EMAIL.SEQ.desc())
                 .limit(page.limit() + 1)
+                .asTable("newest");
+        List<TrackedMail> mails = track(db.select(COLUMNS)
+                .from(newest)
+                .join(Sql.byKey(db, EMAIL))
+                .on(EMAIL.ID.eq(newest.field(EMAIL.ID)))
+                .orderBy(EMAIL.SEQ.desc())
                 .fetchInto(EMAIL));
         return Page.of(mails, page, mail -> String.valueOf(mail.seq()));
     }
