@@ -16,7 +16,8 @@ public final class MigratedH2 extends H2Database {
     @Override
     protected DSLContext create0() {
         if (!migrated) {
-            new PrefixedMigrations(new SingleConnectionDataSource(getConnection()), DatabaseKind.H2, "").migrate();
+            new PrefixedMigrations(new SingleConnectionDataSource(getConnection()), DatabaseKind.H2, "PUBLIC", "")
+                    .migrate();
             migrated = true;
         }
         return super.create0();

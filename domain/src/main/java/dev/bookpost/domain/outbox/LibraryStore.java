@@ -24,6 +24,13 @@ public interface LibraryStore extends OutboxStore {
     /** Withdraws the email in the connection's transaction, unless it is in flight or finished. */
     boolean withdraw(Connection connection, UUID id) throws SQLException;
 
+    /**
+     * Checks, before sending starts, for privileges and settings that would stop it. An unavailable database passes.
+     *
+     * @throws IllegalStateException naming what to change
+     */
+    default void requireWritable() {}
+
     /** Returns the email, whether or not it is finished. */
     Optional<TrackedMail> find(UUID id);
 

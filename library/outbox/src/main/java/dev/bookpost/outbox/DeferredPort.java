@@ -43,6 +43,7 @@ final class DeferredPort<T> implements InvocationHandler {
             case "bounces" -> part(BounceRepository.class, whole, LibraryStore::bounces);
             case "mailboxStatus" -> part(MailboxStatus.class, whole, LibraryStore::mailboxStatus);
             case "alerts" -> part(AlertRepository.class, whole, LibraryStore::alerts);
+            case "requireWritable" -> null; // starting must not wait for the database
             default -> whole.invoke(proxy, method, arguments);
         });
     }

@@ -87,6 +87,7 @@ public abstract class JdbcMailOutbox implements MailOutbox {
         if (started) {
             return;
         }
+        store.requireWritable();
         try {
             OutboxAdapters adapters = wiring.open(options, observer, recordBounce, clock, running);
             running.add(runtime).start(adapters);

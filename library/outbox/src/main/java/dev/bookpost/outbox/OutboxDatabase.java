@@ -12,12 +12,15 @@ import dev.bookpost.persistence.outbox.internal.mysql.MysqlOutboxStore;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
+import java.util.Objects;
 import javax.sql.DataSource;
 import org.flywaydb.core.api.FlywayException;
 import org.jooq.Log;
 import org.jooq.SQLDialect;
+import org.jooq.impl.DSL;
 import org.jooq.tools.JooqLogger;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -31,48 +34,61 @@ record OutboxDatabase(DataSource dataSource, String schema) {
     /** MySQL allows 64 characters in the name of a table or index. */
     private static final int MAX_PREFIX = 40;
 
+    /** @param name the database that holds the tables on MySQL and MariaDB, or their schema on H2 */
+    private record Detected(DatabaseKind kind, @Nullable String name) {
+
+        String requireName() {
+            require(name != null, "The outbox's connections have no current database. Add its name to the JDBC URL");
+            return Objects.requireNonNull(name);
+        }
+    }
+
     boolean isMigrated() {
-        DatabaseKind kind = detect();
-        return kind == DatabaseKind.POSTGRESQL
+        Detected database = detect();
+        return database.kind() == DatabaseKind.POSTGRESQL
                 ? Migrator.isUpToDate(dataSource, schema, SchemaPart.OUTBOX)
-                : new PrefixedMigrations(dataSource, kind, prefix()).isUsable();
+                : migrations(database).isUsable();
     }
 
     LibraryStore open(boolean migrate) {
         // Silences our relocated jOOQ, not the host's. It prints a banner, and warns about all but the newest
         // databases.
         JooqLogger.globalThreshold(Log.Level.ERROR);
-        DatabaseKind kind;
+        Detected database;
         try {
-            kind = detect();
+            database = detect();
         } catch (RuntimeException e) { // a routing data source throws its own while it has no target
             if (migrate || e instanceof UnsupportedDatabaseException) {
                 throw e;
             }
             LoggerFactory.getLogger(OutboxDatabase.class)
                     .warn("Starting without checking the database: {}", e.getMessage());
-            return DeferredPort.store(connection -> store(connection == null ? detect() : detect(connection)));
+            return DeferredPort.store(connection -> store(connection == null ? detect() : detectForCaller(connection)));
         }
-        prepare(kind, migrate);
-        return store(kind);
+        prepare(database, migrate);
+        return store(database);
     }
 
-    private void prepare(DatabaseKind kind, boolean migrate) {
-        if (kind == DatabaseKind.POSTGRESQL && migrate) {
+    private void prepare(Detected database, boolean migrate) {
+        if (database.kind() == DatabaseKind.POSTGRESQL && migrate) {
             Migrator.migrateOutbox(dataSource, schema);
-        } else if (kind == DatabaseKind.POSTGRESQL) {
+        } else if (database.kind() == DatabaseKind.POSTGRESQL) {
             Migrator.warnAboutOtherRoles(dataSource, schema);
         } else if (migrate) {
-            new PrefixedMigrations(dataSource, kind, prefix()).migrate();
+            migrations(database).migrate();
         }
     }
 
-    private LibraryStore store(DatabaseKind kind) {
-        return switch (kind) {
+    private PrefixedMigrations migrations(Detected database) {
+        return new PrefixedMigrations(dataSource, database.kind(), database.requireName(), prefix());
+    }
+
+    private LibraryStore store(Detected database) {
+        return switch (database.kind()) {
             case POSTGRESQL -> new JooqOutboxStore(dataSource, schema);
-            case MYSQL -> new MysqlOutboxStore(dataSource, SQLDialect.MYSQL, prefix());
-            case MARIADB -> new MysqlOutboxStore(dataSource, SQLDialect.MARIADB, prefix());
-            case H2 -> new MysqlOutboxStore(dataSource, SQLDialect.H2, prefix());
+            case MYSQL -> new MysqlOutboxStore(dataSource, SQLDialect.MYSQL, database.requireName(), prefix());
+            case MARIADB -> new MysqlOutboxStore(dataSource, SQLDialect.MARIADB, database.requireName(), prefix());
+            case H2 -> new MysqlOutboxStore(dataSource, SQLDialect.H2, database.requireName(), prefix());
         };
     }
 
@@ -81,7 +97,15 @@ record OutboxDatabase(DataSource dataSource, String schema) {
         return schema + "_";
     }
 
-    private DatabaseKind detect() {
+    /** Asks the pool only if the caller's connection may have been switched away from the database in its URL. */
+    private Detected detectForCaller(Connection connection) throws SQLException {
+        Detected database = detect(connection);
+        boolean isMysql = database.kind() == DatabaseKind.MYSQL || database.kind() == DatabaseKind.MARIADB;
+        String url = String.valueOf(connection.getMetaData().getURL()).replaceFirst("\\?.*", "");
+        return isMysql && !url.endsWith("/" + database.name()) ? detect() : database;
+    }
+
+    private Detected detect() {
         try (Connection connection = dataSource.getConnection()) {
             return detect(connection);
         } catch (SQLException e) {
@@ -89,10 +113,20 @@ record OutboxDatabase(DataSource dataSource, String schema) {
         }
     }
 
-    private static DatabaseKind detect(Connection connection) throws SQLException {
+    private static Detected detect(Connection connection) throws SQLException {
         DatabaseMetaData database = connection.getMetaData();
         String product = database.getDatabaseProductName();
         String version = database.getDatabaseProductVersion();
-        return DatabaseKind.of(product, version).orElseThrow(() -> new UnsupportedDatabaseException(product, version));
+        DatabaseKind kind =
+                DatabaseKind.of(product, version).orElseThrow(() -> new UnsupportedDatabaseException(product, version));
+        return new Detected(
+                kind,
+                switch (kind) {
+                    case POSTGRESQL -> null;
+                    case H2 -> connection.getSchema();
+                    // What getCatalog returns depends on the driver's settings.
+                    case MYSQL, MARIADB ->
+                        DSL.using(connection, SQLDialect.MYSQL).fetchValue(DSL.currentSchema());
+                });
     }
 }

@@ -2,6 +2,7 @@ package dev.bookpost.tests.databases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.Reply;
@@ -9,6 +10,7 @@ import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.OutgoingEmail;
+import dev.bookpost.testkit.OutboxContract;
 import dev.bookpost.tests.Eventually;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -99,6 +101,29 @@ abstract class BusyApplicationContract extends StoreFixture {
             second.commit();
         }
         assertThat(outbox.status(original)).as("its key was in use").isPresent();
+    }
+
+    @Test
+    void an_email_that_was_in_flight_at_the_first_read_can_be_withdrawn_once_it_is_back() throws SQLException {
+        UUID id = commit(welcome(ANN));
+        Mail mail = database.store.call(tx -> tx.lockDue(1)).getFirst();
+        save(mail.with(OutboxContract.leased(UUID.randomUUID())));
+        try (Connection application = begin()) {
+            assertThat(outbox.withdraw(application, id)).isFalse();
+            save(mail);
+
+            assertThat(outbox.withdraw(application, id)).isTrue();
+            application.commit();
+        }
+
+        assertThat(status(id).state()).isEqualTo(MailState.WITHDRAWN);
+    }
+
+    private void save(Mail mail) {
+        database.store.call(tx -> {
+            tx.save(List.of(mail));
+            return mail;
+        });
     }
 
     /** Enqueues one email of each shape that is stored differently. */

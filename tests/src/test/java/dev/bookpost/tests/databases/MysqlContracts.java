@@ -119,6 +119,14 @@ abstract class MysqlContracts {
         }
     }
 
+    @Nested
+    class Sessions extends SessionContract {
+        @Override
+        MysqlServer server() {
+            return MysqlContracts.this.server();
+        }
+    }
+
     /** Either driver works with either server. These settings change how values are sent and rows are counted. */
     @Nested
     @Tag("full")

@@ -41,8 +41,12 @@ public final class MysqlServer implements AutoCloseable {
     }
 
     private static final Pattern URL = Pattern.compile("(jdbc:(?:mysql|mariadb)://[^/]+/)[^?]*(.*)");
-    private static final List<String> OPTIONS =
-            List.of("--character-set-server=latin1", "--default-time-zone=+09:00", "--max-connections=300");
+    private static final List<String> OPTIONS = List.of(
+            "--character-set-server=latin1",
+            "--default-time-zone=+09:00",
+            "--max-connections=300",
+            "--log-bin=binlog",
+            "--server-id=1");
     private static final Duration STARTUP = Duration.ofMinutes(2);
     private static final Map<Product, MysqlServer> SHARED = new EnumMap<>(Product.class);
 

@@ -41,14 +41,17 @@ public final class PrefixedMigrations {
             "provider");
 
     private final DataSource database;
-    private final String prefix;
+    private final String qualifiedPrefix;
     private final Flyway flyway;
 
-    public PrefixedMigrations(DataSource database, DatabaseKind kind, String prefix) {
+    /** @param name the database that holds the tables, or their schema on H2 */
+    public PrefixedMigrations(DataSource database, DatabaseKind kind, String name, String prefix) {
         this.database = database;
-        this.prefix = prefix;
+        qualifiedPrefix = (kind == DatabaseKind.H2 ? "\"%s\".%s" : "`%s`.%s").formatted(name, prefix);
         flyway = Flyway.configure(PrefixedMigrations.class.getClassLoader())
-                .dataSource(database)
+                .dataSource(kind == DatabaseKind.H2 ? database : SessionVariables.hiddenFromFlyway(database))
+                .defaultSchema(name)
+                .createSchemas(false)
                 .locations(kind == DatabaseKind.H2 ? "classpath:db/h2/outbox" : "classpath:db/mysql/outbox")
                 .placeholders(Map.of("prefix", prefix))
                 .table(prefix + "flyway")
@@ -67,7 +70,7 @@ public final class PrefixedMigrations {
         try (Connection connection = database.getConnection();
                 Statement statement = connection.createStatement()) {
             for (String table : TABLES) {
-                statement.execute("select 1 from " + prefix + table + " where 1 = 0");
+                statement.execute("select 1 from " + qualifiedPrefix + table + " where 1 = 0");
             }
             return true;
         } catch (SQLException e) {

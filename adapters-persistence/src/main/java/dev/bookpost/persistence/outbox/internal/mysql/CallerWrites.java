@@ -10,10 +10,12 @@ import dev.bookpost.domain.outbox.EncodedEmail;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.NewMessage;
 import dev.bookpost.domain.outbox.References;
+import java.sql.Connection;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
@@ -30,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 record CallerWrites(DSLContext db) {
+
+    static final Condition IS_WITHDRAWABLE = Lane.IS_WAITING.or(Lane.DEAD.hasEmail());
 
     UUID add(EncodedEmail email) {
         UUID id = RowIds.next();
@@ -118,18 +122,24 @@ record CallerWrites(DSLContext db) {
                 .execute();
     }
 
-    /** Shared contents are left to retention, because this transaction's snapshot may not show who else uses them. */
-    boolean withdraw(UUID id) {
+    /**
+     * Shared contents are left to retention, because this transaction's snapshot may not show who else uses them.
+     *
+     * @param isWithdrawableNow reads the email outside this transaction
+     */
+    boolean withdraw(UUID id, BooleanSupplier isWithdrawableNow) {
         if (!RowIds.mayExist(id)) {
             return false; // looking for it would lock the gap where new emails go
         }
-        Condition isWithdrawable = Lane.IS_WAITING.or(Lane.DEAD.hasEmail());
-        if (db.fetchExists(EMAIL, EMAIL.ID.eq(id), DSL.not(isWithdrawable))) {
-            return false; // the lock below would stay, and keep a sender from writing its result
+        // Locking an email in flight would keep its sender from writing the result until this transaction ends.
+        String lane = db.select(EMAIL.LANE).from(EMAIL).where(EMAIL.ID.eq(id)).fetchOne(EMAIL.LANE);
+        if (Lane.FINISHED.name().equals(lane)
+                || (Lane.SENDING.name().equals(lane) && !(readsOldSnapshot() && isWithdrawableNow.getAsBoolean()))) {
+            return false;
         }
         Record1<UUID> content = db.select(EMAIL.CONTENT_ID)
                 .from(Sql.byKey(db, EMAIL))
-                .where(EMAIL.ID.eq(id), isWithdrawable)
+                .where(EMAIL.ID.eq(id), IS_WITHDRAWABLE)
                 .forUpdate()
                 .fetchOne();
         if (content == null) {
@@ -140,5 +150,9 @@ record CallerWrites(DSLContext db) {
             Sql.delete(db, CONTENT.ID, List.of(id));
         }
         return true;
+    }
+
+    private boolean readsOldSnapshot() {
+        return db.connectionResult(Connection::getTransactionIsolation) == Connection.TRANSACTION_REPEATABLE_READ;
     }
 }

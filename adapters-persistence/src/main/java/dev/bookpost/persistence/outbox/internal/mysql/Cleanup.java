@@ -6,6 +6,7 @@ import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.DI
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.MAILBOX_FAILURE;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.PROVIDER;
+import static java.util.Objects.requireNonNull;
 
 import dev.bookpost.domain.outbox.Reason;
 import java.time.Instant;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
+import org.jooq.TableField;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 
@@ -24,9 +26,9 @@ record Cleanup(DSLContext db, Instant before) {
 
     /** Returns the size of the larger batch. Locked emails count too, unless nothing else was left in it. */
     int apply(int limit) {
-        db.deleteFrom(DISPATCHER).where(DISPATCHER.SEEN_AT.lt(before)).execute();
-        db.deleteFrom(MAILBOX_FAILURE).where(MAILBOX_FAILURE.SEEN_AT.lt(before)).execute();
-        db.deleteFrom(PROVIDER).where(PROVIDER.SEEN_AT.lt(before)).execute();
+        for (TableField<?, Instant> seenAt : List.of(DISPATCHER.SEEN_AT, MAILBOX_FAILURE.SEEN_AT, PROVIDER.SEEN_AT)) {
+            Sql.deleteFew(db, requireNonNull(seenAt.getTable()), seenAt.lt(before));
+        }
         Sql.delete(db, DELIVERY.EMAIL_ID, orphanedDeliveries(limit));
         List<UUID> dead = findOld(Lane.DEAD, limit);
         List<UUID> discarded = Sql.lockAvailable(db, EMAIL.ID, dead, isOld(Lane.DEAD));

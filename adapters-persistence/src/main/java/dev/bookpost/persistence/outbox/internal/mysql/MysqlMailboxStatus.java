@@ -4,6 +4,7 @@ import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.MA
 
 import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.Reply;
+import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 
@@ -14,7 +15,7 @@ record MysqlMailboxStatus(OwnTransactions transactions, UUID reader) implements 
     /** Ends every failure, including that of a reader that was replaced. Those still failing report theirs again. */
     @Override
     public void recordSuccess() {
-        transactions.run(db -> db.deleteFrom(MAILBOX_FAILURE).execute());
+        transactions.run(db -> Sql.deleteFew(db, MAILBOX_FAILURE, MAILBOX_FAILURE.SEEN_AT.gt(Instant.EPOCH)));
     }
 
     @Override

@@ -16,7 +16,6 @@ import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.OutboxActivity;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.persistence.outbox.internal.mysql.generated.DefaultSchema;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -25,41 +24,36 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jooq.SQLDialect;
-import org.jooq.conf.MappedSchema;
-import org.jooq.conf.MappedTable;
-import org.jooq.conf.RenderMapping;
-import org.jooq.conf.RenderNameCase;
-import org.jooq.conf.RenderQuotedNames;
-import org.jooq.conf.Settings;
 import org.jooq.exception.DataAccessException;
 import org.jooq.impl.DSL;
-import org.jooq.impl.DefaultConfiguration;
 import org.jspecify.annotations.NullMarked;
 
 /** The library's outbox in MySQL, MariaDB or H2. {@link Sql} explains how it stays out of the application's way. */
 @NullMarked
 public final class MysqlOutboxStore implements LibraryStore {
 
+    private static final int SECOND_CONNECTION_SECONDS = 3;
+
     private final OwnTransactions transactions;
 
-    /** Uses the tables with this prefix in the current database of each connection. */
+    /** Uses the tables with this prefix in the database that is current now. */
     public MysqlOutboxStore(DataSource dataSource, SQLDialect dialect, String prefix) {
-        List<MappedTable> prefixed = DefaultSchema.DEFAULT_SCHEMA.getTables().stream()
-                .map(table -> new MappedTable().withInput(table.getName()).withOutput(prefix + table.getName()))
-                .toList();
-        Settings settings = new Settings()
-                .withRenderMapping(new RenderMapping()
-                        .withSchemata(new MappedSchema().withInput("").withTables(prefixed)))
-                // As in the migrations, so that the names match whichever case the database folds them to.
-                .withRenderQuotedNames(RenderQuotedNames.NEVER)
-                .withRenderNameCase(RenderNameCase.LOWER)
-                .withFetchWarnings(false)
-                .withExecuteLogging(false);
-        transactions = new OwnTransactions(
-                dataSource, new DefaultConfiguration().set(dialect).set(settings));
+        this(dataSource, dialect, DSL.using(dataSource, dialect).fetchValue(DSL.currentSchema()), prefix);
+    }
+
+    /** Uses the tables with this prefix in this database, or on H2 in this schema. */
+    public MysqlOutboxStore(DataSource dataSource, SQLDialect dialect, String database, String prefix) {
+        transactions = new OwnTransactions(dataSource, TableNames.configuration(dialect, database, prefix));
+    }
+
+    @Override
+    public void requireWritable() {
+        WriteCheck.run(transactions);
     }
 
     @Override
@@ -69,7 +63,18 @@ public final class MysqlOutboxStore implements LibraryStore {
 
     @Override
     public boolean withdraw(Connection connection, UUID id) throws SQLException {
-        return write(connection, writes -> writes.withdraw(id));
+        return write(connection, writes -> writes.withdraw(id, () -> isWithdrawableNow(id)));
+    }
+
+    /** Takes a second connection, and so gives up soon: the caller may be holding the pool's last one. */
+    private boolean isWithdrawableNow(UUID id) {
+        return CompletableFuture.supplyAsync(
+                        () -> transactions.call(
+                                db -> db.fetchExists(EMAIL, EMAIL.ID.eq(id), CallerWrites.IS_WITHDRAWABLE)),
+                        Thread::startVirtualThread)
+                .orTimeout(SECOND_CONNECTION_SECONDS, TimeUnit.SECONDS)
+                .exceptionally(unavailable -> false)
+                .join();
     }
 
     /** Throws the driver's own exception, so that the application recognises a deadlock. */

@@ -74,7 +74,7 @@ record OwnTransactions(DataSource dataSource, Configuration configuration) {
                 connection.setNetworkTimeout(Runnable::run, NETWORK_TIMEOUT_MILLIS);
             }
             if (!autoCommit) {
-                connection.rollback(); // the pool's own queries may have begun a transaction
+                end("rollback"); // the pool's own queries may have begun a transaction
             }
             connection.setAutoCommit(false);
             if (isH2) {
@@ -85,10 +85,17 @@ record OwnTransactions(DataSource dataSource, Configuration configuration) {
             }
         }
 
-        /** Sent as text, because MariaDB's driver skips it if no table was read, and our isolation level would stay. */
         void commit() throws SQLException {
-            execute("commit");
+            end("commit");
             committed = true;
+        }
+
+        /**
+         * Sent as text, because MariaDB's driver skips it if no table was read, and our isolation level would stay. The
+         * options override the session's completion_type.
+         */
+        private void end(String command) throws SQLException {
+            execute(isH2 ? command : command + " and no chain no release");
         }
 
         private void execute(String sql) throws SQLException {
@@ -103,7 +110,7 @@ record OwnTransactions(DataSource dataSource, Configuration configuration) {
                 return;
             }
             if (!committed) {
-                execute("rollback");
+                end("rollback");
             }
             if (isH2) {
                 connection.setTransactionIsolation(sessionIsolation);

@@ -121,6 +121,11 @@ final class Sql {
                 db.selectDistinct(key).from(key.getTable()).where(key.in(keys)).fetch(key));
     }
 
+    /** For the small tables that no application's transaction touches. The limit satisfies sql_safe_updates. */
+    static void deleteFew(DSLContext db, Table<?> table, Condition condition) {
+        db.deleteFrom(table).where(condition).limit(Integer.MAX_VALUE).execute();
+    }
+
     /** Leaves an existing row as it is. Unlike INSERT IGNORE, it hides no other error. */
     static <K> void insertIfAbsent(InsertSetMoreStep<?> insert, Field<K> key) {
         if (!isH2(requireNonNull(insert.configuration()).dsl())) {
