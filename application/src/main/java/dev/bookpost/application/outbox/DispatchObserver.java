@@ -16,4 +16,7 @@ public interface DispatchObserver {
 
     /** May run on a different thread from {@link #claimed}, and at the same time. */
     default void settled(Collection<Mail> mails, Duration time) {}
+
+    /** Called by a webhook's thread for an authentic delivery event that matches no email. */
+    default void unmatchedEvent() {}
 }

@@ -35,6 +35,8 @@ final class ReplyTable {
         UNAVAILABLE(Unreachable::new),
         RECIPIENT_FOR_NOW(reply -> new Rejected(reply, null, true, false, RejectionCause.OTHER, true)),
         BAD_RECIPIENT(reply -> new Rejected(reply, Reason.REFUSED, true, false, RejectionCause.OTHER, true)),
+        /** The address is on the provider's suppression list, so it goes on ours too. */
+        SUPPRESSED(reply -> new Rejected(reply, Reason.NO_SUCH_ADDRESS, true, false, RejectionCause.OTHER, true)),
         BAD_MESSAGE(reply -> new Rejected(reply, Reason.REFUSED, false, false)),
         UNKNOWN(reply -> new Rejected(reply, null, false, false)),
         UNCERTAIN(ReplyTable::uncertain);

@@ -27,4 +27,9 @@ public record WrittenEmails(Consumer<Mail> listener, DispatchObserver next) impl
         mails.forEach(listener);
         next.settled(mails, time);
     }
+
+    @Override
+    public void unmatchedEvent() {
+        next.unmatchedEvent();
+    }
 }
