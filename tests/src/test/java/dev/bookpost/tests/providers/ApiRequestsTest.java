@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendOutcome.Delivered;
 import dev.bookpost.domain.outbox.SendOutcome.Unsendable;
@@ -24,8 +25,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is particular to the requests of each API. */
 class ApiRequestsTest {
@@ -93,6 +97,45 @@ class ApiRequestsTest {
                 .isEqualTo("bookpost");
         assertThat(requestFor("postmark", Emails.simple()).path("MessageStream").asText())
                 .isEqualTo("outbound");
+    }
+
+    @Test
+    void headers_that_control_a_provider_over_smtp_do_so_through_its_api() {
+        Mail mail = Emails.complete(HEAD + """
+                Sender: robot@shop.example
+                x-pm-message-stream: news
+                X-PM-Tag: =?UTF-8?B?66+87KeA?=
+                X-PM-TrackOpens: true
+                X-PM-TrackLinks: HtmlOnly
+                X-PM-Metadata-Order: 7
+                X-PM-Metadata-bookpost-id: forged
+                X-SES-MESSAGE-TAGS: order=7, not valid=1,
+                 bookpost-id=forged, shop=a-b
+
+                Hi
+                """);
+        JsonNode postmark = requestFor("postmark", mail);
+        assertThat(Stream.of("/MessageStream", "/Tag", "/TrackOpens", "/TrackLinks", "/Metadata/Order")
+                        .map(field -> postmark.at(field).asText()))
+                .containsExactly("news", "민지", "true", "HtmlOnly", "7");
+        assertThat(postmark.path("Headers").findValuesAsText("Name"))
+                .containsOnly("Message-ID", TrackingCode.HEADER, "X-PM-KeepID", "X-SES-MESSAGE-TAGS");
+        assertThat(requestFor("resend", mail).path("headers").has("Sender")).isFalse();
+        assertThat(requestFor("ses", mail).path("EmailTags").findValuesAsText("Name"))
+                .containsExactly("bookpost-id", "order", "shop");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"outbound, 406, NO_SUCH_ADDRESS", "news, 406, REFUSED", "news, 1235, REFUSED"})
+    void a_refusal_in_an_emails_own_stream_affects_no_other_email(String stream, int error, Reason reason) {
+        try (StandIn postmark = StandIn.of("postmark");
+                ApiGateway gateway = Emails.gateway(postmark.url())) {
+            postmark.always(PostmarkStandIn.error(422, error, "Refused"));
+            assertThat(gateway.send(Emails.complete(HEAD + "X-PM-Message-Stream: " + stream + "\n\nHi\n")))
+                    .isInstanceOfSatisfying(
+                            SendOutcome.Rejected.class,
+                            rejected -> assertThat(rejected.forGood()).isEqualTo(reason));
+        }
     }
 
     @Test

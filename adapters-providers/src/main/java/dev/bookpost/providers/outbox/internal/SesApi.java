@@ -2,6 +2,7 @@ package dev.bookpost.providers.outbox.internal;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
@@ -13,11 +14,17 @@ import dev.bookpost.domain.outbox.internal.Provider;
 import dev.bookpost.domain.outbox.internal.ProviderUrl;
 import dev.bookpost.domain.outbox.internal.TrackingTag;
 import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +46,7 @@ import software.amazon.awssdk.services.sesv2.model.SendEmailRequest;
 final class SesApi implements ProviderApi {
 
     private static final Logger log = LoggerFactory.getLogger(SesApi.class);
+    private static final Pattern TAG = Pattern.compile("\\s*([\\w-]{1,256})\\s*=\\s*([\\w-]{1,256})\\s*");
     private static final int MAX_MEBIBYTES = 40;
 
     private final ProviderUrl url;
@@ -85,11 +93,28 @@ final class SesApi implements ProviderApi {
                 .configurationSetName(url.configurationSet().orElse(null))
                 .overrideConfiguration(
                         settings -> settings.credentialsProvider(StaticCredentialsProvider.create(identity.get())));
-        TrackingTag.valueFor(request.mail())
-                .ifPresent(tag -> call.emailTags(
-                        MessageTag.builder().name(TrackingTag.NAME).value(tag).build()));
+        List<MessageTag> tags = tagsOf(request.mail(), email.sesTags());
+        if (!tags.isEmpty()) {
+            call.emailTags(tags);
+        }
         HttpReply reply = transport.replyTo(() -> client.sendEmail(call.build()), exchange);
         return replies.receipt(reply, email.from(), email.recipient());
+    }
+
+    /** SES ignores the tags in an email's header once the request has any, so they are copied into it. */
+    private static List<MessageTag> tagsOf(Mail mail, String header) {
+        Map<String, String> tags = new LinkedHashMap<>();
+        TrackingTag.valueFor(mail).ifPresent(tag -> tags.put(TrackingTag.NAME, tag));
+        Stream.of(header.split(","))
+                .map(TAG::matcher)
+                .filter(Matcher::matches)
+                .forEach(tag -> tags.putIfAbsent(tag.group(1), tag.group(2)));
+        return tags.entrySet().stream()
+                .map(tag -> MessageTag.builder()
+                        .name(tag.getKey())
+                        .value(tag.getValue())
+                        .build())
+                .toList();
     }
 
     /** A role's credentials come from a service, whose client has no overall time limit. */

@@ -25,8 +25,9 @@ public interface ComposedEmails {
      * @param from the From header in ASCII, with its display name
      * @param recipient the only address to send to, whatever the headers list
      * @param returnPath where bounces go, if not to the sender
+     * @param sesTags its X-SES-MESSAGE-TAGS header, or else empty
      */
-    record Mime(String from, String recipient, @Nullable String returnPath, byte[] bytes) {}
+    record Mime(String from, String recipient, @Nullable String returnPath, String sesTags, byte[] bytes) {}
 
     /**
      * A message taken apart. Addresses and the subject are in Unicode; addresses include their display names.

@@ -44,8 +44,11 @@ final class MessageParts {
 
     /** The provider writes these itself. A signature would not match the message that it builds. */
     private static final Pattern REBUILT_HEADER = Pattern.compile(
-            "(?i)(resent-)?(to|cc|bcc)|from|reply-to|subject|date|return-path|mime-version|dkim-signature"
+            "(?i)(resent-)?(to|cc|bcc)|from|sender|reply-to|subject|date|return-path|mime-version|dkim-signature"
                     + "|content-(?!language$).*");
+
+    /** Postmark's API takes these as fields, in which it decodes nothing. */
+    private static final Pattern TEXT_FIELD = Pattern.compile("(?i)x-pm-(tag|metadata-.+)");
 
     private static final Map<String, String> EXTENSIONS = Map.of(
             CALENDAR,
@@ -94,11 +97,14 @@ final class MessageParts {
                 List.copyOf(parts.attachments)));
     }
 
-    private static List<MessageContent.Header> headersOf(MimeMessage message) throws MessagingException {
+    private static List<MessageContent.Header> headersOf(MimeMessage message) throws IOException, MessagingException {
         List<MessageContent.Header> headers = new ArrayList<>();
         for (Header header : Collections.list(message.getAllHeaders())) {
             if (!REBUILT_HEADER.matcher(header.getName()).matches()) {
-                headers.add(new MessageContent.Header(header.getName(), MimeUtility.unfold(header.getValue())));
+                String value = MimeUtility.unfold(header.getValue());
+                boolean isText = TEXT_FIELD.matcher(header.getName()).matches();
+                headers.add(new MessageContent.Header(
+                        header.getName(), isText ? Mailboxes.text(MimeUtility.decodeText(value)) : value));
             }
         }
         return headers;

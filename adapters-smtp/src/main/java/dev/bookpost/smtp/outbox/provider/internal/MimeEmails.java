@@ -20,6 +20,7 @@ import jakarta.mail.util.SharedByteArrayInputStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import org.jspecify.annotations.NullMarked;
@@ -53,10 +54,12 @@ final class MimeEmails implements ComposedEmails {
         try {
             return signed.write(mail, bytes -> {
                 Envelope envelope = Payloads.envelopeOf(mail);
-                InternetAddress from = (InternetAddress) parse(bytes).getFrom()[0];
+                MimeMessage message = parse(bytes);
+                InternetAddress from = (InternetAddress) message.getFrom()[0];
+                String tags = Objects.requireNonNullElse(message.getHeader("X-SES-MESSAGE-TAGS", ","), "");
                 String name = HeaderText.literal(from.getPersonal());
                 String encoded = new InternetAddress(from.getAddress(), name, UTF_8.name()).toString();
-                return new Mime(encoded, envelope.spellingOf(mail.recipient()), returnPath(envelope), bytes);
+                return new Mime(encoded, envelope.spellingOf(mail.recipient()), returnPath(envelope), tags, bytes);
             });
         } catch (IOException e) {
             throw unsendable(e);
