@@ -2,6 +2,7 @@ package dev.bookpost.persistence.outbox;
 
 import static dev.bookpost.persistence.generated.Tables.EMAIL;
 import static dev.bookpost.persistence.generated.Tables.EMAIL_DELIVERY;
+import static dev.bookpost.persistence.generated.Tables.EMAIL_HISTORY;
 import static dev.bookpost.persistence.generated.Tables.EMAIL_OUTBOX;
 import static dev.bookpost.persistence.generated.Tables.OUTBOX_PROVIDER;
 import static dev.bookpost.persistence.outbox.JooqOutboxRepository.currentInstant;
@@ -14,8 +15,10 @@ import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.TrackingCode;
 import dev.bookpost.persistence.generated.tables.EmailDelivery;
 import dev.bookpost.persistence.generated.tables.records.EmailDeliveryRecord;
+import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -24,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
@@ -92,6 +96,20 @@ record JooqDeliveries(DSLContext db) implements DeliveryRepository {
         return DSL.coalesce(DSL.excluded(column), column);
     }
 
+    /** Uses one statement for both tables, because the email may be moving from one to the other. */
+    @Override
+    public List<TrackingCode> findCodes(String providerId) {
+        Field<UUID> secret = DSL.coalesce(EMAIL_HISTORY.TRACKING_ID, EMAIL_OUTBOX.TRACKING_ID);
+        return db.select(DELIVERY.EMAIL_ID, secret)
+                .from(DELIVERY)
+                .leftJoin(EMAIL_HISTORY)
+                .on(EMAIL_HISTORY.ID.eq(DELIVERY.EMAIL_ID))
+                .leftJoin(EMAIL_OUTBOX)
+                .on(EMAIL_OUTBOX.ID.eq(DELIVERY.EMAIL_ID))
+                .where(DELIVERY.PROVIDER_ID.eq(providerId), secret.isNotNull())
+                .fetch(row -> new TrackingCode(row.value1(), row.value2()));
+    }
+
     @Override
     public Optional<Mail> lockUnfinished(UUID id) {
         return db.select(MailRows.COLUMNS)
@@ -139,6 +157,32 @@ record JooqDeliveries(DSLContext db) implements DeliveryRepository {
                         row.getActive(),
                         row.getSince(),
                         row.getLastError()));
+    }
+
+    @Override
+    public void reportExhaustedQuota(String provider, Instant at) {
+        db.insertInto(OUTBOX_PROVIDER)
+                .set(OUTBOX_PROVIDER.DISPATCHER, StoreConventions.quotaReporter(provider))
+                .set(OUTBOX_PROVIDER.FALLBACK, false)
+                .set(OUTBOX_PROVIDER.NAME, provider)
+                .set(OUTBOX_PROVIDER.STATE, RelayState.QUOTA_EXCEEDED.name())
+                .set(OUTBOX_PROVIDER.ACTIVE, false)
+                .set(OUTBOX_PROVIDER.SINCE, at)
+                .set(
+                        OUTBOX_PROVIDER.SEEN_AT,
+                        currentInstant().sub(REPORT_LIFETIME).sub(REPORT_LIFETIME))
+                .onConflict(OUTBOX_PROVIDER.DISPATCHER, OUTBOX_PROVIDER.FALLBACK)
+                .doUpdate()
+                .set(OUTBOX_PROVIDER.SINCE, DSL.greatest(OUTBOX_PROVIDER.SINCE, DSL.excluded(OUTBOX_PROVIDER.SINCE)))
+                .set(OUTBOX_PROVIDER.SEEN_AT, DSL.excluded(OUTBOX_PROVIDER.SEEN_AT))
+                .execute();
+    }
+
+    @Override
+    public Map<String, Instant> exhaustedQuotas() {
+        return db.fetch(OUTBOX_PROVIDER, OUTBOX_PROVIDER.STATE.eq(RelayState.QUOTA_EXCEEDED.name())).stream()
+                .filter(row -> row.getDispatcher().equals(StoreConventions.quotaReporter(row.getName())))
+                .collect(Collectors.toMap(row -> row.getName(), row -> row.getSince()));
     }
 
     /**

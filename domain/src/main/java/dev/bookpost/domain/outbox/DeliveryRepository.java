@@ -38,6 +38,14 @@ public interface DeliveryRepository {
     Map<UUID, Delivery> find(Collection<UUID> ids);
 
     /**
+     * Returns the tracking codes of the emails whose records have this provider's id. If a store does not override this,
+     * only events that quote a tracking code are matched.
+     */
+    default List<TrackingCode> findCodes(String providerId) {
+        return List.of();
+    }
+
+    /**
      * Locks an unfinished email, even if it is leased, and waits if another transaction has locked it. The email has
      * empty contents, and the state {@link MailState#DEAD} if it is dead.
      */
@@ -48,4 +56,15 @@ public interface DeliveryRepository {
 
     /** Returns what all dispatchers have reported in the last 30 seconds. */
     List<ProviderStatus> reports();
+
+    /**
+     * Stores the time of an event that said that a provider has no quota left, unless a later one is stored. If a store
+     * does not override this and {@link #exhaustedQuotas}, such events pause no provider.
+     */
+    default void reportExhaustedQuota(String provider, Instant at) {}
+
+    /** Returns the time that was stored for each provider, until retention deletes it. */
+    default Map<String, Instant> exhaustedQuotas() {
+        return Map.of();
+    }
 }

@@ -97,19 +97,40 @@ public record MailRules(
     }
 
     /**
-     * What becomes of an unfinished email when its provider reports that it accepted it. Nothing does if the email is
-     * dead for a known reason, or if it was requeued after the time of the report.
+     * What becomes of an unfinished email when its provider reports that it accepted it. Nothing does if the email was
+     * requeued after the time of the report.
      *
      * @param reportedAt by the provider's clock, which may round down to seconds; null if it is unknown
      */
     public static Optional<MailProgress> onReportedAcceptance(Mail mail, Instant reportedAt) {
-        MailProgress progress = mail.progress();
-        boolean wasRequeued = mail.log().stream().anyMatch(attempt -> attempt.at() != null && attempt.at().isBefore(mail.dueAt()));
-        boolean isOutdated =
-                wasRequeued && reportedAt != null && reportedAt.isBefore(mail.dueAt().truncatedTo(ChronoUnit.SECONDS));
-        return isOutdated || (progress.state() == MailState.DEAD && !progress.uncertain())
+        return isBeforeRequeue(mail, reportedAt)
                 ? Optional.empty()
-                : Optional.of(progress.ended(MailState.SENT, null));
+                : Optional.of(mail.progress().ended(MailState.SENT, null));
+    }
+
+    /**
+     * What becomes of an unfinished email when its provider reports that it took it but did not send it. The report
+     * stands in for a reply that was lost or is not recorded yet. The email is then no longer uncertain, so its retry
+     * gets a new idempotency key and may use the fallback. Nothing changes if the report may be about another attempt.
+     */
+    public Optional<MailProgress> onReportedFailure(Mail mail, Rejected failure, Instant reportedAt) {
+        MailProgress was = mail.progress();
+        boolean awaitsReply = mail.isLeased() ? mail.log().isEmpty() && !was.uncertain() : was.uncertain();
+        if (!awaitsReply || isBeforeRequeue(mail, reportedAt)) {
+            return Optional.empty();
+        }
+        MailProgress certain = new MailProgress(
+                was.state(), null, null, Duration.ZERO, was.attempts(), was.failingSince(), false);
+        if (failure.forGood() != null || was.state() == MailState.DEAD) {
+            return Optional.of(certain.ended(MailState.DEAD, failure.forGood() == null ? Reason.ATTEMPTS : failure.forGood()));
+        }
+        boolean counts = mail.isLeased() && (failure.cause() == RejectionCause.OTHER || policy.countAllFailures());
+        return Optional.of(counts ? retryOrDie(certain.counted()) : certain.waitingFor(retryDelay));
+    }
+
+    private static boolean isBeforeRequeue(Mail mail, Instant at) {
+        boolean wasRequeued = mail.log().stream().anyMatch(attempt -> attempt.at() != null && attempt.at().isBefore(mail.dueAt()));
+        return wasRequeued && at != null && at.isBefore(mail.dueAt().truncatedTo(ChronoUnit.SECONDS));
     }
 
     /** Ends an email that cannot be loaded or written. If it was accepted, it becomes uncertain, as a warning not to requeue it. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.bookpost.application.outbox.internal.ReceiveEventsUseCase;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.MailState;
@@ -11,17 +12,21 @@ import dev.bookpost.domain.outbox.TrackingCode;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutboxEvent;
+import dev.bookpost.outbox.OutboxMetrics;
 import dev.bookpost.outbox.OutboxTracing;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.http.LogRecorder;
 import dev.bookpost.tests.providers.StandIn;
 import dev.bookpost.tests.providers.StandIn.Behaviour;
 import dev.bookpost.tests.providers.StandIn.Event;
 import dev.bookpost.tests.providers.Webhook;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.observation.ObservationRegistry;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
 import java.io.ByteArrayInputStream;
 import java.net.InetSocketAddress;
+import java.time.Instant;
 import java.util.EnumSet;
 import java.util.Iterator;
 import java.util.List;
@@ -35,6 +40,7 @@ import org.eclipse.jetty.server.Server;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.mail.javamail.JavaMailSender;
@@ -79,6 +85,72 @@ class LibraryProvidersTest extends SpringHost {
         assertThat(delivery.providerId()).isEqualTo(api.accepted().getFirst().id());
         outbox.close();
         assertThat(events).containsExactly(OutboxEvent.Type.SENT, OutboxEvent.Type.DELIVERED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ses, Send", "resend, email.sent", "postmark, Bounce"})
+    void an_event_of_any_type_prevents_a_second_send(String name, String type) {
+        StandIn api = closeLater(StandIn.of(name));
+        api.always(Behaviour.LOSE_REPLY);
+        outbox = through(api.url()).build();
+        for (String reported : List.of(type, "Invented")) {
+            UUID id = commit(welcome(ANN));
+            outbox.sendDue();
+            Instant now = Instant.now();
+            String event =
+                    api.eventJson(Event.ACCEPTED, api.accepted().getLast(), now).toString();
+            assertThat(receive(api.sign(event.replace('"' + type + '"', '"' + reported + '"'), now)))
+                    .isEqualTo(200);
+            assertThat(state(id)).isEqualTo(MailState.SENT);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ses", "resend", "postmark"})
+    void an_address_on_the_providers_list_is_suppressed_even_if_the_event_has_only_an_id(String name) {
+        StandIn api = closeLater(StandIn.of(name));
+        outbox = through(api.url()).build();
+        commit(welcome(ANN));
+        outbox.sendDue();
+        receive(api.event(
+                Event.SUPPRESSED, new StandIn.Email(api.accepted().getFirst().id(), ANN, "")));
+
+        UUID next = commit(welcome(ANN));
+        outbox.sendDue();
+        assertThat(state(next)).isEqualTo(MailState.DISCARDED);
+    }
+
+    @Test
+    void resend_sends_the_retry_of_an_email_that_it_reported_as_not_sent() {
+        StandIn resend = closeLater(StandIn.of("resend"));
+        resend.always(Behaviour.LOSE_REPLY);
+        outbox = through(resend.url()).build();
+        commit(welcome(ANN));
+        outbox.sendDue();
+        receive(resend.event(Event.FAILED, resend.accepted().getFirst()));
+
+        resend.always(Behaviour.ACCEPT);
+        db.execute("update bookpost.email_outbox set next_attempt_at = now()");
+        assertThat(outbox.sendDue()).isOne();
+        assertThat(resend.accepted()).hasSize(2);
+    }
+
+    @Test
+    void unmatched_events_are_counted_and_logged_once() {
+        StandIn ses = closeLater(StandIn.of("ses"));
+        SimpleMeterRegistry meters = new SimpleMeterRegistry();
+        outbox = through(ses.url()).metrics(new OutboxMetrics(meters)).build();
+        LogRecorder log = closeLater(new LogRecorder(ReceiveEventsUseCase.class.getName()));
+        for (int i = 0; i < 3; i++) {
+            assertThat(receive(ses.event(Event.HARD_BOUNCE, new StandIn.Email("theirs-" + i, ANN, ""))))
+                    .isEqualTo(200);
+        }
+        assertThat(meters.counter("bookpost.events.unmatched").count()).isEqualTo(3);
+        assertThat(log.messages())
+                .singleElement()
+                .asString()
+                .contains("theirs-0", "no tracking code")
+                .doesNotContain(ANN);
     }
 
     @ParameterizedTest

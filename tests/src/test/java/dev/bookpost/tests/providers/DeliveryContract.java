@@ -47,6 +47,7 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What every store must do for idempotency keys, delivery events and failover. Each test needs an empty store. */
@@ -115,7 +116,7 @@ public abstract class DeliveryContract {
         report(new DeliveryEvent(type, List.of(code()), ANN, at, "from-event", null, "No thanks, " + ANN));
     }
 
-    private void report(DeliveryEvent event) {
+    private boolean report(DeliveryEvent event) {
         DispatchObserver listener = new DispatchObserver() {
             @Override
             public void settled(Collection<Mail> mails, Duration time) {
@@ -123,7 +124,7 @@ public abstract class DeliveryContract {
             }
         };
         RecordBounceUseCase bounces = new RecordBounceUseCase(store().bounces(), address -> {});
-        new RecordEventUseCase(store(), bounces, listener, delivered::add, clock).record("resend", event);
+        return new RecordEventUseCase(store(), rules, bounces, listener, delivered::add, clock).record("resend", event);
     }
 
     @Test
@@ -194,7 +195,9 @@ public abstract class DeliveryContract {
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "FAILED")
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"FAILED", "SUPPRESSED", "OVER_QUOTA"})
     void an_event_ends_an_uncertain_email_without_another_send(Type type) throws SQLException {
         UUID id = enqueue();
         attempt(NO_REPLY);
@@ -228,19 +231,16 @@ public abstract class DeliveryContract {
     }
 
     @Test
-    void an_event_ends_a_dead_email_only_if_it_is_uncertain() throws SQLException {
+    void an_event_ends_a_dead_email_unless_it_is_from_before_a_requeue() throws SQLException {
         UUID id = enqueue();
         Stream.of(DEFERRED, DEFERRED, DEFERRED).forEach(this::attempt);
-        report(Type.SOFT_BOUNCE, NOON);
-        assertThat(find(id).state()).isEqualTo(MailState.DEAD);
-
         assertThat(store().requeue(id)).isTrue();
         report(Type.SOFT_BOUNCE, NOON);
         assertThat(find(id).state()).as("the event is older than the requeue").isEqualTo(MailState.PENDING);
 
-        Stream.of(NO_REPLY, NO_REPLY, NO_REPLY).forEach(this::attempt);
+        Stream.of(DEFERRED, DEFERRED, DEFERRED).forEach(this::attempt);
         assertThat(find(id).state()).isEqualTo(MailState.DEAD);
-        report(Type.DELIVERED, find(id).log().getLast().at());
+        report(Type.ACCEPTED, find(id).log().getLast().at());
         assertThat(find(id).state()).isEqualTo(MailState.SENT);
     }
 
@@ -255,14 +255,110 @@ public abstract class DeliveryContract {
     }
 
     @Test
-    void a_failure_event_is_shown_but_proves_nothing() throws SQLException {
+    void a_failure_event_is_shown_on_an_email_that_was_sent() throws SQLException {
         UUID id = enqueue();
-        attempt(NO_REPLY);
-        report(Type.FAILED, NOON);
+        attempt(ACCEPTED);
+        report(new DeliveryEvent(Type.FAILED, List.of(code()), ANN, NOON, "id-" + id, null, "No thanks, " + ANN));
 
-        assertThat(find(id).state()).isEqualTo(MailState.PENDING);
+        assertThat(find(id).state()).isEqualTo(MailState.SENT);
         assertThat(find(id).bounced()).isTrue();
         assertThat(delivery(id).failure()).isEqualTo("No thanks, ...");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FAILED", "OVER_QUOTA"})
+    void an_uncertain_email_that_was_not_sent_is_retried_with_a_new_key(Type type) throws SQLException {
+        UUID id = enqueue();
+        attempt(NO_REPLY);
+        Stream.of(type, Type.ACCEPTED, type).forEach(late -> report(late, NOON));
+        assertThat(find(id).state()).isEqualTo(MailState.PENDING);
+        assertThat(find(id).log()).hasSize(2).last().asString().contains("No thanks, ...");
+
+        passTime(MINUTE);
+        attempt(ACCEPTED);
+        report(type, NOON);
+        assertThat(primary.keys()).hasSize(2).doesNotHaveDuplicates();
+        assertThat(find(id).state()).isEqualTo(MailState.SENT);
+        assertThat(find(id).bounce()).isNull();
+        assertThat(delivery(id).failure()).isNull();
+    }
+
+    @Test
+    void a_dead_email_that_was_not_sent_can_be_requeued_with_a_new_key() throws SQLException {
+        UUID id = enqueue();
+        Stream.of(NO_REPLY, NO_REPLY, NO_REPLY).forEach(this::attempt);
+        Stream.of(Type.FAILED, Type.ACCEPTED).forEach(type -> report(type, NOON));
+        assertThat(find(id).state()).isEqualTo(MailState.DEAD);
+        assertThat(endedByEvents).isEmpty();
+
+        assertThat(store().requeue(id)).isTrue();
+        attempt(ACCEPTED);
+        assertThat(primary.keys().getLast()).isNotEqualTo(primary.keys().getFirst());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FAILED, PENDING, 1", "OVER_QUOTA, PENDING, 0", "SUPPRESSED, DEAD, 0"})
+    void a_failure_event_that_overtakes_the_acceptance_keeps_the_email(Type type, MailState state, int attempts)
+            throws SQLException {
+        UUID id = enqueue();
+        primary.answerWith(request -> {
+            TrackingCode code = new TrackingCode(id, request.mail().trackingId());
+            report(new DeliveryEvent(type, List.of(code), ANN, NOON, "x", null, null));
+            return new SendReceipt(ACCEPTED);
+        });
+        send(null);
+
+        assertThat(find(id).state()).isEqualTo(state);
+        assertThat(find(id).attempts()).isEqualTo(attempts);
+        assertThat(store().liftSuppression(new EmailAddress(ANN))).isEqualTo(type == Type.SUPPRESSED);
+    }
+
+    @Test
+    void an_address_on_the_providers_list_is_suppressed_for_the_fallback_too() throws SQLException {
+        UUID first = enqueue();
+        attempt(ACCEPTED);
+        report(new DeliveryEvent(Type.SUPPRESSED, List.of(code()), ANN, NOON, "id-" + first, null, "Listed"));
+        UUID second = enqueue();
+        primary.answer(REFUSED_CONNECTION);
+        send(new NamedGateway("ses", fallback));
+
+        assertThat(fallback.accepted).isEmpty();
+        assertThat(find(second).state()).isEqualTo(MailState.DISCARDED);
+        assertThat(delivery(first).failure()).isEqualTo("Listed");
+    }
+
+    @Test
+    void the_latest_quota_event_is_kept_for_its_account_and_is_no_dispatchers_report() throws SQLException {
+        UUID id = enqueue();
+        primary.answer(REFUSED_CONNECTION);
+        send(new NamedGateway("resend", fallback));
+        report(Type.OVER_QUOTA, NOON);
+        report(Type.OVER_QUOTA, NOON.plusSeconds(5));
+        report(Type.OVER_QUOTA, NOON.minusSeconds(5));
+        assertThat(store().providers()).isEmpty();
+
+        UUID dispatcher = UUID.randomUUID();
+        reportProviders(
+                dispatcher, List.of(new ProviderStatus("ses", false, RelayState.QUOTA_EXCEEDED, true, NOON, null)));
+        assertThat(withRecords(DeliveryRepository::exhaustedQuotas))
+                .containsEntry(delivery(id).provider(), NOON.plusSeconds(5))
+                .doesNotContainKey("ses");
+    }
+
+    @Test
+    void an_event_without_a_code_is_matched_by_the_providers_id_and_the_recipient() throws SQLException {
+        UUID id = enqueue();
+        attempt(ACCEPTED);
+        String theirs = "id-" + id;
+        assertThat(report(new DeliveryEvent(Type.HARD_BOUNCE, List.of(), ANN, NOON, theirs + "0", null, null)))
+                .isFalse();
+        assertThat(report(new DeliveryEvent(Type.HARD_BOUNCE, List.of(), "bob@mail.example", NOON, theirs, null, null)))
+                .isFalse();
+        assertThat(find(id).bounce()).isNull();
+
+        assertThat(report(new DeliveryEvent(Type.HARD_BOUNCE, List.of(), ANN, NOON, theirs, null, null)))
+                .isTrue();
+        assertThat(find(id).bounce().type()).isEqualTo(BounceType.HARD);
     }
 
     @Test

@@ -24,6 +24,7 @@ import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -106,23 +107,30 @@ class EventParsersTest {
     @CsvSource(delimiter = '|', textBlock = """
             ses      | HARD_BOUNCE | 5.1.1        | 5.7.1                    | SOFT_BOUNCE
             ses      | HARD_BOUNCE | 5.1.1        | 5.3.0                    | HARD_BOUNCE
-            ses      | HARD_BOUNCE | General      | OnAccountSuppressionList | SOFT_BOUNCE
+            ses      | HARD_BOUNCE | General      | OnTenantSuppressionList  | SUPPRESSED
+            ses      | HARD_BOUNCE | General      | UnsubscribedRecipient    | SOFT_BOUNCE
             ses      | HARD_BOUNCE | Permanent    | Undetermined             | SOFT_BOUNCE
             ses      | HARD_BOUNCE | user unknown | spam@mail.example        | HARD_BOUNCE
-            ses      | SOFT_BOUNCE | failed       | delayed                  |
+            ses      | SOFT_BOUNCE | failed       | delayed                  | ACCEPTED
             ses      | DELIVERED   | eventType    | notificationType         | DELIVERED
-            ses      | DELIVERED   | Delivery     | DeliveryDelay            |
-            ses      | COMPLAINT   | "timestamp"  | "complaintFeedbackType":"not-spam","t" |
+            ses      | DELIVERED   | Delivery     | DeliveryDelay            | ACCEPTED
+            ses      | ACCEPTED    | Send         | Rendering Failure        | FAILED
+            ses      | COMPLAINT   | "timestamp"  | "complaintFeedbackType":"not-spam","t" | ACCEPTED
+            ses      | COMPLAINT   | "timestamp"  | "complaintSubType":"OnAccountSuppressionList","t" | SUPPRESSED
             resend   | HARD_BOUNCE | user unknown | blocked as spam          | SOFT_BOUNCE
-            resend   | HARD_BOUNCE | General      | Suppressed               | HARD_BOUNCE
-            resend   | FAILED      | email.failed | email.suppressed         | FAILED
-            resend   | DELIVERED   | delivered    | delivery_delayed         |
+            resend   | HARD_BOUNCE | General      | Suppressed               | SUPPRESSED
+            resend   | FAILED      | invalid_attachment | reached_daily_quota | OVER_QUOTA
+            resend   | FAILED      | invalid_attachment | Invalid quota@mail.example | FAILED
+            resend   | DELIVERED   | delivered    | delivery_delayed         | ACCEPTED
+            resend   | DELIVERED   | delivered    | received                 |
             postmark | HARD_BOUNCE | 5.1.1        | 5.2.2                    | SOFT_BOUNCE
             postmark | HARD_BOUNCE | HardBounce   | Blocked                  | SOFT_BOUNCE
-            postmark | HARD_BOUNCE | HardBounce   | Transient                |
-            postmark | HARD_BOUNCE | HardBounce   | AutoResponder            |
+            postmark | HARD_BOUNCE | HardBounce   | AutoResponder            | ACCEPTED
+            postmark | SUPPRESSED  | outbound     | newsletter               | FAILED
+            postmark | DELIVERED   | "Delivery"   | "SubscriptionChange","SuppressSending":true  | HARD_BOUNCE
+            postmark | DELIVERED   | "Delivery"   | "SubscriptionChange","SuppressSending":false | ACCEPTED
             """)
-    void only_a_missing_address_is_a_hard_bounce_and_a_notice_is_no_event(
+    void only_a_missing_address_is_a_hard_bounce_and_a_notice_only_proves_acceptance(
             String provider, Event event, String usual, String instead, Type expected) throws Exception {
         use(provider);
         assertThat(json(event)).contains(usual);
@@ -151,6 +159,23 @@ class EventParsersTest {
                 .extracting(DeliveryEvent::recipient)
                 .containsExactly(Emails.ANN, "bob@mail.example");
         assertThat(parse(bounce.formatted("Transient"))).isEmpty();
+    }
+
+    @Test
+    void a_bounce_from_where_the_email_was_forwarded_also_proves_acceptance() throws Exception {
+        use("ses");
+        assertThat(parse(json(Event.HARD_BOUNCE).replace("\"emailAddress\":\"ann", "\"emailAddress\":\"bob")))
+                .extracting(DeliveryEvent::type, DeliveryEvent::recipient)
+                .containsExactly(tuple(Type.HARD_BOUNCE, "bob@mail.example"), tuple(Type.ACCEPTED, Emails.ANN));
+    }
+
+    @Test
+    void raw_message_delivery_is_named_as_the_cause() {
+        use("ses");
+        assertThatThrownBy(() -> parse(new Webhook("ses", Map.of(), json(Event.DELIVERED))))
+                .hasMessageContaining("raw message delivery");
+        assertThatThrownBy(() -> parse(new Webhook("ses", Map.of("x-amz-sns-rawdelivery", "true"), "Any text")))
+                .hasMessageContaining("raw message delivery");
     }
 
     @ParameterizedTest
@@ -189,7 +214,9 @@ class EventParsersTest {
                     .results()
                     .toList()) {
                 assertThat(parse(event.substring(0, text.start()) + value + event.substring(text.end())))
-                        .allMatch(read -> read.recipient().equals(Emails.ANN))
+                        .allMatch(read -> read.recipient().equals(Emails.ANN)
+                                || (read.type() == Type.ACCEPTED
+                                        && read.recipient().isEmpty()))
                         .allMatch(read -> read.at() == null || read.at().equals(NOW))
                         .noneMatch(read -> read.toString().contains("\0"));
             }

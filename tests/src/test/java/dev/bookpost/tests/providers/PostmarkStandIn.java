@@ -108,7 +108,9 @@ public final class PostmarkStandIn extends StandIn {
         return switch (event) {
             case HARD_BOUNCE -> json.put("Type", "HardBounce").put("Details", "smtp; 550 5.1.1 user unknown");
             case SOFT_BOUNCE -> json.put("Type", "SoftBounce").put("Details", "smtp; 552 5.2.2 mailbox full");
-            case FAILED -> json.put("Type", "SMTPApiError").put("Details", "The recipient is inactive.");
+            case FAILED -> json.put("Type", "SMTPApiError").put("Details", "The message has an invalid header.");
+            case SUPPRESSED -> json.put("Type", "SMTPApiError").put("Details", "The recipient is inactive.");
+            case ACCEPTED -> json.put("Type", "Transient");
             default -> json.put("RecordType", "SpamComplaint").put("Type", "SpamComplaint");
         };
     }

@@ -134,9 +134,11 @@ public final class ResendStandIn extends StandIn {
             case HARD_BOUNCE -> bounce(data, "Permanent", "General", "smtp; 550 5.1.1 user unknown");
             case SOFT_BOUNCE -> bounce(data, "Transient", "MailboxFull", "smtp; 552 5.2.2 mailbox full");
             case FAILED -> {
-                data.putObject("failed").put("reason", "reached_daily_quota");
+                data.putObject("failed").put("reason", "invalid_attachment");
                 yield "failed";
             }
+            case SUPPRESSED -> "suppressed";
+            case ACCEPTED -> "sent";
         };
         return json.put("type", "email." + type);
     }

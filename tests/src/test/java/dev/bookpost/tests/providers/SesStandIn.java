@@ -164,7 +164,8 @@ public final class SesStandIn extends StandIn {
         mail.putObject("tags").putArray("bookpost-id").add(email.tag());
         String type = switch (event) {
             case DELIVERED -> "Delivery";
-            case HARD_BOUNCE, SOFT_BOUNCE -> "Bounce";
+            case HARD_BOUNCE, SOFT_BOUNCE, SUPPRESSED -> "Bounce";
+            case ACCEPTED -> "Send";
             case COMPLAINT -> "Complaint";
             case FAILED -> "Reject";
         };
@@ -184,6 +185,8 @@ public final class SesStandIn extends StandIn {
             case COMPLAINT ->
                 details.putArray("complainedRecipients").addObject().put("emailAddress", email.recipient());
             case FAILED -> details.put("reason", "Bad content");
+            case SUPPRESSED -> bounce(details, email, "Permanent", "OnAccountSuppressionList");
+            case ACCEPTED -> details.removeAll();
         }
         return json;
     }

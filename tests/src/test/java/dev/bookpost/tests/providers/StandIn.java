@@ -52,7 +52,11 @@ public abstract class StandIn implements AutoCloseable {
         HARD_BOUNCE,
         SOFT_BOUNCE,
         COMPLAINT,
-        FAILED
+        FAILED,
+        /** The address is on the provider's suppression list. */
+        SUPPRESSED,
+        /** A notice that says only that the provider has the email. */
+        ACCEPTED
     }
 
     /** What to do with a request. */

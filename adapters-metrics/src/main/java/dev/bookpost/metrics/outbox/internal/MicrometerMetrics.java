@@ -36,6 +36,7 @@ public final class MicrometerMetrics implements DispatchObserver {
     private final AtomicLong lastPoll = new AtomicLong();
     private final Timer commitToSent;
     private final Counter uncertain;
+    private final Counter unmatchedEvents;
 
     /** Registers the meters. Bounces are counted in the store, because any process may record them. */
     public MicrometerMetrics(
@@ -49,6 +50,7 @@ public final class MicrometerMetrics implements DispatchObserver {
                 .maximumExpectedValue(Duration.ofHours(1))
                 .register(registry);
         uncertain = registry.counter("bookpost.mails.uncertain"); // from 0 on, or the first one would raise no alert
+        unmatchedEvents = registry.counter("bookpost.events.unmatched");
         Gauge.builder("bookpost.last.poll.timestamp.seconds", lastPoll::get).register(registry);
         Gauge.builder("bookpost.dispatcher.stalled", () -> runtime.isStalled() ? 1 : 0)
                 .register(registry);
@@ -110,6 +112,11 @@ public final class MicrometerMetrics implements DispatchObserver {
     public void settled(Collection<Mail> mails, Duration time) {
         registry.timer("bookpost.settle").record(time);
         mails.forEach(this::countIfFinished);
+    }
+
+    @Override
+    public void unmatchedEvent() {
+        unmatchedEvents.increment();
     }
 
     private void countIfFinished(Mail mail) {

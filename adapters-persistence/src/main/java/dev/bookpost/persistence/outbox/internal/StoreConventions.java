@@ -4,6 +4,7 @@ import dev.bookpost.domain.outbox.ClaimLimits;
 import dev.bookpost.domain.outbox.InvalidCursorException;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.RelayState;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -52,7 +53,16 @@ public final class StoreConventions {
 
     /** Returns the reason that is stored with the suppression after a hard bounce. */
     public static String hardBounceReply(@Nullable String status) {
-        return "Bounced: the address does not exist" + (status == null ? "" : " (" + status + ")");
+        return "Bounced: the address does not exist"
+                + (status == null ? " or is on the provider's suppression list" : " (" + status + ")");
+    }
+
+    /**
+     * Returns the dispatcher under which a quota from an event is stored among the providers' reports. That row is written
+     * as already outdated, so that no release shows it as a running dispatcher's.
+     */
+    public static UUID quotaReporter(String provider) {
+        return UUID.nameUUIDFromBytes(provider.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Combines the reports of the running dispatchers. */

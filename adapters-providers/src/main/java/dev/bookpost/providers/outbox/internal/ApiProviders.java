@@ -70,7 +70,7 @@ public final class ApiProviders {
                         .map(topic -> new SesEvents(
                                 new SnsMessages(topic, url.endpoint(), Proxies.fromEnvironment(), clock)));
             case RESEND -> url.webhookSecret().map(secret -> new ResendEvents(secret, clock));
-            case POSTMARK -> url.webhookSecret().map(PostmarkEvents::new);
+            case POSTMARK -> url.webhookSecret().map(secret -> new PostmarkEvents(secret, PostmarkApi.streamOf(url)));
             case SMTP -> Optional.empty();
         };
     }

@@ -14,10 +14,10 @@ import dev.bookpost.domain.outbox.internal.Provider;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -28,8 +28,10 @@ final class PostmarkEvents implements EventParser {
     private static final Pattern BASIC = Pattern.compile("(?i)Basic +(\\S+) *");
 
     private final byte[] secret;
+    private final String stream;
 
-    PostmarkEvents(String secret) {
+    PostmarkEvents(String secret, String stream) {
+        this.stream = stream;
         this.secret = secret.getBytes(UTF_8);
     }
 
@@ -48,25 +50,36 @@ final class PostmarkEvents implements EventParser {
         JsonNode event = ReportedEmail.read(Provider.POSTMARK, body);
         JsonNode none = MissingNode.getInstance();
         ReportedEmail email = ReportedEmail.of(event.path("MessageID"), event.path("Metadata"), none, none);
-        return switch (event.path("RecordType").asText("")) {
-            case "Delivery" -> email.events(Type.DELIVERED, event.path("Recipient"), event.path("DeliveredAt"), "");
-            case "SpamComplaint" -> email.events(Type.COMPLAINT, event.path("Email"), event.path("BouncedAt"), "");
-            case "Bounce" -> {
-                String details = textOf(event.path("Details"));
-                String reason = details.isEmpty() ? textOf(event.path("Description")) : details;
-                yield bounceType(event.path("Type").asText(""), details)
-                        .map(type -> email.events(type, event.path("Email"), event.path("BouncedAt"), reason))
-                        .orElse(List.of());
-            }
-            default -> List.of();
+        JsonNode recipient = event.has("Email") ? event.path("Email") : event.path("Recipient");
+        JsonNode time = Stream.of("DeliveredAt", "BouncedAt", "ChangedAt", "ReceivedAt")
+                .map(event::path)
+                .filter(JsonNode::isTextual)
+                .findFirst()
+                .orElse(none);
+        String details = textOf(event.path("Details"));
+        String reason = details.isEmpty() ? textOf(event.path("Description")) : details;
+        // Each stream has its own suppression list. Leaving a newsletter must not stop password resets.
+        boolean isOurStream = event.path("MessageStream").asText(stream).equals(stream);
+        Type type = switch (event.path("RecordType").asText("")) {
+            case "Delivery" -> Type.DELIVERED;
+            case "SpamComplaint" -> Type.COMPLAINT;
+            case "Bounce" -> bounceType(event, details);
+            case "SubscriptionChange" ->
+                isOurStream && event.path("SuppressSending").asBoolean() ? Type.HARD_BOUNCE : Type.ACCEPTED;
+            default -> Type.ACCEPTED;
         };
+        return type == Type.ACCEPTED
+                ? email.accepted(recipient, time)
+                : email.events(type == Type.SUPPRESSED && !isOurStream ? Type.FAILED : type, recipient, time, reason);
     }
 
-    private static Optional<Type> bounceType(String type, String details) {
-        return switch (type) {
-            case "HardBounce", "BadEmailAddress" -> Optional.of(ReportedEmail.permanentBounce(details));
-            case "SpamComplaint" -> Optional.of(Type.COMPLAINT);
-            case "SMTPApiError", "TemplateRenderingFailed" -> Optional.of(Type.FAILED);
+    private static Type bounceType(JsonNode event, String details) {
+        return switch (event.path("Type").asText("")) {
+            case "HardBounce", "BadEmailAddress" -> ReportedEmail.permanentBounce(details);
+            case "SpamComplaint" -> Type.COMPLAINT;
+            case "ManuallyDeactivated" -> Type.SUPPRESSED;
+            case "SMTPApiError", "TemplateRenderingFailed" ->
+                ReportedEmail.failure(textOf(event.path("Details"), event.path("Description")));
             // Delay notices and automatic replies.
             case "Transient",
                     "AutoResponder",
@@ -76,8 +89,8 @@ final class PostmarkEvents implements EventParser {
                     "Unsubscribe",
                     "OpenRelayTest",
                     "InboundError",
-                    "" -> Optional.empty();
-            default -> Optional.of(Type.SOFT_BOUNCE);
+                    "" -> Type.ACCEPTED;
+            default -> Type.SOFT_BOUNCE;
         };
     }
 

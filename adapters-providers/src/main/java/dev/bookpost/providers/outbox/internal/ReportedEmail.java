@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -34,8 +35,12 @@ record ReportedEmail(List<TrackingCode> codes, String providerId) {
     private static final Logger log = LoggerFactory.getLogger(ReportedEmail.class);
     private static final int MAX_TEXT = 2000;
 
-    /** Other permanent bounces come from the account's own suppression list, which also holds complaints. */
-    private static final Set<String> UNDELIVERABLE_SUBTYPES = Set.of("", "General", "NoEmail", "Suppressed");
+    /** A permanent bounce with another subtype does not show that the address is missing. */
+    private static final Set<String> UNDELIVERABLE_SUBTYPES = Set.of("", "General", "NoEmail");
+
+    private static final Pattern LISTED =
+            Pattern.compile("(?i)^suppressed$|suppression.?list|inactive recipient|recipient.*\\binactive");
+    private static final Pattern QUOTA = Pattern.compile("(?i)quota|out of credits");
 
     /** Reads an authentic event. Asking for an unreadable one again would not help, so it is only logged. */
     static JsonNode read(Provider provider, byte[] event) {
@@ -92,9 +97,27 @@ record ReportedEmail(List<TrackingCode> codes, String providerId) {
 
     /** Judges a bounce by the types of SES, which Resend also uses. */
     static Type bounceType(JsonNode type, JsonNode subtype, String diagnosis) {
-        return type.asText("").equalsIgnoreCase("Permanent") && UNDELIVERABLE_SUBTYPES.contains(subtype.asText(""))
-                ? permanentBounce(diagnosis)
-                : Type.SOFT_BOUNCE;
+        if (!type.asText("").equalsIgnoreCase("Permanent")) {
+            return Type.SOFT_BOUNCE;
+        }
+        if (UNDELIVERABLE_SUBTYPES.contains(subtype.asText(""))) {
+            return permanentBounce(diagnosis);
+        }
+        return isListed(textOf(subtype)) ? Type.SUPPRESSED : Type.SOFT_BOUNCE;
+    }
+
+    /** Returns whether a subtype or reason says that the address is on the provider's suppression list. */
+    static boolean isListed(String words) {
+        return LISTED.matcher(words).find();
+    }
+
+    /** Judges the provider's reason for not sending an email. */
+    static Type failure(String reason) {
+        String words = new Reply(0, reason).withoutAddresses();
+        if (isListed(words)) {
+            return Type.SUPPRESSED;
+        }
+        return QUOTA.matcher(words).find() ? Type.OVER_QUOTA : Type.FAILED;
     }
 
     /** Providers also call a spam block or a full mailbox permanent. Those addresses exist, and must not be suppressed. */
@@ -118,6 +141,23 @@ record ReportedEmail(List<TrackingCode> codes, String providerId) {
                         isBounce ? BounceDiagnosis.status(reason) : null,
                         reason.isEmpty() ? null : new Reply(0, reason).text()))
                 .toList();
+    }
+
+    /** Returns what an event of any other kind proves, if it is about an email. It need not name a recipient. */
+    List<DeliveryEvent> accepted(JsonNode recipients, JsonNode time) {
+        if (codes.isEmpty() && providerId.isEmpty()) {
+            return List.of();
+        }
+        return textOf(recipients).isEmpty()
+                ? List.of(new DeliveryEvent(
+                        Type.ACCEPTED,
+                        codes,
+                        "",
+                        instantOf(time).orElse(null),
+                        Delivery.storableId(providerId),
+                        null,
+                        null))
+                : events(Type.ACCEPTED, recipients, time, "");
     }
 
     private static Optional<EmailAddress> addressIn(String text) {

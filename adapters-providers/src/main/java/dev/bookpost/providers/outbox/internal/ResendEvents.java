@@ -66,15 +66,19 @@ final class ResendEvents implements EventParser {
                         time,
                         reason);
             }
-            case "email.failed" ->
-                email.events(Type.FAILED, to, time, data.at("/failed/reason").asText("Resend could not send it."));
+            case "email.failed" -> {
+                String reason = data.at("/failed/reason").asText("Resend could not send it.");
+                yield email.events(ReportedEmail.failure(reason), to, time, reason);
+            }
             case "email.suppressed" ->
                 email.events(
-                        Type.FAILED,
+                        Type.SUPPRESSED,
                         to,
                         time,
                         data.at("/suppressed/message").asText("The address is on Resend's suppression list."));
-            default -> List.of();
+            // This is about an email that somebody sent to the account.
+            case "email.received" -> List.of();
+            default -> email.accepted(to, time);
         };
     }
 

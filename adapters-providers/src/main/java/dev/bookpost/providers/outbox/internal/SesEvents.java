@@ -13,8 +13,10 @@ import dev.bookpost.domain.outbox.internal.Provider;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -33,16 +35,26 @@ record SesEvents(SnsMessages sns) implements EventParser {
     @Override
     public List<DeliveryEvent> parse(Function<String, @Nullable String> header, byte[] body)
             throws NotAuthenticException, IOException {
-        return sns.open(body)
+        return open(header, body)
                 .map(text -> eventsIn(ReportedEmail.read(Provider.SES, text.getBytes(UTF_8))))
                 .orElse(List.of());
+    }
+
+    private Optional<String> open(Function<String, @Nullable String> header, byte[] body)
+            throws NotAuthenticException, IOException {
+        if ("true".equalsIgnoreCase(header.apply("x-amz-sns-rawdelivery"))) {
+            throw new NotAuthenticException(SnsMessages.RAW_DELIVERY);
+        }
+        return sns.open(body);
     }
 
     private static List<DeliveryEvent> eventsIn(JsonNode event) {
         JsonNode mail = event.path("mail");
         ReportedEmail email = ReportedEmail.of(
                 mail.path("messageId"), mail.path("tags"), mail.path("headers"), mail.at("/commonHeaders/messageId"));
-        return switch (event.path("eventType")
+        JsonNode destination = mail.path("destination");
+        JsonNode sentAt = mail.path("timestamp");
+        List<DeliveryEvent> events = switch (event.path("eventType")
                 .asText(event.path("notificationType").asText(""))) {
             case "Delivery" ->
                 email.events(Type.DELIVERED, event.at("/delivery/recipients"), event.at("/delivery/timestamp"), "");
@@ -51,11 +63,21 @@ record SesEvents(SnsMessages sns) implements EventParser {
             case "Reject" ->
                 email.events(
                         Type.FAILED,
-                        mail.path("destination"),
-                        mail.path("timestamp"),
+                        destination,
+                        sentAt,
                         event.at("/reject/reason").asText("SES rejected it."));
+            case "Rendering Failure", "RenderingFailure" ->
+                email.events(Type.FAILED, destination, sentAt, "SES could not render it.");
             default -> List.of();
         };
+        // A bounce or a complaint can name the address that the email was forwarded to, or none.
+        List<DeliveryEvent> accepted = email.accepted(destination, sentAt);
+        boolean isCovered = events.stream()
+                .anyMatch(read -> read.type().isFailure()
+                        || accepted.stream().anyMatch(proof -> proof.recipient().equals(read.recipient())));
+        return isCovered
+                ? events
+                : Stream.concat(events.stream(), accepted.stream()).toList();
     }
 
     private static List<DeliveryEvent> bounces(ReportedEmail email, JsonNode bounce) {
@@ -82,10 +104,13 @@ record SesEvents(SnsMessages sns) implements EventParser {
         if (!COMPLAINT_TYPES.contains(complaint.path("complaintFeedbackType").asText(""))) {
             return List.of();
         }
+        // SES also reports a complaint for an email that it held back because of an earlier one.
+        String subtype = textOf(complaint.path("complaintSubType"));
+        Type type = ReportedEmail.isListed(subtype) ? Type.SUPPRESSED : Type.COMPLAINT;
         return each(complaint.path("complainedRecipients"))
-                .flatMap(
-                        recipient -> email
-                                .events(Type.COMPLAINT, recipient.path("emailAddress"), complaint.path("timestamp"), "")
+                .flatMap(recipient ->
+                        email
+                                .events(type, recipient.path("emailAddress"), complaint.path("timestamp"), subtype)
                                 .stream())
                 .toList();
     }

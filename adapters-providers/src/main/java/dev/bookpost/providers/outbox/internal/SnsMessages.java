@@ -34,6 +34,9 @@ import org.slf4j.LoggerFactory;
 @NullMarked
 final class SnsMessages {
 
+    static final String RAW_DELIVERY =
+            "The event has no SNS envelope, and so no signature. Turn off raw message delivery for the subscription.";
+
     private static final Logger log = LoggerFactory.getLogger(SnsMessages.class);
     private static final String CONFIRMATION = "SubscriptionConfirmation";
     private static final List<String> NOTIFICATION_FIELDS =
@@ -74,6 +77,7 @@ final class SnsMessages {
     /** Returns the text of an authentic notification, and nothing for any other type of message. */
     Optional<String> open(byte[] body) throws NotAuthenticException, IOException {
         JsonNode message = JsonBody.readUntrusted(body);
+        require(!message.has("mail"), RAW_DELIVERY);
         require(topic.equals(message.path("TopicArn").asText("")), "The message is not from the topic in topicArn.");
         String type = message.path("Type").asText("");
         URI certificate = atSns(message, "SigningCertURL", CERTIFICATE_PATH);

@@ -146,7 +146,10 @@ public final class OutboxRuntime implements AutoCloseable {
             DispatchObserver metrics,
             Consumer<UUID> onDelivered) {
         return new ReceiveEventsUseCase(
-                parsers, new RecordEventUseCase(store, recordBounce, metrics, onDelivered, clock)::record, clock);
+                parsers,
+                new RecordEventUseCase(store, options.rules(), recordBounce, metrics, onDelivered, clock)::record,
+                metrics::unmatchedEvent,
+                clock);
     }
 
     /**

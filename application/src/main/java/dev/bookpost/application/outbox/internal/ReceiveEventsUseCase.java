@@ -4,12 +4,11 @@ import dev.bookpost.domain.outbox.internal.DeliveryEvent;
 import dev.bookpost.domain.outbox.internal.EventParser;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +19,6 @@ import org.slf4j.LoggerFactory;
 @NullMarked
 public final class ReceiveEventsUseCase {
     private static final Logger log = LoggerFactory.getLogger(ReceiveEventsUseCase.class);
-    private static final long WARN_EVERY = TimeUnit.MINUTES.toNanos(1);
 
     /** What to answer. */
     public enum Result {
@@ -43,17 +41,29 @@ public final class ReceiveEventsUseCase {
     }
 
     private final List<EventParser> parsers;
-    private final BiConsumer<String, DeliveryEvent> record;
+    private final BiPredicate<String, DeliveryEvent> record;
+    private final Runnable onUnmatched;
     private final InstantSource clock;
     private final BodyBudget budget = new BodyBudget(4L * WebhookBody.MAX_BYTES, Integer.MAX_VALUE);
-    private final AtomicLong warnedAt = new AtomicLong(System.nanoTime() - WARN_EVERY);
+    private final LogThrottle refusals;
+    private final LogThrottle unmatchedEvents;
 
-    /** Takes one parser for each configured account, and what stores an event of the named provider. */
+    /**
+     * Takes one parser for each configured account.
+     *
+     * @param record stores an event of the named provider, and returns whether it matched an email
+     */
     public ReceiveEventsUseCase(
-            List<EventParser> parsers, BiConsumer<String, DeliveryEvent> record, InstantSource clock) {
+            List<EventParser> parsers,
+            BiPredicate<String, DeliveryEvent> record,
+            Runnable onUnmatched,
+            InstantSource clock) {
         this.parsers = List.copyOf(parsers);
         this.record = record;
+        this.onUnmatched = onUnmatched;
         this.clock = clock;
+        refusals = new LogThrottle(Duration.ofMinutes(1), clock);
+        unmatchedEvents = new LogThrottle(Duration.ofHours(1), clock);
     }
 
     /** Takes the last segment of the path, a lookup of the request's headers, and its body. */
@@ -81,7 +91,7 @@ public final class ReceiveEventsUseCase {
         String refusal = "";
         for (EventParser account : accounts) {
             try {
-                account.parse(header, body).forEach(event -> record.accept(account.provider(), event));
+                account.parse(header, body).forEach(event -> record(account.provider(), event));
                 return Result.STORED;
             } catch (EventParser.NotAuthenticException e) {
                 refusal = String.valueOf(e.getMessage());
@@ -91,11 +101,26 @@ public final class ReceiveEventsUseCase {
         return Result.NOT_AUTHENTIC;
     }
 
+    /** Another application on the same account causes these all the time, so the warning is rare. */
+    private void record(String provider, DeliveryEvent event) {
+        if (record.test(provider, event)) {
+            return;
+        }
+        onUnmatched.run();
+        if (unmatchedEvents.allows()) {
+            log.warn(
+                    "Ignored a {} event about message {}, which matches no email. {} This is logged at most once an hour",
+                    provider,
+                    event.providerId(),
+                    event.codes().isEmpty()
+                            ? "It has no tracking code. If the email is ours, have the provider include tags or headers in its events."
+                            : "Its email is from another outbox, has been deleted, or has another recipient.");
+        }
+    }
+
     /** Anybody can send these requests, so they must not be able to fill the log. */
     private void warn(String format, String provider, String reason) {
-        long last = warnedAt.get();
-        long now = System.nanoTime();
-        if (now - last >= WARN_EVERY && warnedAt.compareAndSet(last, now)) {
+        if (refusals.allows()) {
             log.warn(format, provider, reason);
         }
     }

@@ -8,9 +8,16 @@ import dev.bookpost.domain.outbox.DeliveryRepository;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailRules;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxStore;
+import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.RejectionCause;
 import dev.bookpost.domain.outbox.Reply;
+import dev.bookpost.domain.outbox.SendOutcome.Rejected;
+import dev.bookpost.domain.outbox.TrackingCode;
 import dev.bookpost.domain.outbox.internal.DeliveryEvent;
+import dev.bookpost.domain.outbox.internal.DeliveryEvent.Type;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -24,8 +31,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies an authentic delivery event to its email. If the event proves that the provider accepted an unfinished email,
- * that email ends as sent, even if it is leased. Applying an event again changes nothing.
+ * Applies an authentic delivery event to its email. An unfinished email ends as sent, even if it is leased, unless the
+ * event says that it was not sent: then it can be tried again. Applying an event again changes nothing.
  *
  * @param observer hears of the emails that an event has ended
  * @param onDelivered is given the id of an email when its delivery is first recorded
@@ -33,55 +40,142 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public record RecordEventUseCase(
         OutboxStore store,
+        MailRules rules,
         RecordBounceUseCase recordBounce,
         DispatchObserver observer,
         Consumer<UUID> onDelivered,
         InstantSource clock) {
-    /** Ignores an event unless it quotes the tracking code and the recipient of one of our emails. */
-    public void record(String provider, DeliveryEvent event) {
-        Optional<EmailAddress> recipient = EmailAddress.parseAnyHost(event.recipient());
-        event.codes().stream()
-                .filter(code -> recipient.isPresent()
-                        && store.bounces().recipientOf(code).equals(recipient))
-                .findFirst()
-                .ifPresent(code -> update(code.emailId(), provider, event, recipient.orElseThrow()));
-        recordBounce.process(new BounceReport(event.recipient(), event.type().bounce(), event.status(), event.codes()));
+    /** Returns false, and changes nothing, unless the event identifies one of our emails and names no other recipient. */
+    public boolean record(String provider, DeliveryEvent event) {
+        Optional<EmailAddress> named = EmailAddress.parseAnyHost(event.recipient());
+        for (TrackingCode code : codesOf(event)) {
+            Optional<EmailAddress> recipient = store.bounces().recipientOf(code);
+            if (recipient.isPresent()
+                    && (recipient.equals(named) || event.recipient().isEmpty())) {
+                record(code, provider, event);
+                return true;
+            }
+        }
+        // This also matches a complaint whose recipient is masked.
+        RecordBounceUseCase.Result result = recordBounce(event, event.codes());
+        return result == RecordBounceUseCase.Result.RECORDED || result == RecordBounceUseCase.Result.ALREADY_RECORDED;
+    }
+
+    private List<TrackingCode> codesOf(DeliveryEvent event) {
+        String providerId = Delivery.storableId(event.providerId());
+        return event.codes().isEmpty() && providerId != null
+                ? store.call(outbox -> outbox.deliveries()
+                        .map(records -> records.findCodes(providerId))
+                        .orElse(List.of()))
+                : event.codes();
+    }
+
+    private RecordBounceUseCase.Result recordBounce(DeliveryEvent event, List<TrackingCode> codes) {
+        return recordBounce.process(
+                new BounceReport(event.recipient(), event.type().bounce(), event.status(), codes));
     }
 
     /**
      * @param ended the email, if the event ended it
+     * @param mayBounce false if the event is about an attempt that does not decide the email's fate
      */
-    private record Change(@Nullable Mail ended, boolean isFirstDelivery) {}
+    private record Change(@Nullable Mail ended, boolean isFirstDelivery, boolean mayBounce) {}
 
-    private void update(UUID id, String provider, DeliveryEvent event, EmailAddress recipient) {
+    private void record(TrackingCode code, String provider, DeliveryEvent event) {
         long start = System.nanoTime();
-        Change change = store.call(outbox -> {
-            DeliveryRepository deliveries = outbox.deliveries().orElseThrow();
-            // The email is locked before its record, as in a claim. Settling skips it meanwhile, and later finds it
-            // gone.
-            Optional<Mail> ended = deliveries
-                    .lockUnfinished(id)
-                    .filter(mail -> event.type() != DeliveryEvent.Type.FAILED
-                            && mail.recipient().equals(recipient.value()))
-                    .flatMap(mail -> asSent(mail, provider, event));
-            outbox.save(ended.stream().toList());
-            Delivery before = deliveries.find(List.of(id)).get(id);
-            Delivery news = news(provider, event);
-            deliveries.merge(Map.of(id, news));
-            boolean wasDelivered = before != null && before.deliveredAt() != null;
-            return new Change(ended.orElse(null), news.deliveredAt() != null && !wasDelivered);
-        });
+        Change change = store.call(outbox -> update(outbox, code.emailId(), provider, event));
         if (change.ended() != null) {
             observer.settled(List.of(change.ended()), Duration.ofNanos(System.nanoTime() - start));
         }
         if (change.isFirstDelivery()) {
-            onDelivered.accept(id);
+            onDelivered.accept(code.emailId());
         }
+        if (change.mayBounce()) {
+            recordBounce(event, List.of(code));
+        }
+    }
+
+    private Change update(OutboxRepository outbox, UUID id, String provider, DeliveryEvent event) {
+        DeliveryRepository deliveries = outbox.deliveries().orElseThrow();
+        // The email is locked before its record, as in a claim. Settling skips it meanwhile, and later finds its lease
+        // gone.
+        Optional<Mail> unfinished = deliveries.lockUnfinished(id);
+        Delivery before = deliveries.find(List.of(id)).get(id);
+        Delivery news = news(provider, event);
+        Type type = event.type();
+        if (type == Type.OVER_QUOTA) {
+            deliveries.reportExhaustedQuota(accountOf(provider, before), notAfterNow(event.at()));
+        }
+        if (unfinished.filter(mail -> isOutdated(type, mail, news)).isPresent()) {
+            return new Change(null, false, false);
+        }
+        if (type.isFailure() && before != null && isOtherAttempt(before, news)) {
+            return new Change(null, false, type == Type.SUPPRESSED);
+        }
+        Optional<Mail> changed = unfinished.flatMap(
+                mail -> type.isFailure() ? asFailed(mail, event, news) : asSent(mail, provider, event));
+        outbox.save(changed.stream().toList());
+        Mail ended =
+                changed.filter(mail -> isEnded(unfinished.orElseThrow(), mail)).orElse(null);
+        if (type.isFailure() && changed.isPresent()) {
+            return new Change(ended, false, false);
+        }
+        deliveries.merge(Map.of(id, news));
+        return new Change(ended, isFirstDelivery(before, news), true);
+    }
+
+    private static boolean isFirstDelivery(@Nullable Delivery before, Delivery news) {
+        return news.deliveredAt() != null && (before == null || before.deliveredAt() == null);
+    }
+
+    private static boolean isEnded(Mail before, Mail after) {
+        MailState state = after.progress().state();
+        return state != MailState.PENDING && state != before.progress().state();
+    }
+
+    private static boolean isOtherAttempt(Delivery stored, Delivery news) {
+        return !stored.provider().startsWith(news.provider())
+                || (stored.providerId() != null
+                        && news.providerId() != null
+                        && !stored.providerId().equals(news.providerId()));
     }
 
     private static Optional<Mail> asSent(Mail mail, String provider, DeliveryEvent event) {
         Reply proof = new Reply(200, "An event from " + provider + " shows that it accepted this email.");
         return MailRules.onReportedAcceptance(mail, event.at()).map(progress -> mail.with(progress, proof));
+    }
+
+    /** The failure goes into the email's log and is no bounce, because a retry may still deliver it. */
+    private Optional<Mail> asFailed(Mail mail, DeliveryEvent event, Delivery news) {
+        Reply reply = new Reply(0, failurePrefix(news) + " " + news.failure());
+        Rejected failure = switch (event.type()) {
+            case SUPPRESSED -> new Rejected(reply, Reason.NO_SUCH_ADDRESS, true, false);
+            case OVER_QUOTA -> Rejected.because(RejectionCause.QUOTA, reply);
+            default -> Rejected.because(RejectionCause.OTHER, reply);
+        };
+        return rules.onReportedFailure(mail, failure, event.at()).map(progress -> mail.with(progress, reply));
+    }
+
+    private static String failurePrefix(Delivery news) {
+        return "An event from " + news.provider() + " says that it did not send "
+                + Objects.requireNonNullElse(news.providerId(), "this email") + ":";
+    }
+
+    /** Once a failure is in the log, it may be repeated, and the notice that the provider took the email may follow. */
+    private static boolean isOutdated(Type type, Mail mail, Delivery news) {
+        return (type.isFailure() || type == Type.ACCEPTED)
+                && mail.log().stream()
+                        .anyMatch(attempt -> String.valueOf(attempt.text()).startsWith(failurePrefix(news)));
+    }
+
+    /** A fallback with the same provider as the primary has a longer name. */
+    private static String accountOf(String provider, @Nullable Delivery stored) {
+        return stored != null && stored.provider().startsWith(provider) ? stored.provider() : provider;
+    }
+
+    private Instant notAfterNow(@Nullable Instant at) {
+        Instant now = clock.instant();
+        return at == null || at.isAfter(now) ? now : at;
     }
 
     private Delivery news(String provider, DeliveryEvent event) {
@@ -96,7 +190,7 @@ public record RecordEventUseCase(
         return new Delivery(
                 provider,
                 Delivery.storableId(event.providerId()),
-                event.type() == DeliveryEvent.Type.DELIVERED ? deliveredAt : null,
-                event.type() == DeliveryEvent.Type.FAILED ? reason : null);
+                event.type() == Type.DELIVERED ? deliveredAt : null,
+                event.type().isFailure() ? reason : null);
     }
 }

@@ -13,7 +13,7 @@ public interface EventParser {
     String provider();
 
     /**
-     * Returns the events of an authentic request. There are none if it is of a kind that we do not use or cannot read.
+     * Returns the events of an authentic request. There are none if it is unreadable, or not about an email.
      *
      * @param header looks up a request header by name, ignoring case
      * @throws NotAuthenticException if the request does not prove that it comes from this account

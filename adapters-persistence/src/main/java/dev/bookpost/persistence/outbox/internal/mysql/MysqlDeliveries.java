@@ -11,6 +11,7 @@ import dev.bookpost.domain.outbox.DeliveryRepository.Assignment;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.TrackingCode;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.time.Instant;
 import java.util.Collection;
@@ -18,7 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jooq.DSLContext;
+import org.jooq.Field;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 
@@ -83,6 +86,16 @@ record MysqlDeliveries(DSLContext db) implements DeliveryRepository {
     }
 
     @Override
+    public List<TrackingCode> findCodes(String providerId) {
+        return db.select(EMAIL.ID, EMAIL.TRACKING_ID)
+                .from(DELIVERY)
+                .join(EMAIL)
+                .on(EMAIL.ID.eq(DELIVERY.EMAIL_ID))
+                .where(DELIVERY.PROVIDER_ID.eq(providerId))
+                .fetch(row -> new TrackingCode(row.value1(), row.value2()));
+    }
+
+    @Override
     public Optional<Mail> lockUnfinished(UUID id) {
         return Claims.select(db)
                 .where(EMAIL.ID.eq(id), Lane.IS_UNFINISHED)
@@ -115,5 +128,29 @@ record MysqlDeliveries(DSLContext db) implements DeliveryRepository {
                         row.getActive(),
                         row.getStateSince(),
                         row.getLastError()));
+    }
+
+    @Override
+    public void reportExhaustedQuota(String provider, Instant at) {
+        Field<Instant> outdated = Sql.ago(StoreConventions.REPORT_LIFETIME.multipliedBy(2));
+        db.insertInto(PROVIDER)
+                .set(PROVIDER.DISPATCHER, StoreConventions.quotaReporter(provider))
+                .set(PROVIDER.FALLBACK, false)
+                .set(PROVIDER.NAME, provider)
+                .set(PROVIDER.STATE, RelayState.QUOTA_EXCEEDED.name())
+                .set(PROVIDER.ACTIVE, false)
+                .set(PROVIDER.STATE_SINCE, at)
+                .set(PROVIDER.SEEN_AT, outdated)
+                .onDuplicateKeyUpdate()
+                .set(PROVIDER.STATE_SINCE, DSL.greatest(PROVIDER.STATE_SINCE, DSL.val(at, PROVIDER.STATE_SINCE)))
+                .set(PROVIDER.SEEN_AT, outdated)
+                .execute();
+    }
+
+    @Override
+    public Map<String, Instant> exhaustedQuotas() {
+        return db.fetch(PROVIDER, PROVIDER.STATE.eq(RelayState.QUOTA_EXCEEDED.name())).stream()
+                .filter(row -> row.getDispatcher().equals(StoreConventions.quotaReporter(row.getName())))
+                .collect(Collectors.toMap(row -> row.getName(), row -> row.getStateSince()));
     }
 }
