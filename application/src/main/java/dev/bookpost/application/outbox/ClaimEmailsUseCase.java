@@ -1,14 +1,14 @@
 package dev.bookpost.application.outbox;
 
+import dev.bookpost.domain.outbox.ClaimLimits;
+import dev.bookpost.domain.outbox.ClaimLimits.Admission;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailRules;
-import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.Reply;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,22 +16,19 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Step one: leases due emails to this process, in a short transaction that commits before anything is sent. */
 @NullMarked
 public final class ClaimEmailsUseCase {
 
-    private static final Logger log = LoggerFactory.getLogger(ClaimEmailsUseCase.class);
     private static final Reply TOO_LARGE = new Reply(0, "The email is too large to be loaded.");
 
-    /** When more emails than this cannot be leased, the cause is not in their rows. */
-    private static final int MAX_SKIPPED = 100;
+    /** Limits the work of one call while every claim fails. */
+    private static final int MAX_TRIES = 25;
 
     private final OutboxTransactions transactions;
     private final MailGateway gateway;
@@ -40,7 +37,7 @@ public final class ClaimEmailsUseCase {
     private final Supplier<MemoryBudget> budget;
     private final LongSupplier clock;
     private final DatabaseClock databaseClock;
-    private final RejectedRows rejectedClaims;
+    private final RefusedClaims refused;
 
     /** Limits the memory of each claim separately. A {@link Dispatcher} limits it for all of its claims together. */
     public ClaimEmailsUseCase(
@@ -69,7 +66,7 @@ public final class ClaimEmailsUseCase {
         this.budget = budget;
         this.clock = clock;
         databaseClock = new DatabaseClock(clock);
-        rejectedClaims = new RejectedRows(clock);
+        refused = new RefusedClaims(clock);
     }
 
     /**
@@ -86,11 +83,15 @@ public final class ClaimEmailsUseCase {
     }
 
     Batch claimDue(int limit, Set<String> busyDomains, ProviderAssignments providers) {
-        return claim(
-                limit,
-                Set.of(),
-                providers,
-                (outbox, most) -> gateway.lockDue(outbox.skippingDomains(busyDomains), most));
+        try {
+            return claim(
+                    limit,
+                    Set.of(),
+                    providers,
+                    (outbox, most) -> gateway.lockDue(outbox.skippingDomains(busyDomains), most));
+        } catch (RefusedWrite e) {
+            throw e.error();
+        }
     }
 
     /** Claims at most one email whose lease expired because its process crashed or froze. */
@@ -100,43 +101,73 @@ public final class ClaimEmailsUseCase {
 
     /** Takes the emails that this process still has. Their leases look expired if the database's clock jumps ahead. */
     Batch claimAbandoned(Set<UUID> own, ProviderAssignments providers) {
-        return claim(
-                1,
-                own,
-                providers,
-                (outbox, most) -> gateway.lockLost(outbox).filter(mail -> !own.contains(mail.id())).stream()
-                        .toList());
+        try {
+            return claim(
+                    1,
+                    own,
+                    providers,
+                    (outbox, most) -> gateway.lockLost(outbox).filter(mail -> !own.contains(mail.id())).stream()
+                            .toList());
+        } catch (RefusedWrite e) {
+            return new Batch(List.of(), 0); // the claim of due emails must still run, and tells whose fault it is
+        }
     }
 
-    private Batch claim(
-            int limit,
-            Set<UUID> own,
-            ProviderAssignments providers,
-            BiFunction<OutboxRepository, Integer, List<Mail>> lock) {
+    /** Throws if emails were refused, and no other email could be claimed to show that the database works. */
+    private Batch claim(int limit, Set<UUID> own, ProviderAssignments providers, Lock lock) throws RefusedWrite {
+        RefusedWrite last = null;
+        for (int tries = 1; ; tries++) {
+            int most = refused.limit(limit);
+            boolean isPassingOver = refused.isPassingOver();
+            Set<UUID> skipped = refused.skippedIds();
+            skipped.addAll(own);
+            try {
+                Batch batch = claimOnce(most, skipped, providers, lock);
+                if (batch.found() > 0) {
+                    return most < limit ? new Batch(batch.leased(), limit) : batch; // more may be due
+                }
+                if (!isPassingOver) {
+                    return batch;
+                }
+            } catch (RefusedWrite e) {
+                if (most > 1) {
+                    refused.onRefusedTogether(most);
+                } else if (giveUp(e, skipped, lock)) {
+                    return new Batch(List.of(), limit);
+                } else {
+                    refused.onRefusedAlone(e);
+                }
+                if (e.isTimeout() || tries >= MAX_TRIES) {
+                    throw e;
+                }
+                last = e;
+                continue;
+            }
+            if (last != null) {
+                throw last;
+            }
+        }
+    }
+
+    private Batch claimOnce(int limit, Set<UUID> skipped, ProviderAssignments providers, Lock lock)
+            throws RefusedWrite {
         Lease lease = Lease.begin(rules.leaseLength(), clock);
         long start = clock.getAsLong();
-        Set<UUID> skipped = new HashSet<>(skippedIds());
-        skipped.addAll(own);
         try (ClaimReservations limits = new ClaimReservations(budget.get(), skipped)) {
-            BiFunction<OutboxRepository, Integer, List<Mail>> lockAndDecide = (outbox, most) -> providers.assign(
-                    outbox,
-                    lock.apply(outbox.within(limits), most).stream()
-                            .map(mail -> decide(mail, lease, limits))
-                            .toList());
-            List<Mail> claimed;
-            int found;
-            try {
-                claimed = transactions.call(outbox -> {
-                    List<Mail> decided = lockAndDecide.apply(outbox, limit);
-                    outbox.save(decided);
-                    return decided;
+            List<Mail> claimed = RefusedWrite.attempt(transactions, clock, (outbox, reached) -> {
+                ClaimLimits watched = new Limits(skipped, limits::maxBytes, (id, bytes) -> {
+                    reached.accept(id); // loading can fail too, as when max_allowed_packet was lowered
+                    return limits.admit(id, bytes);
                 });
-                found = claimed.size();
-            } catch (RuntimeException e) {
-                claimed = claimAlone(
-                        e, outbox -> lockAndDecide.apply(outbox, 1).stream().findFirst());
-                found = limit; // the rest of the batch is still due
-            }
+                List<Mail> locked = lock.apply(outbox.within(watched), limit);
+                locked.forEach(mail -> reached.accept(mail.id()));
+                List<Mail> decided = providers.assign(
+                        outbox,
+                        locked.stream().map(mail -> decide(mail, lease, limits)).toList());
+                outbox.save(decided);
+                return decided;
+            });
+            refused.onClaimed(claimed.stream().map(Mail::id).toList());
             if (!claimed.isEmpty()) {
                 databaseClock.adjust(claimed.getFirst().readAt(), start);
             }
@@ -147,7 +178,7 @@ public final class ClaimEmailsUseCase {
                             .map(mail -> new ClaimedEmail(
                                     mail, lease, limits.handOver(mail.id()), providers.of(mail), databaseClock))
                             .toList(),
-                    found);
+                    claimed.size());
         }
     }
 
@@ -158,33 +189,32 @@ public final class ClaimEmailsUseCase {
                 : decided;
     }
 
-    private Set<UUID> skippedIds() {
-        rejectedClaims.forgetOlderThan(RejectedRows.PATIENCE.multipliedBy(20));
-        return rejectedClaims.waiting();
-    }
-
-    /**
-     * After a row has made a claim fail, claims only the first email. If that is the one, it is skipped for a while, and
-     * given up if it then fails again. The same error is thrown if no row can be blamed.
-     */
-    private List<Mail> claimAlone(RuntimeException error, Function<OutboxRepository, Optional<Mail>> lockFirst) {
-        if (!IsolatedWrites.isCausedByRow(error) || skippedIds().size() >= MAX_SKIPPED) {
-            throw error;
+    /** Ends an email whose row is at fault, without loading large contents. Returns whether it did. */
+    private boolean giveUp(RefusedWrite refusal, Set<UUID> skipped, Lock lock) {
+        boolean isHopeless = refused.isHopeless(refusal);
+        if (!isHopeless && !refusal.isTypicalOfRow()) {
+            return false;
         }
-        Mail first = transactions.call(lockFirst).orElseThrow(() -> error);
-        boolean mayGiveUp = (!first.isLeased() && first.progress().state() != MailState.PENDING)
-                || rejectedClaims.contains(first.id());
-        IsolatedWrites.Outcome outcome = new IsolatedWrites(transactions)
-                .write(
-                        mayGiveUp ? IsolatedWrites.ALL : IsolatedWrites.LOSSLESS,
-                        outbox ->
-                                lockFirst.apply(outbox).filter(mail -> mail.id().equals(first.id())));
-        if (outcome.rejected() && rejectedClaims.restart(first.id())) {
-            log.atError()
-                    .addKeyValue("mail", first.id())
-                    .log("The database rejects the claim of email {}. Other emails are sent meanwhile", first.id());
+        long start = clock.getAsLong();
+        ClaimLimits limits = new Limits(skipped, () -> Integer.MAX_VALUE, (id, bytes) -> Admission.TOO_LARGE);
+        Function<OutboxRepository, Optional<Mail>> lockAndDecide =
+                outbox -> lock.apply(outbox.within(limits), 1).stream()
+                        .filter(mail -> mail.id().equals(refusal.email()))
+                        .map(mail -> mail.with(rules.onClaim(mail, UUID.randomUUID())))
+                        .filter(mail -> isHopeless || !mail.isLeased()) // one that ends anyway need not wait
+                        .findFirst();
+        try {
+            List<Mail> ended = new IsolatedWrites(transactions, clock)
+                    .write(IsolatedWrites.LAST_RESORTS, refusal.reason(), lockAndDecide, outbox -> {}).stream()
+                            .toList();
+            if (!ended.isEmpty()) {
+                refused.onClaimed(List.of(refusal.email()));
+                observer.claimed(ended, Duration.ofNanos(clock.getAsLong() - start));
+            }
+            return !ended.isEmpty();
+        } catch (RefusedWrite e) {
+            return false;
         }
-        return Stream.ofNullable(outcome.written()).toList();
     }
 
     /** Extends the leases that are still ours. An email that is locked or was taken over keeps its old expiry. */
@@ -194,26 +224,57 @@ public final class ClaimEmailsUseCase {
         }
         try {
             renewTogether(emails);
-        } catch (RuntimeException e) {
-            if (!IsolatedWrites.isCausedByRow(e)) {
-                throw e;
-            }
-            if (emails.size() > 1) { // alone, the email that caused it simply keeps its old expiry
-                emails.forEach(email -> renew(List.of(email)));
+        } catch (RefusedWrite together) {
+            if (emails.size() == 1 || together.isTimeout() || !renewSeparately(emails)) {
+                throw together.error();
             }
         }
     }
 
-    private void renewTogether(List<ClaimedEmail> emails) {
+    /** Returns whether any lease was renewed. An email whose row is rejected keeps its old expiry. */
+    private boolean renewSeparately(List<ClaimedEmail> emails) {
+        boolean isAnyRenewed = false;
+        for (ClaimedEmail email : emails) {
+            try {
+                renewTogether(List.of(email));
+                isAnyRenewed = true;
+            } catch (RefusedWrite e) {
+                if (e.isTimeout()) {
+                    throw e.error();
+                }
+            }
+        }
+        return isAnyRenewed;
+    }
+
+    private void renewTogether(List<ClaimedEmail> emails) throws RefusedWrite {
         long newEnd = clock.getAsLong() + rules.leaseLength().toNanos();
-        List<ClaimedEmail> renewed = transactions.call(outbox -> {
+        List<ClaimedEmail> renewed = RefusedWrite.attempt(transactions, clock, (outbox, reached) -> {
             Map<UUID, UUID> leases = outbox.lockLeased(
                     emails.stream().map(email -> email.mail().id()).toList());
             List<ClaimedEmail> held =
                     emails.stream().filter(email -> email.isHeld(leases)).toList();
+            leases.keySet().forEach(reached);
             outbox.save(held.stream().map(ClaimedEmail::mail).toList()); // saving a claim again restarts its lease
             return held;
         });
         renewed.forEach(email -> email.renew(new Lease(email.lease().id(), newEnd, clock)));
+    }
+
+    /** Locks up to a number of emails. */
+    private interface Lock extends BiFunction<OutboxRepository, Integer, List<Mail>> {}
+
+    private record Limits(Set<UUID> skippedIds, IntSupplier largest, BiFunction<UUID, Long, Admission> admission)
+            implements ClaimLimits {
+
+        @Override
+        public int maxBytes() {
+            return largest.getAsInt();
+        }
+
+        @Override
+        public Admission admit(UUID id, long bytes) {
+            return admission.apply(id, bytes);
+        }
     }
 }

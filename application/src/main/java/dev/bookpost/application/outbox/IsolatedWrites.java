@@ -7,91 +7,79 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.Reply;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.regex.Pattern;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Writes one email at a time, after an error that a row caused. If the database rejects the write, simpler forms of it
- * are tried. Any other error is an outage, and is thrown.
- */
+/** Writes one email in a transaction of its own. If the database rejects the write, simpler forms of it are tried. */
 @NullMarked
 final class IsolatedWrites {
 
     private static final Logger log = LoggerFactory.getLogger(IsolatedWrites.class);
-
-    /** Data, constraint, trigger, check option, size limit, PL/pgSQL and corruption errors. Poolers use XX000 for outages. */
-    private static final Pattern ROW_ERROR = Pattern.compile("(22|23|27|44|54|P0)...|XX00[12]");
 
     /** The ways to write an email, from the most complete to the last resort. */
     enum Form {
         COMPLETE,
         /** For a database whose encoding cannot hold a reply. */
         ASCII,
+        /** Leaves out the record of the provider, which only helps to match events and retries. */
+        WITHOUT_DELIVERY,
         WITHOUT_HISTORY,
         DEAD
     }
 
-    static final List<Form> LOSSLESS = List.of(Form.COMPLETE, Form.ASCII);
-    static final List<Form> ALL = List.of(Form.values());
+    /** The forms that keep the email's state and history. */
+    static final List<Form> HARMLESS = List.of(Form.COMPLETE, Form.ASCII, Form.WITHOUT_DELIVERY);
+
+    static final List<Form> LAST_RESORTS = List.of(Form.WITHOUT_HISTORY, Form.DEAD);
 
     private final OutboxTransactions transactions;
+    private final LongSupplier clock;
 
-    IsolatedWrites(OutboxTransactions transactions) {
+    IsolatedWrites(OutboxTransactions transactions, LongSupplier clock) {
         this.transactions = transactions;
-    }
-
-    static boolean isCausedByRow(RuntimeException error) {
-        return rowError(error).isPresent();
-    }
-
-    private static Optional<SQLException> rowError(RuntimeException error) {
-        for (Throwable cause = error; cause != null; cause = cause.getCause()) {
-            if (cause instanceof SQLException sql
-                    && ROW_ERROR.matcher(String.valueOf(sql.getSQLState())).matches()) {
-                return Optional.of(sql);
-            }
-        }
-        return Optional.empty();
+        this.clock = clock;
     }
 
     /**
-     * The outcome of {@link #write}.
+     * Runs a transaction for each form until one commits, and returns the email as it was written.
      *
-     * @param written the email as it was written; null if it could not be locked or written
-     * @param rejected whether the database rejected every form
+     * @param reason why the database rejected an earlier try, or empty
+     * @param lock locks the email and returns its new state, or nothing if it cannot be locked
+     * @param saveDelivery writes the provider's record of it
+     * @throws RefusedWrite if every form was rejected, or one timed out
      */
-    record Outcome(@Nullable Mail written, boolean rejected) {}
-
-    /** Runs a transaction for each form until one commits. The function locks the email and returns its new state. */
-    Outcome write(List<Form> forms, Function<OutboxRepository, Optional<Mail>> lock) {
-        String reason = "";
-        for (Form form : forms) {
-            try {
-                String cause = reason;
-                Optional<Mail> written =
-                        transactions.call(outbox -> lock.apply(outbox).map(mail -> write(outbox, mail, form, cause)));
-                if (!LOSSLESS.contains(form)) {
-                    written.ifPresent(mail -> logLoss(mail, cause));
-                }
-                return new Outcome(written.orElse(null), false);
-            } catch (RuntimeException e) {
-                SQLException rejection = rowError(e).orElseThrow(() -> e);
-                if (reason.isEmpty()) { // later lines can quote the whole row
-                    reason = String.valueOf(rejection.getMessage())
-                            .lines()
-                            .findFirst()
-                            .orElse("");
-                }
+    Optional<Mail> write(
+            List<Form> forms,
+            String reason,
+            Function<OutboxRepository, Optional<Mail>> lock,
+            Consumer<OutboxRepository> saveDelivery)
+            throws RefusedWrite {
+        Form form = forms.getFirst();
+        try {
+            Optional<Mail> written = RefusedWrite.attempt(
+                    transactions,
+                    clock,
+                    (outbox, reached) -> lock.apply(outbox).map(mail -> {
+                        reached.accept(mail.id());
+                        if (form == Form.COMPLETE || form == Form.ASCII) {
+                            saveDelivery.accept(outbox);
+                        }
+                        return write(outbox, mail, form, reason);
+                    }));
+            written.ifPresent(mail -> logLoss(mail, form, reason));
+            return written;
+        } catch (RefusedWrite e) {
+            if (e.isTimeout() || forms.size() == 1) {
+                throw e;
             }
+            return write(forms.subList(1, forms.size()), reason.isEmpty() ? e.reason() : reason, lock, saveDelivery);
         }
-        return new Outcome(null, true);
     }
 
     private static Mail write(OutboxRepository outbox, Mail mail, Form form, String cause) {
@@ -100,7 +88,7 @@ final class IsolatedWrites {
         }
         Mail simplified = switch (form) {
             case COMPLETE -> mail;
-            case ASCII -> inAscii(mail);
+            case ASCII, WITHOUT_DELIVERY -> inAscii(mail);
             case WITHOUT_HISTORY, DEAD -> inAscii(asDead(mail, cause));
         };
         outbox.save(List.of(simplified));
@@ -117,7 +105,7 @@ final class IsolatedWrites {
     private static Mail asDead(Mail mail, String cause) {
         String what = mail.progress().state() == MailState.SENT
                 ? "The mail server accepted this email, so do not requeue it. The database could not record that: "
-                : "The database could not update this email: ";
+                : "The database could not read or update this email: ";
         return mail.with(MailRules.onUnusable(mail), new Reply(0, what + cause));
     }
 
@@ -146,7 +134,15 @@ final class IsolatedWrites {
         return text.replaceAll("[^ -~]", "?");
     }
 
-    private static void logLoss(Mail mail, String cause) {
+    private static void logLoss(Mail mail, Form form, String cause) {
+        if (form == Form.WITHOUT_DELIVERY) {
+            log.atWarn()
+                    .addKeyValue("mail", mail.id())
+                    .log("Email {} was written without its provider's record: {}", mail.id(), cause);
+        }
+        if (HARMLESS.contains(form)) {
+            return;
+        }
         log.atError()
                 .addKeyValue("mail", mail.id())
                 .log(

@@ -17,6 +17,7 @@ final class RejectedRows {
     static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final Map<UUID, Long> since = new ConcurrentHashMap<>();
+    private final Map<UUID, Long> retryAt = new ConcurrentHashMap<>();
     private final LongSupplier clock;
 
     /** Takes a monotonic clock in nanoseconds. */
@@ -36,6 +37,21 @@ final class RejectedRows {
 
     void remove(UUID id) {
         since.remove(id);
+        retryAt.remove(id);
+    }
+
+    /** Puts off the next try by at least this long. */
+    void postpone(UUID id, Duration time) {
+        retryAt.merge(id, clock.getAsLong() + time.toNanos(), Math::max);
+    }
+
+    boolean isPostponed(UUID id) {
+        return retryAt(id) > clock.getAsLong();
+    }
+
+    /** Orders emails so that those which were never postponed come first. */
+    long retryAt(UUID id) {
+        return retryAt.getOrDefault(id, Long.MIN_VALUE);
     }
 
     void forgetOlderThan(Duration age) {

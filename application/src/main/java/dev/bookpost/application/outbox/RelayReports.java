@@ -96,7 +96,7 @@ final class RelayReports {
         try {
             return store(report, providers);
         } catch (RuntimeException e) {
-            if (report.lastError() == null || !IsolatedWrites.isCausedByRow(e)) {
+            if (report.lastError() == null || !RefusedWrite.isTypicalOfRow(e)) {
                 throw e;
             }
             DispatcherReport inAscii = new DispatcherReport(

@@ -8,13 +8,19 @@ import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +32,11 @@ import org.slf4j.LoggerFactory;
 public final class SettleEmailsUseCase {
 
     private static final Logger log = LoggerFactory.getLogger(SettleEmailsUseCase.class);
+
+    /** Beyond this many rejected results, no more emails are sent to find out whether others can be written. */
+    private static final int MAX_REJECTED = 200;
+
+    private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
     private final OutboxTransactions transactions;
     private final DispatchObserver observer;
@@ -52,24 +63,33 @@ public final class SettleEmailsUseCase {
      * @return the results to try again later, because their emails are locked or the database rejects them
      */
     public List<SendResult> settle(List<SendResult> results) {
-        if (results.isEmpty()) {
-            return List.of();
-        }
-        if (!hasRejected(results)) {
-            try {
-                return settleTogether(results);
-            } catch (RuntimeException e) {
-                if (!IsolatedWrites.isCausedByRow(e)) {
-                    throw e;
-                }
+        Map<Boolean, List<SendResult>> wasRejected = results.stream()
+                .collect(Collectors.partitioningBy(
+                        result -> rejectedRows.contains(result.mail().id())));
+        List<SendResult> fresh = wasRejected.getOrDefault(false, List.of());
+        List<SendResult> suspects = new ArrayList<>(wasRejected.getOrDefault(true, List.of()));
+        Pass pass = new Pass();
+        try {
+            pass.writeTogether(fresh);
+        } catch (RefusedWrite e) {
+            if (e.isTimeout()) { // the leases need renewing before another wait
+                fresh.forEach(result -> rejectedRows.add(result.mail().id()));
+                throw e.error();
             }
+            suspects.addAll(fresh);
         }
-        return settleSeparately(results);
+        pass.writeSeparately(suspects);
+        pass.pending.addAll(stillPending(pass.notHeld));
+        return pass.pending;
     }
 
-    /** Returns how many results are being kept because the database rejects them. */
+    /**
+     * Returns how many rejected results should hold back new claims. They do so only for a while, because it takes
+     * another email to show whether their rows are at fault.
+     */
     int rejectedResults() {
-        return rejectedRows.size();
+        int all = rejectedRows.size();
+        return all >= MAX_REJECTED ? Integer.MAX_VALUE : rejectedRows.waiting().size();
     }
 
     /** From now on, a rejected result is not kept for another try, because the email would be sent again. */
@@ -77,36 +97,129 @@ public final class SettleEmailsUseCase {
         stopping = true;
     }
 
-    private boolean hasRejected(List<SendResult> results) {
-        return results.stream()
-                .anyMatch(result -> rejectedRows.contains(result.mail().id()));
+    /** One call of {@link #settle}. What it has written shows which writes the database accepts at this moment. */
+    private final class Pass {
+
+        private final Set<MailState> writtenStates = EnumSet.noneOf(MailState.class);
+        private final List<SendResult> pending = new ArrayList<>();
+        private final List<SendResult> notHeld = new ArrayList<>();
+        private boolean hasTimedOut;
+        private @Nullable RuntimeException outage;
+
+        void writeTogether(List<SendResult> results) throws RefusedWrite {
+            if (results.isEmpty()) {
+                return;
+            }
+            long start = clock.getAsLong();
+            Map<UUID, UUID> leases = RefusedWrite.attempt(transactions, clock, (outbox, reached) -> {
+                Map<UUID, UUID> stored = outbox.lockLeased(
+                        results.stream().map(result -> result.mail().id()).toList());
+                stored.keySet().forEach(reached);
+                List<SendResult> held = held(results, stored);
+                outbox.save(held.stream().map(SendResult::mail).toList());
+                saveDeliveries(outbox, held);
+                return stored;
+            });
+            onWritten(held(results, leases).stream().map(SendResult::mail).toList(), start);
+            results.stream().filter(result -> !result.claim().isHeld(leases)).forEach(notHeld::add);
+        }
+
+        /** Writes what it can without harm. Then it gives up what it must of the results whose rows are at fault. */
+        void writeSeparately(List<SendResult> results) {
+            Map<SendResult, RefusedWrite> refusals = new LinkedHashMap<>();
+            results.sort(Comparator.comparingLong(
+                    result -> rejectedRows.retryAt(result.mail().id())));
+            for (SendResult result : results) {
+                if (hasTimedOut
+                        || (!stopping && rejectedRows.isPostponed(result.mail().id()))) {
+                    pending.add(result);
+                } else {
+                    write(result, IsolatedWrites.HARMLESS).ifPresent(refusal -> refusals.put(result, refusal));
+                }
+            }
+            refusals.forEach((result, refusal) -> {
+                if (hasTimedOut || !(stopping || isAtFault(result, refusal)) || !simplify(result, refusal)) {
+                    pending.add(result);
+                }
+            });
+            if (outage != null) {
+                throw outage;
+            }
+        }
+
+        /** Another email must have had the same kind of write, unless the error has long pointed to the row. */
+        private boolean isAtFault(SendResult result, RefusedWrite refusal) {
+            return writtenStates.contains(result.mail().progress().state())
+                    || writtenStates.contains(MailState.SENT)
+                    || (refusal.isTypicalOfRow() && rejectedRows.isOverdue(refusal.email()));
+        }
+
+        /** Starts with the complete form again, because an outage may just have ended. False keeps the result. */
+        private boolean simplify(SendResult result, RefusedWrite first) {
+            RefusedWrite refusal =
+                    write(result, List.of(IsolatedWrites.Form.values())).orElse(null);
+            if (refusal == null) {
+                return true;
+            }
+            UUID id = refusal.email();
+            if (!stopping) {
+                rejectedRows.postpone(id, RETRY_AFTER);
+                return false;
+            }
+            if (refusal.isTimeout() || !(first.isTypicalOfRow() || isAtFault(result, first))) {
+                outage = refusal.error();
+                return false;
+            }
+            rejectedRows.remove(id);
+            log.atError()
+                    .addKeyValue("mail", id)
+                    .log("Could not write the result of email {}. It may be sent again", id);
+            return true;
+        }
+
+        private Optional<RefusedWrite> write(SendResult result, List<IsolatedWrites.Form> forms) {
+            long start = clock.getAsLong();
+            UUID id = result.mail().id();
+            List<SendResult> alone = List.of(result);
+            try {
+                new IsolatedWrites(transactions, clock)
+                        .write(
+                                forms,
+                                "",
+                                outbox -> held(alone, outbox.lockLeased(List.of(id))).stream()
+                                        .map(SendResult::mail)
+                                        .findFirst(),
+                                outbox -> saveDeliveries(outbox, alone))
+                        .ifPresentOrElse(mail -> onWritten(List.of(mail), start), () -> notHeld.add(result));
+                rejectedRows.remove(id);
+                return Optional.empty();
+            } catch (RefusedWrite e) {
+                if (rejectedRows.add(id)) {
+                    log.atWarn()
+                            .addKeyValue("mail", id)
+                            .log("The database rejects the result of email {}: {}", id, e.reason());
+                }
+                if (e.isTimeout()) { // most of the time must be left for the other emails
+                    hasTimedOut = true;
+                    rejectedRows.postpone(id, e.took().multipliedBy(3));
+                }
+                return Optional.of(e);
+            }
+        }
+
+        private void onWritten(List<Mail> mails, long start) {
+            mails.forEach(mail -> writtenStates.add(mail.progress().state()));
+            observer.settled(mails, Duration.ofNanos(clock.getAsLong() - start));
+        }
     }
 
-    private List<SendResult> settleTogether(List<SendResult> results) {
-        long start = clock.getAsLong();
-        Map<UUID, UUID> leases = transactions.call(outbox -> {
-            Map<UUID, UUID> stored = outbox.lockLeased(
-                    results.stream().map(result -> result.mail().id()).toList());
-            outbox.save(held(results, stored));
-            saveDeliveries(outbox, results, stored);
-            return stored;
-        });
-        observer.settled(held(results, leases), Duration.ofNanos(clock.getAsLong() - start));
-        return stillPending(results.stream()
-                .filter(result -> !result.claim().isHeld(leases))
-                .toList());
-    }
-
-    private static void saveDeliveries(OutboxRepository outbox, List<SendResult> results, Map<UUID, UUID> leases) {
+    private static void saveDeliveries(OutboxRepository outbox, List<SendResult> held) {
         Map<UUID, DeliveryRepository.Assignment> assignments = new HashMap<>();
         Map<UUID, Delivery> accepted = new HashMap<>();
-        for (SendResult result : results) {
-            ClaimedEmail email = result.claim();
-            if (email.isHeld(leases)) {
-                email.finalAssignment()
-                        .ifPresent(assignment -> assignments.put(email.mail().id(), assignment));
-                email.delivery().ifPresent(delivery -> accepted.put(email.mail().id(), delivery));
-            }
+        for (SendResult result : held) {
+            UUID id = result.mail().id();
+            result.claim().finalAssignment().ifPresent(assignment -> assignments.put(id, assignment));
+            result.claim().delivery().ifPresent(delivery -> accepted.put(id, delivery));
         }
         if (!assignments.isEmpty()) {
             outbox.deliveries().ifPresent(deliveries -> deliveries.assign(assignments));
@@ -116,79 +229,8 @@ public final class SettleEmailsUseCase {
         }
     }
 
-    /**
-     * Isolates the rows that the database rejects. Their results are simplified only once the row is clearly the cause,
-     * because another email could be finished, or after waiting in vain.
-     */
-    private List<SendResult> settleSeparately(List<SendResult> results) {
-        List<SendResult> rejected = new ArrayList<>();
-        List<SendResult> unwritten = new ArrayList<>();
-        boolean historyWorks = false;
-        for (SendResult result : results) {
-            IsolatedWrites.Outcome outcome = write(result, IsolatedWrites.LOSSLESS);
-            if (outcome.written() != null) {
-                historyWorks |= IsolatedWrites.isFinished(result.mail());
-            } else {
-                (outcome.rejected() ? rejected : unwritten).add(result);
-            }
-        }
-        List<SendResult> pending = new ArrayList<>();
-        for (SendResult result : rejected) {
-            UUID id = result.mail().id();
-            if (rejectedRows.add(id)) {
-                log.atWarn().addKeyValue("mail", id).log("The database rejects the result of email {}", id);
-            }
-            boolean maySimplify = rejectedRows.isOverdue(id) || historyWorks || stopping;
-            if (!maySimplify || !simplify(result, unwritten)) {
-                pending.add(result);
-            }
-        }
-        pending.addAll(stillPending(unwritten));
-        return pending;
-    }
-
-    /** Returns false if the result must be kept, because the database rejects even its simplest form. */
-    private boolean simplify(SendResult result, List<SendResult> unwritten) {
-        IsolatedWrites.Outcome outcome = write(result, IsolatedWrites.ALL);
-        if (!outcome.rejected()) {
-            if (outcome.written() == null) {
-                unwritten.add(result);
-            }
-            return true;
-        }
-        UUID id = result.mail().id();
-        if (stopping) {
-            rejectedRows.remove(id);
-            log.atError()
-                    .addKeyValue("mail", id)
-                    .log("Could not write the result of email {}. It may be sent again", id);
-        }
-        return stopping;
-    }
-
-    private IsolatedWrites.Outcome write(SendResult result, List<IsolatedWrites.Form> forms) {
-        long start = clock.getAsLong();
-        UUID id = result.mail().id();
-        IsolatedWrites.Outcome outcome = new IsolatedWrites(transactions)
-                .write(
-                        forms,
-                        outbox -> held(List.of(result), outbox.lockLeased(List.of(id))).stream()
-                                .findFirst());
-        if (!outcome.rejected()) {
-            rejectedRows.remove(id);
-        }
-        Mail written = outcome.written();
-        if (written != null) {
-            observer.settled(List.of(written), Duration.ofNanos(clock.getAsLong() - start));
-        }
-        return outcome;
-    }
-
-    private static List<Mail> held(List<SendResult> results, Map<UUID, UUID> leases) {
-        return results.stream()
-                .filter(result -> result.claim().isHeld(leases))
-                .map(SendResult::mail)
-                .toList();
+    private static List<SendResult> held(List<SendResult> results, Map<UUID, UUID> leases) {
+        return results.stream().filter(result -> result.claim().isHeld(leases)).toList();
     }
 
     private List<SendResult> stillPending(List<SendResult> notHeld) {

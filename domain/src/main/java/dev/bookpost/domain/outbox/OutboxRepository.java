@@ -32,8 +32,7 @@ public interface OutboxRepository {
 
     /**
      * Writes the progress of locked mails. Finished ones move to the history, and addresses that do not exist are
-     * suppressed. An error that a particular email causes must have a {@link java.sql.SQLException} of class 22 or 23
-     * among its causes, or it is taken for an outage.
+     * suppressed. Any exception may be thrown: the caller finds out whether one email caused it by saving each alone.
      */
     void save(Collection<Mail> mails);
 

@@ -29,6 +29,14 @@ class H2Test {
     }
 
     @Nested
+    class RefusedRows extends RefusedRowsContract {
+        @Override
+        String createDatabase() {
+            return inMemory("");
+        }
+    }
+
+    @Nested
     class Library extends LibraryContract {
         @Override
         String createDatabase() {

@@ -1,14 +1,19 @@
 package dev.bookpost.tests.databases;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.tests.upgrade.ReleasedLibraryContract;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,6 +26,35 @@ abstract class MysqlContracts {
 
     @Nested
     class Claims extends ClaimContract {
+        @Override
+        String createDatabase() {
+            return server().createDatabase();
+        }
+    }
+
+    @Nested
+    class RefusedRows extends RefusedRowsContract {
+
+        /** MySQL's driver refuses to read such a row. MariaDB's reads it. */
+        @Test
+        void an_email_that_exceeds_a_lowered_packet_limit_stops_nobody() {
+            UUID large = commit(welcome(ANN).text("x".repeat(200_000)));
+            List<UUID> others = List.of(commit(welcome(ANN)), commit(welcome(ANN)));
+            String limit = server().query("select @@global.max_allowed_packet").getFirst();
+            String url = database.url.replace("jdbc:mariadb:", "jdbc:mysql:").replace("=disable&", "=DISABLED&");
+            server().query("set global max_allowed_packet = 65536");
+            try (HikariDataSource pool = Jdbc.pool(url, 2);
+                    MailOutbox lowered =
+                            MailOutbox.builder(pool).gateway(gateway).build()) {
+                assertThat(lowered.sendDue()).isEqualTo(2);
+            } finally {
+                server().query("set global max_allowed_packet = " + limit);
+            }
+
+            assertThat(gateway.given()).extracting(Mail::id).isEqualTo(others);
+            assertThat(status(large).state()).isEqualTo(MailState.PENDING);
+        }
+
         @Override
         String createDatabase() {
             return server().createDatabase();

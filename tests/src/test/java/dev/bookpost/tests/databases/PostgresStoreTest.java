@@ -23,6 +23,14 @@ class PostgresStoreTest {
     }
 
     @Nested
+    class RefusedRows extends RefusedRowsContract {
+        @Override
+        String createDatabase() {
+            return TestDatabase.createEmpty("refused_rows");
+        }
+    }
+
+    @Nested
     class Library extends LibraryContract {
         @Override
         String createDatabase() {
