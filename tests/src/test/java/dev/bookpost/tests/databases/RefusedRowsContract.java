@@ -58,7 +58,10 @@ abstract class RefusedRowsContract extends StoreFixture {
         outbox.start();
         Eventually.until(() -> !gateway.given().isEmpty());
 
-        Eventually.until(() -> sendAnother() && outbox.status(bad).isEmpty());
+        Eventually.until(() -> {
+            sendAnother();
+            return outbox.status(bad).isEmpty();
+        });
 
         assertThat(gateway.given()).extracting(Mail::id).contains(bad).doesNotHaveDuplicates();
     }
@@ -79,7 +82,8 @@ abstract class RefusedRowsContract extends StoreFixture {
         refuse(BAD, false);
         outbox = builder().lease(Duration.ofSeconds(18)).open();
 
-        assertThat(sendAnother() && sendAnother()).isTrue();
+        sendAnother();
+        sendAnother();
 
         assertThat(gateway.given()).extracting(Mail::id).hasSize(2).doesNotContainAnyElementsOf(bad);
     }
@@ -120,11 +124,10 @@ abstract class RefusedRowsContract extends StoreFixture {
         assertThat(outbox.deliveries(good)).containsOnlyKeys(good);
     }
 
-    private boolean sendAnother() {
+    private void sendAnother() {
         UUID id = commit(welcome(ANN));
         outbox.wakeUp();
         Eventually.until(() -> status(id).state() == MailState.SENT);
-        return true;
     }
 
     /** Refuses updates of the emails whose recipients end like this, with a code that no list contains. */
