@@ -28,6 +28,8 @@ import java.util.stream.Collectors;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
+import org.jooq.Record1;
+import org.jooq.SelectLimitStep;
 import org.jooq.impl.DSL;
 import org.jooq.impl.SQLDataType;
 import org.jooq.types.DayToSecond;
@@ -75,14 +77,23 @@ public record JooqOutboxRepository(DSLContext db, ClaimCursor cursor, Set<String
                 .bind(ClaimQueries.LEASES, leases.values().toArray(UUID[]::new));
     }
 
-    /** The OR prevents a join, and the row comparison fits only the group index, so each email takes one lookup. */
+    /** Takes one lookup for each email, however long its group is. */
     static Condition isFirstOfItsGroup() {
-        EmailOutbox earlier = EMAIL_OUTBOX.as("earlier");
-        return EMAIL_OUTBOX.GROUP_KEY.isNull().orNotExists(selectOne()
-                .from(earlier)
-                .where(earlier.GROUP_KEY.eq(EMAIL_OUTBOX.GROUP_KEY))
-                .and(DSL.row(earlier.GROUP_KEY, earlier.SEQ).lt(EMAIL_OUTBOX.GROUP_KEY, EMAIL_OUTBOX.SEQ))
-                .and(not(earlier.DEAD)));
+        EmailOutbox first = EMAIL_OUTBOX.as("first_email");
+        return EMAIL_OUTBOX.GROUP_KEY.isNull().or(EMAIL_OUTBOX.SEQ.le(
+                inGroupOrder(first, EMAIL_OUTBOX.GROUP_KEY, first.SEQ).limit(DSL.inline(1))));
+    }
+
+    /**
+     * Selects a column of the emails that hold the group. With a range instead of an equality, only the group index has
+     * this order, whatever the statistics say.
+     */
+    static <T> SelectLimitStep<Record1<T>> inGroupOrder(EmailOutbox email, Field<String> group, Field<T> column) {
+        return DSL.select(column)
+                .from(email)
+                .where(email.GROUP_KEY.between(group, group))
+                .and(not(email.DEAD))
+                .orderBy(email.GROUP_KEY, email.SEQ);
     }
 
     @Override

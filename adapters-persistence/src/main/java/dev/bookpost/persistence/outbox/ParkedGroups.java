@@ -148,13 +148,7 @@ final class ParkedGroups {
     }
 
     private static SqlTemplate unpark() {
-        Table<?> first = DSL.select(EMAIL_OUTBOX.ID)
-                .from(EMAIL_OUTBOX)
-                .where(EMAIL_OUTBOX.GROUP_KEY.eq(GROUP))
-                // The row comparison fits only the group index.
-                .and(DSL.row(EMAIL_OUTBOX.GROUP_KEY, EMAIL_OUTBOX.SEQ).gt(GROUP, DSL.inline(0L)))
-                .andNot(EMAIL_OUTBOX.DEAD)
-                .orderBy(EMAIL_OUTBOX.SEQ)
+        Table<?> first = JooqOutboxRepository.inGroupOrder(EMAIL_OUTBOX, GROUP, EMAIL_OUTBOX.ID)
                 .limit(UNPARKED_PER_GROUP)
                 .asTable(EMAIL_OUTBOX);
         Field<UUID[]> ids = DSL.array(
