@@ -8,7 +8,6 @@ import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.testkit.OutboxContract;
 import dev.bookpost.tests.Eventually;
@@ -54,10 +53,7 @@ abstract class BusyApplicationContract extends StoreFixture {
     void open_transactions_delay_neither_sending_nor_cleanup(int idleEmails) throws SQLException {
         database.addScheduled(idleEmails);
         try (StoreUnderTest impatient = database.withLockTimeout()) {
-            outbox = MailOutbox.builderFor(impatient.store)
-                    .gateway(gateway)
-                    .from("hello@shop.example")
-                    .build();
+            outbox = builderFor(impatient.store).build();
             for (int orders : List.of(1, 2, 8)) {
                 runRound(impatient, orders);
             }

@@ -45,6 +45,14 @@ class H2Test {
     }
 
     @Nested
+    class Parking extends ParkingContract {
+        @Override
+        String createDatabase() {
+            return inMemory("");
+        }
+    }
+
+    @Nested
     class Providers extends ProviderContract {
         @Override
         String createDatabase() {

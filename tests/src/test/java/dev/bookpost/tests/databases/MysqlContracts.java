@@ -78,6 +78,14 @@ abstract class MysqlContracts {
     }
 
     @Nested
+    class LongGroups extends LongGroupContract {
+        @Override
+        String createDatabase() {
+            return server().createDatabase();
+        }
+    }
+
+    @Nested
     class Providers extends ProviderContract {
         @Override
         String createDatabase() {

@@ -31,6 +31,14 @@ class PostgresStoreTest {
     }
 
     @Nested
+    class LongGroups extends LongGroupContract {
+        @Override
+        String createDatabase() {
+            return TestDatabase.createEmpty("long_groups");
+        }
+    }
+
+    @Nested
     class Library extends LibraryContract {
         @Override
         String createDatabase() {

@@ -1,5 +1,6 @@
 package dev.bookpost.tests.databases;
 
+import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.MessageContent;
@@ -61,7 +62,11 @@ abstract class StoreFixture {
     }
 
     MailOutboxBuilder builder() {
-        return MailOutbox.builderFor(database.store).gateway(gateway).from("hello@shop.example");
+        return builderFor(database.store);
+    }
+
+    MailOutboxBuilder builderFor(LibraryStore store) {
+        return MailOutbox.builderFor(store).gateway(gateway).from("hello@shop.example");
     }
 
     static OutgoingEmail welcome(String address) {

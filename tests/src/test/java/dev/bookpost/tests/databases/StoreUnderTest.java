@@ -3,6 +3,7 @@ package dev.bookpost.tests.databases;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.bench.internal.IdleEmails;
 import dev.bookpost.domain.outbox.LibraryStore;
+import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import dev.bookpost.persistence.outbox.internal.mysql.MysqlOutboxStore;
@@ -10,9 +11,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jooq.DSLContext;
 import org.jooq.SQLDialect;
 import org.jooq.impl.DSL;
 import org.jooq.tools.jdbc.JDBCUtils;
+import org.springframework.test.util.ReflectionTestUtils;
 
 /** An outbox in a new database of any kind, and what tests must do behind its back. */
 final class StoreUnderTest implements AutoCloseable {
@@ -30,9 +33,15 @@ final class StoreUnderTest implements AutoCloseable {
         this.pool = pool;
         url = pool.getJdbcUrl();
         MailOutbox.builder(pool).build().close();
-        SQLDialect dialect = dialect(pool);
-        isPostgres = dialect == SQLDialect.POSTGRES;
-        store = isPostgres ? new JooqOutboxStore(pool, "bookpost") : new MysqlOutboxStore(pool, dialect, "bookpost_");
+        isPostgres = dialect(pool) == SQLDialect.POSTGRES;
+        store = reopen();
+    }
+
+    /** Returns a store that remembers nothing, as in a new process. */
+    LibraryStore reopen() {
+        return isPostgres
+                ? new JooqOutboxStore(pool, "bookpost")
+                : new MysqlOutboxStore(pool, dialect(pool), "bookpost_");
     }
 
     private static SQLDialect dialect(HikariDataSource database) {
@@ -64,6 +73,49 @@ final class StoreUnderTest implements AutoCloseable {
         } else {
             IdleEmails.insert(pool, "PENDING", count);
         }
+    }
+
+    /** Adds due emails to a group. */
+    void addGroup(String group, int count) {
+        String numbers = """
+                with recursive few (n) as (select 0 union all select n + 1 from few where n < 249),
+                numbers (n) as (select 250 * a.n + b.n + 1 from few a, few b)
+                """;
+        String insert = isPostgres ? """
+                insert into bookpost.email_outbox (kind, version, group_key, recipient, payload, reference, locale)
+                %s select n, 1, '%s', 'ann@mail.example', '{}', gen_random_uuid(), 'en'
+                """ : """
+                insert into bookpost_email (kind, version, group_key, recipient, payload, reference, id, tracking_id,
+                    bulk, payload_bytes, enqueued_at, due_at, next_attempt_at, state, log)
+                %s select n, 1, '%s', 'ann@mail.example', '{}', uuid(), uuid(), uuid(), false, 2, 0, 0, 0, 'PENDING', '[]'
+                """;
+        Jdbc.query(pool, insert.formatted(numbers, group) + "from numbers where n <= " + count + " order by n");
+    }
+
+    /**
+     * Returns a counter of what this transaction's connection has read. PostgreSQL counts pages, because its count of rows
+     * omits the index entries that a scan rejects.
+     */
+    long reads(OutboxRepository transaction) {
+        DSLContext db = (DSLContext) ReflectionTestUtils.getField(transaction, "db");
+        return db
+                .fetch(
+                        isPostgres
+                                ? "select relname, pg_stat_get_xact_blocks_fetched(oid) from pg_class where relname like 'email%'"
+                                : "show session status like 'Handler_read%'")
+                .stream()
+                .mapToLong(row -> row.get(1, Long.class))
+                .sum();
+    }
+
+    /** Does at once what the database does in the background after many writes. */
+    void vacuum() {
+        Jdbc.query(pool, isPostgres ? "vacuum analyze bookpost.email_outbox" : "analyze table bookpost_email");
+    }
+
+    /** Removes all emails, and unlike {@link #empty} leaves no deleted rows for later queries to step over. */
+    void truncate() {
+        Jdbc.query(pool, "truncate table " + (isPostgres ? "bookpost.email_outbox" : "bookpost_email"));
     }
 
     void empty() {

@@ -29,10 +29,11 @@ import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Record;
-import org.jooq.Record3;
+import org.jooq.Record1;
 import org.jooq.Result;
 import org.jooq.SelectConditionStep;
 import org.jooq.SelectJoinStep;
+import org.jooq.SelectLimitStep;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
@@ -75,19 +76,25 @@ record Claims(DSLContext db, ClaimLimits limits, Set<String> skippedDomains) {
             EMAIL.REPUBLISH_COUNT);
 
     /** Selects what {@link #toMail} reads. */
-    static SelectJoinStep<Record> select(DSLContext db) {
-        return db.select(COLUMNS).select(READ_AT, SUPPRESSED_BY).from(Sql.byKey(db, EMAIL));
+    static SelectJoinStep<Record> select(DSLContext db, Field<?>... others) {
+        return db.select(COLUMNS).select(READ_AT, SUPPRESSED_BY).select(others).from(Sql.byKey(db, EMAIL));
     }
 
     static Condition isFirstOfItsGroup(DSLContext db) {
         Email first = EMAIL.as("first_email");
         return EMAIL.GROUP_KEY
                 .isNull()
-                .or(EMAIL.SEQ.eq(DSL.select(first.SEQ)
-                        .from(Sql.forceIndex(db, first, "by_group"))
-                        .where(first.GROUP_KEY.eq(EMAIL.GROUP_KEY), first.HOLDS_GROUP.eq(DSL.inline(true)))
-                        .orderBy(first.GROUP_KEY, first.HOLDS_GROUP, first.SEQ)
-                        .limit(DSL.inline(1))));
+                .or(EMAIL.SEQ.eq(
+                        groupInOrder(db, first, EMAIL.GROUP_KEY, first.SEQ).limit(DSL.inline(1))));
+    }
+
+    /** Selects a column of the emails that hold the group. */
+    static <T> SelectLimitStep<Record1<T>> groupInOrder(
+            DSLContext db, Email email, Field<String> group, Field<T> column) {
+        return DSL.select(column)
+                .from(Sql.forceIndex(db, email, "by_group"))
+                .where(email.GROUP_KEY.eq(group), email.HOLDS_GROUP.eq(DSL.inline(true)))
+                .orderBy(email.GROUP_KEY, email.HOLDS_GROUP, email.SEQ);
     }
 
     List<Mail> lockDue(int limit) {
@@ -101,11 +108,11 @@ record Claims(DSLContext db, ClaimLimits limits, Set<String> skippedDomains) {
 
     Optional<Mail> lockLost() {
         Condition isLost = Lane.SENDING.hasEmail().and(Lane.IS_DUE);
-        for (UUID id : candidates(Lane.index(db), isLost)
+        for (Record candidate : candidates(Lane.index(db), isLost)
                 .orderBy(EMAIL.BULK, EMAIL.SEQ)
                 .limit(MAX_CANDIDATES)
-                .fetch(EMAIL.ID)) {
-            List<Record> locked = lockAvailable(List.of(id), isLost, 1);
+                .fetch()) {
+            List<Record> locked = lockAvailable(List.of(candidate), isLost, 1);
             if (!locked.isEmpty()) {
                 return load(locked).stream().findFirst();
             }
@@ -129,24 +136,23 @@ record Claims(DSLContext db, ClaimLimits limits, Set<String> skippedDomains) {
         Condition isUnseen = DSL.noCondition();
         int pageSize = Math.min(limit, MAX_CANDIDATES);
         while (locked.size() < limit) {
-            Result<Record3<UUID, Instant, Long>> page = candidates(
-                            index, DSL.and(recheckedUnderLock, isUnseen, candidateFilter))
+            Result<Record> page = candidates(index, DSL.and(recheckedUnderLock, isUnseen, candidateFilter))
                     .orderBy(EMAIL.NEXT_ATTEMPT_AT, EMAIL.SEQ)
                     .limit(pageSize)
                     .fetch();
             if (page.isNotEmpty()) {
-                lockAvailable(page.getValues(EMAIL.ID), recheckedUnderLock, limit - locked.size())
+                lockAvailable(page, recheckedUnderLock, limit - locked.size())
                         .forEach(row -> locked.put(row.get(EMAIL.ID), row));
             }
             if (page.size() < pageSize) {
                 break;
             }
-            Instant time = page.getLast().value2();
+            Instant time = page.getLast().get(EMAIL.NEXT_ATTEMPT_AT);
             isUnseen = EMAIL.NEXT_ATTEMPT_AT
                     .ge(time)
                     .and(EMAIL.NEXT_ATTEMPT_AT
                             .gt(time)
-                            .or(EMAIL.SEQ.gt(page.getLast().value3())));
+                            .or(EMAIL.SEQ.gt(page.getLast().get(EMAIL.SEQ))));
             pageSize = Math.min(2 * pageSize, MAX_CANDIDATES);
         }
         return load(locked.values().stream()
@@ -155,17 +161,26 @@ record Claims(DSLContext db, ClaimLimits limits, Set<String> skippedDomains) {
                 .toList());
     }
 
-    private List<Record> lockAvailable(List<UUID> ids, Condition condition, int limit) {
-        return select(db)
-                .where(EMAIL.ID.in(ids), condition)
+    private List<Record> lockAvailable(List<Record> candidates, Condition condition, int limit) {
+        boolean anyGroup = candidates.stream().anyMatch(row -> row.get(EMAIL.GROUP_KEY) != null);
+        List<Record> locked = (anyGroup ? select(db, EMAIL.GROUP_KEY, ParkedGroups.secondAttempt(db)) : select(db))
+                .where(
+                        EMAIL.ID.in(candidates.stream()
+                                .map(row -> row.get(EMAIL.ID))
+                                .toList()),
+                        condition)
                 .limit(limit)
                 .forUpdate()
                 .skipLocked()
                 .fetch();
+        if (anyGroup) {
+            ParkedGroups.unparkBehind(db, locked);
+        }
+        return locked;
     }
 
-    private SelectConditionStep<Record3<UUID, Instant, Long>> candidates(Table<?> index, Condition condition) {
-        return db.select(EMAIL.ID, EMAIL.NEXT_ATTEMPT_AT, EMAIL.SEQ)
+    private SelectConditionStep<Record> candidates(Table<?> index, Condition condition) {
+        return db.select(List.of(EMAIL.ID, EMAIL.NEXT_ATTEMPT_AT, EMAIL.SEQ, EMAIL.GROUP_KEY))
                 .from(index)
                 .where(condition, HAS_KNOWN_VERSION, EMAIL.PAYLOAD_BYTES.le(limits.maxBytes()))
                 .and(EMAIL.ID.notIn(limits.skippedIds()))

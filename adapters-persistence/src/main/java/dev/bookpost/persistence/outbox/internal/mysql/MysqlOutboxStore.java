@@ -40,6 +40,7 @@ public final class MysqlOutboxStore implements LibraryStore {
     private static final int SECOND_CONNECTION_SECONDS = 3;
 
     private final OwnTransactions transactions;
+    private final ParkedGroups parkedGroups = new ParkedGroups();
 
     /** Uses the tables with this prefix in the database that is current now. */
     public MysqlOutboxStore(DataSource dataSource, SQLDialect dialect, String prefix) {
@@ -154,10 +155,9 @@ public final class MysqlOutboxStore implements LibraryStore {
         return transactions.call(db -> new Cleanup(db, db.fetchValue(Sql.ago(retention))).apply(limit));
     }
 
-    /** Claims step over the emails that wait for their group, at the cost of one index lookup each. */
     @Override
     public boolean parkLongGroups() {
-        return false;
+        return transactions.call(parkedGroups::runPass);
     }
 
     @Override

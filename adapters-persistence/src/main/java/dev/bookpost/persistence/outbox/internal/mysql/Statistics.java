@@ -32,7 +32,8 @@ record Statistics(DSLContext db) {
     private static final int SAMPLE = 1_000;
 
     MailDesk.Stats stats() {
-        Field<Integer> due = DSL.count(DSL.when(Lane.IS_WAITING.and(Lane.IS_DUE), DSL.inline(1)));
+        Field<Integer> due =
+                DSL.count(DSL.when(Lane.IS_WAITING.and(Lane.IS_DUE).or(ParkedGroups.IS_PARKED), DSL.inline(1)));
         Map<MailState, Integer> counts = new EnumMap<>(MailState.class);
         int allDue = 0;
         for (Record3<String, Integer, Integer> row : db.select(EMAIL.STATE, DSL.count(), due)
