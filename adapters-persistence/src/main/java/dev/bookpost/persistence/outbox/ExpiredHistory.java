@@ -1,10 +1,12 @@
 package dev.bookpost.persistence.outbox;
 
+import static dev.bookpost.persistence.generated.tables.Email.EMAIL;
 import static dev.bookpost.persistence.generated.tables.EmailDedup.EMAIL_DEDUP;
 import static dev.bookpost.persistence.generated.tables.EmailHistory.EMAIL_HISTORY;
 
 import java.time.Instant;
 import java.util.UUID;
+import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
@@ -13,10 +15,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record ExpiredHistory(DSLContext db, Instant before) {
 
-    /**
-     * Keeps an email whose key an application is using at this moment. Returns the size of the batch, which includes such
-     * emails unless there were no others.
-     */
+    /** Keeps an email whose key an application is using at this moment. Returns the limit if there may be more. */
     int delete(int limit) {
         UUID[] old = db.select(EMAIL_HISTORY.ID)
                 .from(EMAIL_HISTORY)
@@ -25,19 +24,26 @@ record ExpiredHistory(DSLContext db, Instant before) {
                 .forUpdate()
                 .skipLocked()
                 .fetchArray(EMAIL_HISTORY.ID);
-        deleteUnlockedKeys(old);
+        deleteUnlockedKeys(EMAIL_DEDUP.EMAIL_ID.eq(DSL.any(old)), limit);
         int deleted = db.deleteFrom(EMAIL_HISTORY)
                 .where(EMAIL_HISTORY.ID.eq(DSL.any(old)))
                 .andNotExists(DSL.selectOne().from(EMAIL_DEDUP).where(EMAIL_DEDUP.EMAIL_ID.eq(EMAIL_HISTORY.ID)))
                 .execute();
-        return deleted == 0 ? 0 : old.length;
+        if (deleted > 0 && old.length == limit) {
+            return limit;
+        }
+        // Only after the last batch, because it reads every key.
+        Condition hasNoEmail = DSL.notExists(DSL.selectOne().from(EMAIL).where(EMAIL.ID.eq(EMAIL_DEDUP.EMAIL_ID)));
+        return Math.max(
+                deleted, deleteUnlockedKeys(EMAIL_DEDUP.CREATED_AT.lt(before).and(hasNoEmail), limit));
     }
 
-    private void deleteUnlockedKeys(UUID[] emails) {
-        db.deleteFrom(EMAIL_DEDUP)
+    private int deleteUnlockedKeys(Condition which, int limit) {
+        return db.deleteFrom(EMAIL_DEDUP)
                 .where(EMAIL_DEDUP.KEY.eq(DSL.any(DSL.array(DSL.select(EMAIL_DEDUP.KEY)
                         .from(EMAIL_DEDUP)
-                        .where(EMAIL_DEDUP.EMAIL_ID.eq(DSL.any(emails)))
+                        .where(which)
+                        .limit(limit)
                         .forUpdate()
                         .skipLocked()))))
                 .execute();

@@ -416,6 +416,20 @@ abstract class LibraryContract extends StoreFixture {
     }
 
     @Test
+    void a_key_whose_email_has_no_history_expires_too() {
+        UUID deleted = commit(welcome(ANN).dedupKey("deleted"));
+        UUID waiting = commit(welcome(ANN).dedupKey("waiting"));
+        database.store.call(tx -> tx.deleteWithoutHistory(deleted));
+
+        database.store.applyRetention(MONTH, 10);
+        assertThat(commit(welcome(ANN).dedupKey("deleted"))).isEqualTo(deleted);
+
+        database.store.applyRetention(MONTH.negated(), 10);
+        assertThat(commit(welcome(ANN).dedupKey("deleted"))).isNotEqualTo(deleted);
+        assertThat(commit(welcome(ANN).dedupKey("waiting"))).isEqualTo(waiting);
+    }
+
+    @Test
     void erasure_removes_a_key_that_has_outlived_its_email() {
         UUID deleted = commit(welcome(ANN).dedupKey("welcome:" + ANN));
         database.store.call(tx -> tx.deleteWithoutHistory(deleted));

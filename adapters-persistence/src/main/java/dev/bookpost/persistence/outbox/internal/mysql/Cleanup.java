@@ -37,7 +37,22 @@ record Cleanup(DSLContext db, Instant before) {
         // Last, because an enqueue with one of these keys has to wait for our commit.
         List<UUID> finished = findOld(Lane.FINISHED, limit);
         int deleted = deleteWithKeys(Sql.lockAvailable(db, EMAIL.ID, finished, isOld(Lane.FINISHED)));
-        return Math.max(discarded.isEmpty() ? 0 : dead.size(), deleted == 0 ? 0 : finished.size());
+        int batch = Math.max(discarded.isEmpty() ? 0 : dead.size(), deleted == 0 ? 0 : finished.size());
+        return batch == limit ? limit : Math.max(batch, deleteKeysWithoutEmail(limit));
+    }
+
+    /** It reads every key, and so runs only after the last batch. The age of a key is that of its email's id. */
+    private int deleteKeysWithoutEmail(int limit) {
+        Condition isOld = DEDUP.EMAIL_ID.lt(RowIds.firstAt(before));
+        List<String> keys = db.select(DEDUP.DEDUP_KEY)
+                .from(DEDUP)
+                .where(isOld)
+                .andNotExists(DSL.selectOne().from(EMAIL).where(EMAIL.ID.eq(DEDUP.EMAIL_ID)))
+                .limit(limit)
+                .fetch(DEDUP.DEDUP_KEY);
+        List<String> free = Sql.lockAvailable(db, DEDUP.DEDUP_KEY, keys, isOld);
+        Sql.delete(db, DEDUP.DEDUP_KEY, free);
+        return free.size();
     }
 
     /** An event can arrive while its email is being deleted. */

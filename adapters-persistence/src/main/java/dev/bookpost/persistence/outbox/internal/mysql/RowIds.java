@@ -1,5 +1,6 @@
 package dev.bookpost.persistence.outbox.internal.mysql;
 
+import java.time.Instant;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.NullMarked;
@@ -24,6 +25,11 @@ final class RowIds {
         long tick = LAST_TICK.updateAndGet(last -> Math.max(last + 1, now));
         long high = ((tick >>> COUNTER_BITS) << 16) | (VERSION << COUNTER_BITS) | (tick & 0xfff);
         return new UUID(high, UUID.randomUUID().getLeastSignificantBits());
+    }
+
+    /** Returns an id that is greater than those created before this time, and less than all others. */
+    static UUID firstAt(Instant time) {
+        return new UUID(Math.max(0, time.toEpochMilli()) << 16, 0);
     }
 
     static boolean mayExist(UUID id) {
