@@ -23,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,10 +35,25 @@ abstract class BusyApplicationContract extends StoreFixture {
 
     private static final String LARGE = "<p>" + "x".repeat(40_000);
     private static final String BCC = "archive@shop.example";
+    private static final String UNCLAIMABLE = "unclaimable@mail.example";
+    private static final String UNSETTLEABLE = "unsettleable@mail.example";
     private static final Instant NEXT_CENTURY = Instant.parse("2100-01-01T00:00:00Z");
 
     /** The kind and recipient of each email that must be sent. */
     private final List<String> expected = new CopyOnWriteArrayList<>();
+
+    @BeforeAll
+    void refuseSomeRows() {
+        boolean isPostgres = database.url.startsWith("jdbc:postgresql");
+        refuse(isPostgres ? "bookpost.email_outbox" : "bookpost_email", UNCLAIMABLE, "SENDING");
+        refuse(isPostgres ? "bookpost.email_history" : "bookpost_email", UNSETTLEABLE, "SENT");
+    }
+
+    private void refuse(String table, String recipient, String state) {
+        Jdbc.query(
+                database.pool,
+                "alter table %s add check (recipient <> '%s' or state <> '%s')".formatted(table, recipient, state));
+    }
 
     @BeforeEach
     void forgetEmails() {
@@ -72,6 +88,10 @@ abstract class BusyApplicationContract extends StoreFixture {
         outbox.sendDue();
         UUID reminder = commit(welcome(ANN).html(LARGE).dueAt(NEXT_CENTURY));
         UUID dead = dead(welcome(ANN).html(LARGE), Reason.REFUSED, "no");
+        UUID unclaimable = commit(welcome(UNCLAIMABLE));
+        OutgoingEmail withoutHistory =
+                next(UNSETTLEABLE).dedupKey(UUID.randomUUID().toString());
+        commit(withoutHistory);
         try (Connection first = Jdbc.begin(impatient.pool);
                 Connection second = Jdbc.begin(impatient.pool)) {
             for (int order = 0; order < orders; order++) {
@@ -88,7 +108,9 @@ abstract class BusyApplicationContract extends StoreFixture {
             outbox.sendDue();
             assertThat(sends()).containsExactlyInAnyOrderElementsOf(committed);
             assertThat(impatient.store.activitySince(Instant.EPOCH).stats().due())
-                    .isZero();
+                    .isEqualTo(1);
+            assertThat(outbox.discard(unclaimable)).isTrue();
+            outbox.enqueue(first, withoutHistory);
             impatient.store.applyRetention(Duration.ZERO, 500);
             assertThat(outbox.status(dead).map(TrackedMail::state)).isNotEqualTo(Optional.of(MailState.DEAD));
 
