@@ -19,6 +19,10 @@ final class SmtpReplies {
     private static final List<Rule> RULES = List.of(
             // Amazon SES: 454 Throttling failure: Daily message quota exceeded
             rule(RejectionCause.QUOTA, "daily message quota exceeded"),
+            // Amazon SES: 554 Message rejected: Sending suspended for this account; Sending paused
+            rule(RejectionCause.QUOTA, "sending (suspended|paused) for this account"),
+            // Resend: 550 You have reached your daily email sending quota
+            rule(RejectionCause.QUOTA, "your (daily|monthly) email sending quota"),
             // Gmail: 550 5.4.5 Daily user sending limit exceeded; Daily SMTP relay limit exceeded
             rule(RejectionCause.QUOTA, "^550[ -]5\\.4\\.5\\b|daily (user |smtp )?(sending|relay) (limit|quota)"),
             // Microsoft 365: 554 5.2.0 (recipients per day) and 554 5.2.2 (our own mailbox is full)
@@ -31,6 +35,8 @@ final class SmtpReplies {
             rule(RejectionCause.CONNECTION_LIMIT, "too many (concurrent )?(smtp )?connections"),
             // Amazon SES: 454 Throttling failure: Maximum sending rate exceeded
             rule(RejectionCause.RATE_LIMIT, "throttling failure|sending rate exceeded"),
+            // Resend: 550 Too many requests. You can only make 10 requests per second
+            rule(RejectionCause.RATE_LIMIT, "too many requests"),
             // Exchange: 421 4.4.2 Message submission rate for this client has exceeded the configured limit
             rule(RejectionCause.RATE_LIMIT, "submission rate for this client"),
             // Gmail: 421 4.7.0 Try again later, closing connection; 421 4.7.28 unusual rate of email
@@ -45,6 +51,8 @@ final class SmtpReplies {
             rule(RejectionCause.SENDER, "^550[ -]5\\.7\\.60\\b|SendAsDenied|sender verify failed"),
             // SendGrid: 550 The from address does not match a verified Sender Identity
             rule(RejectionCause.SENDER, "verified sender identity|sender (address )?(is )?not verified"),
+            // Resend: 450 The example.com domain is not verified
+            rule(RejectionCause.SENDER, "domain is not verified"),
             // Other servers: 554 5.7.1 The sender address is unauthorized
             rule(
                     RejectionCause.SENDER,
@@ -60,8 +68,9 @@ final class SmtpReplies {
     /** Postfix puts this before what the recipient's own server said, which is never about our account. */
     private static final String QUOTES_ANOTHER_SERVER = " said: ";
 
-    /** RFC 5321 and RFC 3463: the message is too large, or its content is invalid. */
-    private static final Pattern INVALID_MESSAGE = Pattern.compile("552\\b|5\\d\\d[ -]5\\.(3\\.4|6\\.\\d+)\\b");
+    /** RFC 5321 and RFC 3463: the message is too large, or its content is invalid. A bare 552 can also be about our account. */
+    private static final Pattern INVALID_MESSAGE =
+            Pattern.compile("(?is)552\\b.*(size|large|big|long|length)|5\\d\\d[ -]5\\.(2\\.3|3\\.4|6\\.\\d+)\\b");
 
     /** For servers that send no enhanced code. */
     private static final Pattern UNKNOWN_RECIPIENT = Pattern.compile(
@@ -79,7 +88,10 @@ final class SmtpReplies {
     static boolean isFinal(Reply reply, boolean atRecipient) {
         return INVALID_MESSAGE.matcher(reply.text()).lookingAt()
                 || (atRecipient
-                        && UNKNOWN_RECIPIENT.matcher(reply.withoutAddresses()).find());
+                        && (reply.code() == 552
+                                || UNKNOWN_RECIPIENT
+                                        .matcher(reply.withoutAddresses())
+                                        .find()));
     }
 
     private static Rule rule(RejectionCause cause, String pattern) {

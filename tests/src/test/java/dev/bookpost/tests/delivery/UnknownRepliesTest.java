@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class UnknownRepliesTest extends OutboxFixture {
 
     @ParameterizedTest
-    @CsvSource({"DOT, 550 Too many requests", "MAIL, 559 Easy there"})
+    @CsvSource({"DOT, 550 Steady on", "MAIL, 559 Easy there"})
     void a_rate_limit_kills_nothing_whatever_its_wording(String stage, String reply) {
         provider.script = MockProvider.rateLimit(40, stage, reply);
         enqueue(100, "mail.example");

@@ -74,7 +74,7 @@ class ApiRepliesTest {
             ses | 400 | MessageRejected | Email address is not verified. Failed in US-EAST-1: ann@mail.example | recipient | production access
             ses | 400 | MessageRejected | Email address is not verified. Failed: hello@shop.example, ann@mail.example | SENDER | Verify the sender
             ses | 400 | MessageRejected | Message contains a virus. | bad message | enqueue it again
-            ses | 400 | BadRequestException | Illegal address: throttling@mail.example | OTHER | Illegal address
+            ses | 400 | BadRequestException | Illegal address: throttling@mail.example | bad recipient | Illegal address
             ses | 403 | AccessDeniedException | Not authorized on resource arn:aws:ses:us-east-1:1:identity/a@shop.example | SENDER | IAM policy
             ses | 403 | AccessDeniedException | Not authorized | PASSWORD_REFUSED | IAM policy
             ses | 403 | InvalidSignatureException | Signature expired | PASSWORD_REFUSED | clock
@@ -86,6 +86,7 @@ class ApiRepliesTest {
             resend | 429 | rate_limit_exceeded | Too many requests. | RATE_LIMIT | higher rate limit
             resend | 429 | monthly_quota_exceeded | Reached. | QUOTA | upgrade
             resend | 400 | validation_error | API key is invalid | PASSWORD_REFUSED | sending access
+            resend | 403 | invalid_permission | Access denied. | PASSWORD_REFUSED | sending access
             resend | 403 | invalid_api_key | No. | PASSWORD_REFUSED | sending access
             resend | 403 | validation_error | You can only send testing emails to your own email address | SENDER | Verify
             resend | 422 | validation_error | Invalid `from` field. | SENDER | sender's address

@@ -41,7 +41,7 @@ final class ResendApi implements ProviderApi {
                     "Verify the sender's domain in Resend, and use an API key that may send from it."),
             rule(
                     Meaning.BAD_KEY,
-                    "^\\d+ \\w+_api_key|API key is (invalid|not active|suspended)",
+                    "^\\d+ (\\w+_api_key|invalid_permission)|API key is (invalid|not active|suspended)",
                     "Put a Resend API key with sending access in the provider URL."),
             rule(Meaning.SENDER, "invalid_from_address|Invalid .from. field", "Correct the sender's address or name."),
             rule(Meaning.BAD_RECIPIENT, "Invalid .to. field", "Correct the recipient's address."),

@@ -50,6 +50,7 @@ final class SesReplies {
                     Meaning.BAD_KEY,
                     "^403 \\w|^\\d+ \\w*(Signature|Token|UnrecognizedClient)",
                     "Check the AWS access key and secret in the provider URL, or the role. SMTP credentials do not work here."),
+            rule(Meaning.BAD_RECIPIENT, "illegal address", "Correct the recipient's address."),
             rule(
                     Meaning.BAD_MESSAGE,
                     "virus|illegal file ?name|message length|too (long|large)",
