@@ -124,6 +124,16 @@ public final class KafkaMailConsumer implements MailGateway, AutoCloseable {
     }
 
     @Override
+    public boolean recognisesRepeats() {
+        return relay.recognisesRepeats();
+    }
+
+    @Override
+    public Mail readable(Mail mail) {
+        return relay.readable(mail);
+    }
+
+    @Override
     public SendReceipt submit(SendRequest request) {
         return relay.submit(request);
     }

@@ -9,6 +9,7 @@ import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendOutcome.Delivered;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
+import dev.bookpost.domain.outbox.internal.MailFrom;
 import dev.bookpost.smtp.outbox.Relay.Security;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
@@ -40,7 +41,6 @@ final class SmtpConnection extends SMTPTransport {
 
     private final Relay relay;
     private final EmailAddress configuredSender;
-    private boolean hasFixedSender;
     private String returnPath;
     private EmailAddress sender;
     private final SmtpSocket socket; // under any encryption
@@ -90,7 +90,6 @@ final class SmtpConnection extends SMTPTransport {
     void send(AddressedMessage addressed) throws IOException, MessagingException {
         sender = addressed.sender(configuredSender);
         returnPath = addressed.ownReturnPath().orElse(null);
-        hasFixedSender = configuredSender != null && returnPath == null;
         if (stage == Stage.CONNECT) {
             connect(relay.security() == Security.TLS
                     ? SocketFetcher.startTLS(socket, relay.host(), session.getProperties(), "mail.smtp")
@@ -137,9 +136,8 @@ final class SmtpConnection extends SMTPTransport {
                 : RejectionCause.OTHER;
         if (stage.compareTo(Stage.RCPT) < 0) {
             Reply explained = new Reply(refused ? code : 0, explain(failure));
-            boolean rejectsSender = cause == RejectionCause.SENDER || (cause == RejectionCause.OTHER && code >= 500);
-            if (!hasFixedSender && stage == Stage.MAIL && rejectsSender) { // emails from other senders can go on
-                return Rejected.because(RejectionCause.SENDER, explained);
+            if (stage == Stage.MAIL && cause == RejectionCause.SENDER) {
+                return Rejected.because(cause, explained);
             }
             return switch (cause) {
                 case RATE_LIMIT, CONNECTION_LIMIT, QUOTA -> Rejected.because(cause, explained);
@@ -194,7 +192,7 @@ final class SmtpConnection extends SMTPTransport {
             case CONNECT -> "Cannot connect to " + relay + ": " + why;
             case STARTTLS -> "Cannot encrypt the connection to " + relay + ": " + why;
             case AUTH -> "Cannot sign in to " + relay + ": " + relay.withoutPassword(why);
-            case MAIL -> "MAIL FROM " + sender.value() + ": " + why;
+            case MAIL -> MailFrom.describe(sender, why);
             default -> stage + ": " + why;
         };
     }

@@ -64,6 +64,11 @@ public final class SmtpMailGateway implements MailGateway, AutoCloseable {
         return provider.receiptFor(outcome, relay);
     }
 
+    @Override
+    public boolean recognisesRepeats() {
+        return provider.needsRepeatableMessages();
+    }
+
     /** Mails that are being sent still end, well or at their deadline. */
     @Override
     public void close() {

@@ -69,6 +69,11 @@ public final class ClaimedEmail {
         return choice.assignment().provider();
     }
 
+    /** See {@link ProviderAssignments.Choice}. */
+    boolean hasLiveKey() {
+        return choice.hasLiveKey();
+    }
+
     String idempotencyKey() {
         return SendRequest.keyOf(mail, choice.assignment().keyGeneration());
     }

@@ -70,6 +70,17 @@ public final class DecryptingGateway implements MailGateway {
     }
 
     @Override
+    public boolean recognisesRepeats() {
+        return next.recognisesRepeats();
+    }
+
+    @Override
+    public Mail readable(Mail mail) {
+        return next.readable(
+                cipher.decrypt(mail.contents()).map(mail::withContents).orElse(mail));
+    }
+
+    @Override
     public Optional<Unreachable> problem() {
         return isKeyMissing() ? Optional.of(new Unreachable(MISSING_KEY, RelayState.KEY_MISSING)) : next.problem();
     }

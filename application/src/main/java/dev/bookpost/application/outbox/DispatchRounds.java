@@ -45,7 +45,6 @@ final class DispatchRounds {
     private final DispatcherSettings settings;
     private final Duration renewWhenLeft;
     private final DispatchSchedule schedule;
-    private final int maxAttempts;
     private final RelayReports reports;
     private final Settlements settlements;
     private final OutageLog outageLog;
@@ -74,7 +73,6 @@ final class DispatchRounds {
         settle = new SettleEmailsUseCase(transactions, observer, clock);
         settlements = new Settlements(settle, this::forget, environment.settler());
         schedule = new DispatchSchedule(settings, clock);
-        maxAttempts = rules.maxAttempts();
         reports = new RelayReports(transactions, lanes, clock);
         renewWhenLeft = rules.leaseLength().plus(settings.margin()).dividedBy(2);
         outageLog = new OutageLog(
@@ -191,7 +189,7 @@ final class DispatchRounds {
     }
 
     private ProviderAssignments assignTo(ProviderLane lane) {
-        return new ProviderAssignments(lanes.all(), lane, maxAttempts);
+        return new ProviderAssignments(lanes.all(), lane);
     }
 
     /** An uncertain email can belong to another provider than the rest of its batch. */
@@ -249,7 +247,7 @@ final class DispatchRounds {
         }
         boolean seesAll = budget.maxBytes() == Integer.MAX_VALUE;
         Set<UUID> own = held().stream().map(email -> email.mail().id()).collect(Collectors.toSet());
-        ClaimEmailsUseCase.Batch batch = claim.claimAbandoned(own, assignTo(lanes.active()));
+        ClaimEmailsUseCase.Batch batch = claim.claimAbandoned(own, assignTo(lanes.target()));
         lastAbandoned = batch.leased();
         hold(batch).forEach((lane, emails) -> emails.forEach(lane.queue()::addFirst));
         if (batch.found() == 0 && seesAll) {

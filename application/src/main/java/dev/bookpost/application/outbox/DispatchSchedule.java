@@ -2,7 +2,7 @@ package dev.bookpost.application.outbox;
 
 import java.time.Duration;
 import java.util.OptionalLong;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
@@ -25,6 +25,7 @@ final class DispatchSchedule {
 
     private final DispatcherSettings settings;
     private final LongSupplier clock;
+    private final SplittableRandom jitter;
     private final AtomicInteger recentCommits = new AtomicInteger();
     private volatile OptionalLong roundStart = OptionalLong.empty();
     private volatile long progressAt;
@@ -37,6 +38,7 @@ final class DispatchSchedule {
     DispatchSchedule(DispatcherSettings settings, LongSupplier clock) {
         this.settings = settings;
         this.clock = clock;
+        jitter = new SplittableRandom(clock.getAsLong());
         restart();
     }
 
@@ -91,7 +93,7 @@ final class DispatchSchedule {
         if (hasResults) {
             poll = Math.min(poll, SETTLE_INTERVAL);
         }
-        return ThreadLocalRandom.current().nextLong(poll * 3 / 4, poll * 5 / 4);
+        return jitter.nextLong(poll * 3 / 4, poll * 5 / 4);
     }
 
     /** Notes a commit that enqueued emails. Any thread may call it. */

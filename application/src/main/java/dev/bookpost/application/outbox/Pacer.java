@@ -68,14 +68,16 @@ final class Pacer {
 
     /** Takes the next turn to send and returns 0, or returns how many nanoseconds remain until that turn. */
     synchronized long tryAcquire() {
-        long now = clock.getAsLong();
-
-        long wait = Math.max(nextTurn() - now, connectionsLoweredAt + CONNECTION_PAUSE - now);
-        if (wait > 0) {
-            return wait;
+        long wait = nanosUntilTurn();
+        if (wait == 0) {
+            lastStart = clock.getAsLong();
         }
-        lastStart = now;
-        return 0;
+        return wait;
+    }
+
+    synchronized long nanosUntilTurn() {
+        long now = clock.getAsLong();
+        return Math.max(0, Math.max(nextTurn() - now, connectionsLoweredAt + CONNECTION_PAUSE - now));
     }
 
     /** Whether the next turn to send is still in the future. */
@@ -105,13 +107,6 @@ final class Pacer {
         heldUntil = clock.getAsLong();
     }
 
-    /** Returns to the configured rate, because the rejections that lowered it were not a rate limit. */
-    synchronized void restoreRate() {
-        rate = maxRate;
-        rejectingSince = OptionalLong.empty();
-        throttledAt = clock.getAsLong() - FORGET_AFTER;
-    }
-
     /**
      * A rejected email uses up no allowance. The next try keeps the regular distance from the last accepted email, and
      * further tries back off until one is accepted.
@@ -135,8 +130,17 @@ final class Pacer {
         return rejectingSince.isPresent() && clock.getAsLong() - rejectedAt < FORGET_AFTER;
     }
 
-    synchronized void onStart() {
+    /** Returns the turn that the send is using. */
+    synchronized long onStart() {
         inFlight++;
+        return lastStart;
+    }
+
+    /** Lets the next email have the turn of one that was not accepted, unless the rate is why it was not. */
+    synchronized void giveBack(long turn) {
+        if (turn == lastStart && !isRejecting()) {
+            lastStart -= interval();
+        }
     }
 
     synchronized void onFinish(SendOutcome outcome) {

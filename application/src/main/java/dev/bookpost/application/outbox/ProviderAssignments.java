@@ -4,18 +4,16 @@ import dev.bookpost.application.outbox.Route.Availability;
 import dev.bookpost.domain.outbox.DeliveryRepository;
 import dev.bookpost.domain.outbox.DeliveryRepository.Assignment;
 import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.OutboxRepository;
-import dev.bookpost.domain.outbox.Reply;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -25,71 +23,88 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class ProviderAssignments {
-    static final Duration MAX_WAIT = Duration.ofHours(1);
-    private static final Duration LOOK_AGAIN_AFTER = Duration.ofSeconds(5);
+
+    /** Providers keep a key for 24 hours. */
+    private static final Duration KEY_TRUSTED_FOR = Duration.ofHours(23);
 
     private final List<? extends Route> routes;
     private final @Nullable Route target;
-    private final int maxAttempts;
     private final Map<UUID, Choice> chosen = new HashMap<>();
 
     /**
      * @param routes the primary first
-     * @param target gets the emails that any provider may send; if it is null or unnamed, nothing is stored
+     * @param target is offered the emails that any provider may send; if it is unnamed, nothing is stored
      */
-    ProviderAssignments(List<? extends Route> routes, @Nullable Route target, int maxAttempts) {
+    ProviderAssignments(List<? extends Route> routes, @Nullable Route target) {
         this.routes = routes;
         this.target = target;
-        this.maxAttempts = maxAttempts;
     }
 
     /**
      * What a claim decided for one email.
      *
      * @param movedFrom the assignment that an uncertain email has left for another provider
+     * @param hasLiveKey whether this attempt cannot cause a duplicate, and its provider would recognise the next
      */
-    record Choice(Assignment assignment, @Nullable Assignment movedFrom) {}
+    record Choice(Assignment assignment, @Nullable Assignment movedFrom, boolean hasLiveKey) {}
+
+    /** The provider that was asked last, and its answer. */
+    private record Placement(Route route, Admission admission) {}
 
     static ProviderAssignments none() {
-        return new ProviderAssignments(List.of(), null, 0);
+        return new ProviderAssignments(List.of(), null);
     }
 
     /** Takes the emails as the rules have decided, and returns them with those put back that must wait. */
     List<Mail> assign(OutboxRepository outbox, List<Mail> decided) {
-        Optional<DeliveryRepository> deliveries = outbox.deliveries();
         Route target = this.target;
-        if (target == null || target.name().isEmpty() || deliveries.isEmpty()) {
+        if (target == null) {
             return decided;
         }
+        Optional<DeliveryRepository> records =
+                outbox.deliveries().filter(all -> !target.name().isEmpty());
         List<UUID> retried = decided.stream()
                 .filter(mail -> mail.isLeased() && wasAttempted(mail))
                 .map(Mail::id)
                 .toList();
-        Map<UUID, Assignment> stored =
-                retried.isEmpty() ? Map.of() : deliveries.get().findAssignments(retried);
+        Map<UUID, Assignment> stored = retried.isEmpty() || records.isEmpty()
+                ? Map.of()
+                : records.get().findAssignments(retried);
         Map<UUID, Assignment> changed = new HashMap<>();
         List<Mail> result = new ArrayList<>();
         for (Mail mail : decided) {
-            // A first attempt without a fallback needs no record, so it costs no extra statement.
-            boolean needsRecord = mail.isLeased() && (routes.size() > 1 || wasAttempted(mail));
-            result.add(needsRecord ? assign(mail, target, stored.get(mail.id()), changed) : mail);
+            Assignment known = records.isEmpty() ? withoutRecord(mail, target) : stored.get(mail.id());
+            result.add(mail.isLeased() ? assign(mail, target, known, records.isPresent(), changed) : mail);
         }
         if (!changed.isEmpty()) {
-            deliveries.get().assign(changed);
+            records.orElseThrow().assign(changed);
         }
         return result;
     }
 
-    private Mail assign(Mail mail, Route target, @Nullable Assignment stored, Map<UUID, Assignment> changed) {
+    /** Without records, an email keeps its first key, which it may have used ever since it was due. */
+    private static Assignment withoutRecord(Mail mail, Route target) {
+        return new Assignment(target.name(), 0, wasAttempted(mail) ? mail.dueAt() : mail.readAt());
+    }
+
+    private Mail assign(
+            Mail mail, Route target, @Nullable Assignment stored, boolean hasRecords, Map<UUID, Assignment> changed) {
         Assignment before = stored == null ? new Assignment(routes.getFirst().name(), 0, mail.readAt()) : stored;
-        Route route = mail.progress().uncertain() ? routeForUncertain(mail, before, target) : target;
-        Assignment next = route == null ? before : next(mail, before, route);
+        Placement placement = place(mail, target, before, hasRecords && routes.size() > 1);
+        if (placement.admission() instanceof Admission.Wait wait) {
+            if (stored == null && mail.progress().uncertain()) {
+                changed.put(mail.id(), before); // its hour starts now
+            }
+            return wait.applyTo(mail, MailRules.onHeld(mail, wait.delay()));
+        }
+        Assignment next = hasRecords ? next(mail, before, placement.route()) : before;
         boolean isMoved = mail.progress().uncertain() && !next.equals(before);
-        chosen.put(mail.id(), new Choice(next, isMoved ? before : null));
-        if (!next.equals(stored)) {
+        chosen.put(mail.id(), new Choice(next, isMoved ? before : null, hasLiveKey(mail, before, placement.route())));
+        // A first attempt without a fallback needs no record, so it costs no extra statement.
+        if (!next.equals(stored) && (routes.size() > 1 || wasAttempted(mail))) {
             changed.put(mail.id(), next);
         }
-        return route == null ? waiting(mail, before.provider()) : mail;
+        return mail;
     }
 
     /** After a definite failure the key changes, or the provider could answer with that failure again. */
@@ -103,51 +118,73 @@ final class ProviderAssignments {
     }
 
     private static boolean wasAttempted(Mail mail) {
-        return mail.progress().uncertain() || !mail.log().isEmpty();
+        return mail.progress().uncertain() || !mail.log().stream().allMatch(Admission::isNote);
     }
 
-    /** Returns null if the email must wait. */
-    private @Nullable Route routeForUncertain(Mail mail, Assignment assignment, Route target) {
-        Route own = routes.stream()
-                .filter(route -> route.name().equals(assignment.provider()))
-                .findFirst()
-                .orElse(null);
-        if (own == null || routes.size() == 1) {
-            return target; // there is no choice, or its provider is no longer configured
+    private Placement place(Mail mail, Route target, Assignment before, boolean hasChoice) {
+        if (!hasChoice) {
+            return offer(mail, before, target, false);
         }
-        boolean isLastAttempt = mail.progress().attempts() + 1 >= maxAttempts;
-        return switch (own.availability()) {
-            case READY, PROBE -> own;
-            case BUSY -> own.equals(target) ? own : null;
-            case PROBE_MAY_COUNT -> isLastAttempt ? afterWaiting(mail, assignment, own) : own;
-            case FAILING -> afterWaiting(mail, assignment, own);
-        };
-    }
-
-    private @Nullable Route afterWaiting(Mail mail, Assignment assignment, Route own) {
-        Instant since = Collections.max(List.of(assignment.since(), mail.dueAt())); // a requeue starts a new wait
-        if (mail.readAt().isBefore(since.plus(MAX_WAIT))) {
-            return null;
+        Optional<? extends Route> own = routes.stream() // its provider may no longer be configured
+                .filter(route -> mail.progress().uncertain() && route.name().equals(before.provider()))
+                .findFirst();
+        if (own.isPresent()) {
+            return placeUncertain(mail, own.get(), target, before);
         }
-        Route other = own.equals(routes.getFirst()) ? routes.getLast() : routes.getFirst();
-        return Stream.of(other, own)
-                .filter(route -> route.availability() != Availability.FAILING)
-                .findFirst()
-                .orElse(null);
+        return offerToBoth(mail, before, target, target.equals(routes.getFirst()));
     }
 
-    private static Mail waiting(Mail mail, String provider) {
-        Reply note = new Reply(0, "Waiting for " + provider + ", which may already have accepted this email.");
-        boolean isNoted =
-                !mail.log().isEmpty() && note.text().equals(mail.log().getLast().text());
-        return mail.with(mail.progress().waitingFor(LOOK_AGAIN_AFTER), isNoted ? null : note);
+    private Placement placeUncertain(Mail mail, Route own, Route target, Assignment before) {
+        Instant since = Streak.later(before.since(), mail.dueAt()); // a requeue starts a new wait
+        boolean mayMove = !mail.readAt().isBefore(since.plus(Holds.HOUR));
+        Availability availability = own.availability();
+        Placement placement = null;
+        if (availability == Availability.READY || (availability == Availability.BUSY && own.equals(target))) {
+            placement = offerToBoth(mail, before, own, mayMove);
+        } else if (availability == Availability.FAILING
+                && mayMove
+                && otherThan(own).availability() != Availability.FAILING) {
+            placement = offer(mail, before, otherThan(own), false);
+        }
+        if (placement != null && !(placement.admission() instanceof Admission.Wait)) {
+            return placement;
+        }
+        Duration delay = placement != null && placement.admission() instanceof Admission.Wait wait
+                ? wait.delay()
+                : Holds.lookAgainAfter(mail);
+        return new Placement(
+                own, new Admission.Wait(delay, own.name() + ", which may already have accepted this email."));
+    }
+
+    /** If both providers are failing, the email may probe whichever has its turn. */
+    private Placement offerToBoth(Mail mail, Assignment before, Route first, boolean mayMove) {
+        Route other = otherThan(first);
+        Placement placement = offer(mail, before, first, mayMove && other.availability() == Availability.READY);
+        if (!placement.admission().equals(Admission.FAIL_OVER)) {
+            return placement;
+        }
+        Placement moved = offer(mail, before, other, false);
+        return moved.admission().equals(Admission.SEND) ? moved : offer(mail, before, first, false);
+    }
+
+    private static Placement offer(Mail mail, Assignment before, Route route, boolean canFailOver) {
+        return new Placement(route, route.admit(mail, hasLiveKey(mail, before, route), canFailOver));
+    }
+
+    private Route otherThan(Route route) {
+        return route.equals(routes.getFirst()) ? routes.getLast() : routes.getFirst();
+    }
+
+    private static boolean hasLiveKey(Mail mail, Assignment before, Route route) {
+        return route.recognisesRepeats()
+                && (!mail.progress().uncertain()
+                        || (route.name().equals(before.provider())
+                                && mail.readAt().isBefore(before.since().plus(KEY_TRUSTED_FOR))));
     }
 
     /** Returns what was decided for an email that the claim has leased. */
     Choice of(Mail mail) {
         Choice choice = chosen.get(mail.id());
-        return choice != null
-                ? choice
-                : new Choice(new Assignment(target == null ? "" : target.name(), 0, mail.readAt()), null);
+        return choice != null ? choice : new Choice(new Assignment("", 0, mail.readAt()), null, false);
     }
 }

@@ -1,6 +1,7 @@
 package dev.bookpost.application.outbox;
 
 import dev.bookpost.application.outbox.Route.Availability;
+import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.ProviderStatus;
@@ -71,23 +72,39 @@ final class ProviderLane implements Route {
         return queue.room();
     }
 
-    /** Whether it failed in a way that another provider could make up for, and has not answered normally since. */
-    boolean isDown() {
+    /** Whether it was paused for a reason that another provider could make up for, and has not answered since. */
+    boolean isCutOff() {
         return switch (send.health().outage()) {
-            case UNREACHABLE, NOT_ENCRYPTED, PASSWORD_REFUSED, QUOTA_EXCEEDED -> true;
+            case UNREACHABLE, NOT_ENCRYPTED, PASSWORD_REFUSED, QUOTA_EXCEEDED, REJECTING -> true;
             case null, default -> false;
         };
     }
 
+    /** Whether its emails should take another provider. */
+    boolean isDown() {
+        return isCutOff() || send.holds().isOutage();
+    }
+
     @Override
     public Availability availability() {
-        if (!send.health().isUnproved()) {
-            return wanted() > 0 ? Availability.READY : Availability.BUSY;
-        }
-        if (send.health().isPaused() || send.isPaused() || !held.isEmpty()) {
+        boolean isProbed = send.health().outage() != null && !held.isEmpty();
+        if (isProbed || send.health().isPaused() || send.isPaused()) {
             return Availability.FAILING;
         }
-        return send.silence().lasts() ? Availability.PROBE_MAY_COUNT : Availability.PROBE;
+        return wanted() > 0 ? Availability.READY : Availability.BUSY;
+    }
+
+    @Override
+    public boolean recognisesRepeats() {
+        return gateway().recognisesRepeats();
+    }
+
+    @Override
+    public Admission admit(Mail mail, boolean hasLiveKey, boolean canFailOver) {
+        if (canFailOver && isCutOff() && !Failure.attemptsOf(mail).isEmpty()) {
+            return Admission.FAIL_OVER; // on a quiet system, it would otherwise be the probe every time
+        }
+        return send.holds().admit(mail, hasLiveKey, canFailOver);
     }
 
     /** Whether a send in flight, a pause or the pace explains why nothing has finished. */
@@ -102,7 +119,9 @@ final class ProviderLane implements Route {
 
     /** Returns its state when it was last used, however long ago that was. */
     RelayState lastState() {
-        return Objects.requireNonNullElseGet(send.health().outage(), this::recentState);
+        Failure shared = send.holds().trouble();
+        return Objects.requireNonNullElseGet(
+                send.health().outage(), () -> shared == null ? recentState() : shared.state());
     }
 
     ProviderStatus status(boolean isFallback, RelayState state, boolean isActive) {
@@ -110,7 +129,7 @@ final class ProviderLane implements Route {
         Instant since = last != null && last.state() == state && last.active() == isActive
                 ? last.since()
                 : InstantSource.system().instant();
-        String error = send.health().lastError();
+        String error = send.lastError();
         lastStatus = new ProviderStatus(
                 name(),
                 isFallback,

@@ -44,19 +44,27 @@ final class ProviderLanes {
         return fallback != null && primary.isDown() && !fallback.isDown() ? fallback : primary;
     }
 
-    /** How many emails to claim, and for whom. */
+    /** Returns the provider that is offered an email first. It may pass the email on to the fallback. */
+    ProviderLane target() {
+        return fallback != null && primary.isCutOff() && !fallback.isCutOff() ? fallback : primary;
+    }
+
+    /** How many emails to claim, and who is offered them first. */
     record Demand(ProviderLane lane, int emails) {}
 
-    /** While the primary is down, it gets one email after each pause, and the fallback gets the others. */
+    /** While the primary is cut off, it gets one email after each pause, and the fallback gets the others. */
     Demand demand() {
         if (fallback == null || !primary.isDown()) {
             return new Demand(primary, primary.wanted());
         }
-        if (primary.availability() != Route.Availability.FAILING
-                && primary.send().silence().allowsNewEmail()) {
+        if (!primary.isCutOff()) { // it passes on the emails that it would fail
+            boolean isFallbackFull = fallback.availability() == Route.Availability.BUSY;
+            return new Demand(primary, isFallbackFull ? 0 : primary.wanted());
+        }
+        if (primary.availability() != Route.Availability.FAILING) {
             return new Demand(primary, 1);
         }
-        ProviderLane lane = fallback.isDown() && fallback.wanted() == 0 ? primary : fallback;
+        ProviderLane lane = fallback.isCutOff() && fallback.wanted() == 0 ? primary : fallback;
         return new Demand(lane, lane.wanted());
     }
 
@@ -89,7 +97,8 @@ final class ProviderLanes {
         return all.stream()
                 .anyMatch(lane -> lane.send().health().isPaused()
                         || lane.send().isPaused()
-                        || (fallback != null && !lane.send().silence().allowsNewEmail()));
+                        || (lane.send().holds().trouble() != null
+                                && lane.send().holds().isRecent()));
     }
 
     /** Ends all pauses, because an operator has asked for it. */

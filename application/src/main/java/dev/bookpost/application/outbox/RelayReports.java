@@ -48,7 +48,7 @@ final class RelayReports {
             return;
         }
         Instant asked = write(report, providers);
-        if (!Objects.equals(asked, retryAt)) {
+        if (told != null && !Objects.equals(asked, retryAt)) {
             lanes.endPauses();
         }
         if (told != null && told != state) {

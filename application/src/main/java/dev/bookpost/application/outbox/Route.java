@@ -1,24 +1,28 @@
 package dev.bookpost.application.outbox;
 
+import dev.bookpost.domain.outbox.Mail;
 import org.jspecify.annotations.NullMarked;
 
 /** A provider as a claim sees it. */
 @NullMarked
 interface Route {
+
     /** Whether the provider can take an email now. */
     enum Availability {
         READY,
         /** It works, but has enough emails for the moment. */
         BUSY,
-        /** It failed, and the next email would find out whether it works again. */
-        PROBE,
-        /** Like {@link #PROBE}, but it failed by not replying. Another such failure would cost the email an attempt. */
-        PROBE_MAY_COUNT,
-        /** It failed, and it is too early to try again. */
+        /** It is paused, or an email is already finding out whether it works again. */
         FAILING
     }
 
     String name();
 
     Availability availability();
+
+    /** Whether it takes a repeated request with the same idempotency key for the same email. */
+    boolean recognisesRepeats();
+
+    /** See {@link Holds#admit}. */
+    Admission admit(Mail mail, boolean hasLiveKey, boolean canFailOver);
 }

@@ -33,11 +33,12 @@ public record SendDueUseCase(
         ProviderLanes lanes = new ProviderLanes(providers, rules, settings, observer, System::nanoTime);
         SettleEmailsUseCase settle = new SettleEmailsUseCase(transactions, observer);
         settle.stop(); // no later round could write a result
+        lanes.endPauses(); // the caller wants an attempt now, even if it is the last
         Set<Map.Entry<UUID, String>> attempted = new HashSet<>();
         int sent = 0;
         while (true) {
-            ClaimEmailsUseCase.Batch batch = claim.claimDue(
-                    1, Set.of(), new ProviderAssignments(lanes.all(), lanes.active(), rules.maxAttempts()));
+            ClaimEmailsUseCase.Batch batch =
+                    claim.claimDue(1, Set.of(), new ProviderAssignments(lanes.all(), lanes.target()));
             if (batch.found() == 0) {
                 return sent;
             }

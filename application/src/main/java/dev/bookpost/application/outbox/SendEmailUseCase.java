@@ -1,17 +1,20 @@
 package dev.bookpost.application.outbox;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
-import dev.bookpost.application.outbox.UnknownReplies.Verdict;
 import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailRules;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.RejectionCause;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
+import dev.bookpost.domain.outbox.SendOutcome.Delivered;
 import dev.bookpost.domain.outbox.SendOutcome.NotStarted;
 import dev.bookpost.domain.outbox.SendOutcome.Published;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
@@ -19,11 +22,15 @@ import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
 import dev.bookpost.domain.outbox.SendReceipt;
 import dev.bookpost.domain.outbox.SendRequest;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,12 +47,12 @@ public final class SendEmailUseCase {
     private final MailRules rules;
     private final DispatcherSettings settings;
     private final DispatchObserver observer;
-    private final RelayHealth health = new RelayHealth();
     private final LongSupplier clock;
+    private final ProviderHealth health;
     private final Pacer pacer;
-    private final UnknownReplies unknownReplies;
+    private final Blame blame = new Blame();
+    private final Holds holds;
     private final AtomicLong attempts = new AtomicLong();
-    private final Silence silence;
     private volatile OptionalLong stoppedAt = OptionalLong.empty();
 
     public SendEmailUseCase(
@@ -66,45 +73,122 @@ public final class SendEmailUseCase {
         this.settings = settings;
         this.observer = new GuardedObserver(observer);
         this.pacer = new Pacer(settings.maxPerSecond(), clock);
-        this.silence = new Silence(clock);
-        this.unknownReplies = new UnknownReplies(pacer, clock);
+        this.health = new ProviderHealth(clock);
+        this.holds = new Holds(blame, rules, this::readable, clock);
     }
+
+    /** An attempt whose reply has not been judged yet. A simulation lets time pass in between. */
+    record Transmission(ClaimedEmail email, Instant startedAt, long turn, SendReceipt receipt) {}
 
     /** Attempts the email, unless the mail server is being left alone or the send could outlast the lease. */
     public SendResult send(ClaimedEmail email) {
-        if (!mayStart(email)) {
-            return release(email, Duration.ZERO);
-        }
-        Mail mail = email.mail();
-        pacer.onStart();
-        SendReceipt receipt = attempt(email);
-        SendOutcome outcome = receipt.outcome();
-        silence.learn(outcome);
-        attempts.incrementAndGet();
-        email.noteReceipt(receipt);
-        pacer.holdFor(receipt.retryAfter());
-        observer.attempted(outcome);
-        Mail decided = mail.with(unknownReplies.spread(mail, outcome, decide(mail, outcome)), outcome.reply());
-        if (outcome instanceof Published published) {
-            decided = decided.publishedAt(published.position());
-        }
-        return new SendResult(email, decided);
+        return mayStart(email) ? judge(transmit(email)) : release(email, Duration.ZERO);
     }
 
-    /** Tells the pacer and the health record what the outcome means, and applies the rules. */
-    private MailProgress decide(Mail mail, SendOutcome outcome) {
-        Verdict verdict = rules.policy().countAllFailures() ? new Verdict.None() : unknownReplies.judge(mail, outcome);
-        if (verdict instanceof Verdict.RateLimit limit) {
-            Rejected throttled = Rejected.because(RejectionCause.RATE_LIMIT, outcome.reply());
-            pacer.onFinish(limit.slowDown() ? throttled : outcome);
-            health.learn(mail.id(), throttled);
-            return rules.onSuspectedRateLimit(mail, outcome.reply());
+    Transmission transmit(ClaimedEmail email) {
+        return new Transmission(email, email.now(), pacer.onStart(), attempt(email));
+    }
+
+    SendResult judge(Transmission transmission) {
+        ClaimedEmail email = transmission.email();
+        SendOutcome outcome = transmission.receipt().outcome();
+        attempts.incrementAndGet();
+        email.noteReceipt(transmission.receipt());
+        pacer.holdFor(transmission.receipt().retryAfter());
+        observer.attempted(outcome);
+
+        Instant now = email.now();
+        Verdict found = blame.judge(readable(email.mail()), outcome, transmission.startedAt(), now);
+        Verdict verdict = rules.policy().countAllFailures() ? new Verdict.AsReported() : found;
+        health.learn(outcome, verdict);
+        pace(transmission, verdict);
+        boolean isEvidence = Failure.kindOf(outcome) != null;
+        if (isEvidence) {
+            holds.onFailure();
         }
-        pacer.onFinish(outcome);
-        boolean serverIsAtFault = health.learn(mail.id(), outcome) || verdict instanceof Verdict.ServerFault;
-        return verdict instanceof Verdict.EmailFault fault
-                ? rules.onOwnRejection(mail, (Rejected) outcome, fault.earlierRefusals())
-                : rules.onOutcome(mail, outcome, serverIsAtFault);
+        Mail mail = isEvidence ? asReadAt(email.mail(), now) : email.mail();
+        Mail decided = mail.with(decide(email, mail, outcome, verdict), outcome.reply());
+        return new SendResult(
+                email, outcome instanceof Published published ? decided.publishedAt(published.position()) : decided);
+    }
+
+    private void pace(Transmission transmission, Verdict verdict) {
+        SendOutcome outcome = transmission.receipt().outcome();
+        boolean slowDown = verdict instanceof Verdict.RateLimit limit && limit.slowDown();
+        pacer.onFinish(slowDown ? Rejected.because(RejectionCause.RATE_LIMIT, outcome.reply()) : outcome);
+        if (!(outcome instanceof Delivered) && !isUncertain(outcome)) {
+            pacer.giveBack(transmission.turn());
+        }
+    }
+
+    private MailProgress decide(ClaimedEmail email, Mail mail, SendOutcome outcome, Verdict verdict) {
+        if (isUncertain(outcome)) {
+            return email.hasLiveKey() && isExcusedByKey(mail, verdict)
+                    ? excuse(mail, outcome)
+                    : rules.onOutcome(mail, outcome, false);
+        }
+        return switch (verdict) {
+            case Verdict.AsReported reported -> rules.onOutcome(mail, outcome, false);
+            case Verdict.RateLimit limit -> spread(mail, rules.onSuspectedRateLimit(mail, outcome.reply()));
+            case Verdict.Email(int earlier)
+            when outcome instanceof Rejected refusal -> rules.onOwnRejection(mail, refusal, earlier);
+            case Verdict.Provider all
+            when outcome instanceof Rejected refusal && Failure.isAboutRecipient(refusal) ->
+                rules.onOutcome(mail, outcome, true);
+            default -> excuse(mail, outcome); // also what comes before RCPT, which never counts
+        };
+    }
+
+    /**
+     * A retry with a live key cannot cause a duplicate, so it counts only if the provider accepts other emails. The first
+     * lost reply counts unless it would be the last, because the email may later take a provider that does not know the key.
+     */
+    private boolean isExcusedByKey(Mail mail, Verdict verdict) {
+        boolean isFirst = !mail.progress().uncertain() && mail.progress().attempts() + 1 < rules.maxAttempts();
+        boolean isShared = verdict instanceof Verdict.Sender || verdict instanceof Verdict.Provider;
+        return !isFirst && (isShared || !blame.hasAcceptedSinceLastAttempt(mail));
+    }
+
+    private MailProgress excuse(Mail mail, SendOutcome outcome) {
+        Instant failingSince = requireNonNullElse(mail.progress().failingSince(), mail.readAt());
+        return rules.onExcused(mail, outcome, Streak.gapAfter(Duration.between(failingSince, mail.readAt())));
+    }
+
+    /** Limits apply per second or per minute, so retries after exactly that long would meet the same full period. */
+    private MailProgress spread(Mail mail, MailProgress next) {
+        double extra = new SplittableRandom(mail.id().getLeastSignificantBits() + attempts.get()).nextDouble();
+        return next.state() == MailState.PENDING
+                ? next.waitingFor(
+                        next.delay().plusMillis((long) (extra * next.delay().toMillis())))
+                : next;
+    }
+
+    private static boolean isUncertain(SendOutcome outcome) {
+        return outcome instanceof Rejected rejected && rejected.uncertain();
+    }
+
+    /** Logs a failure with the time of its reply instead of its claim, so that its order among acceptances is known. */
+    private static Mail asReadAt(Mail mail, Instant time) {
+        return new Mail(
+                mail.id(),
+                mail.kind(),
+                mail.reference(),
+                mail.recipient(),
+                mail.locale(),
+                mail.contents(),
+                mail.dueAt(),
+                mail.expiresAt(),
+                mail.suppressed(),
+                time.truncatedTo(ChronoUnit.MICROS),
+                mail.progress(),
+                mail.log(),
+                mail.trackingId(),
+                mail.publication());
+    }
+
+    /** Only an application's own message can name a sender. */
+    private Mail readable(Mail mail) {
+        return MessageContent.isPayloadOf(mail) ? gateway.readable(mail) : mail;
     }
 
     /** Returns the email to the outbox without an attempt. */
@@ -114,7 +198,10 @@ public final class SendEmailUseCase {
     }
 
     boolean mayStart(ClaimedEmail email) {
-        return stoppedAt.isEmpty() && !isPaused() && email.lease().lastsAnother(settings.deadlineWithMargin());
+        return stoppedAt.isEmpty()
+                && !isPaused()
+                && email.lease().lastsAnother(settings.deadlineWithMargin())
+                && !holds.isOutdated(email);
     }
 
     /** Whether nothing should be claimed or sent, because the provider has just failed or has asked for a pause. */
@@ -126,7 +213,12 @@ public final class SendEmailUseCase {
     void endPause() {
         health.endPause();
         pacer.endHold();
-        silence.endWait();
+        holds.endWait();
+    }
+
+    /** Pauses the provider for a failure that it has reported after accepting an email. */
+    void onReportedOutage(RelayState state, Reply reply) {
+        health.pause(state, reply);
     }
 
     /** Returns how many emails it has given to the gateway. */
@@ -134,13 +226,13 @@ public final class SendEmailUseCase {
         return attempts.get();
     }
 
-    Silence silence() {
-        return silence;
+    Holds holds() {
+        return holds;
     }
 
     /** Whether the last attempt failed, so that the next one should probe with a single email. */
     boolean isProbing() {
-        return !rules.policy().countAllFailures() && health.isUnproved();
+        return !rules.policy().countAllFailures() && health.outage() != null;
     }
 
     private SendReceipt attempt(ClaimedEmail email) {
@@ -173,7 +265,7 @@ public final class SendEmailUseCase {
         stoppedAt = OptionalLong.of(clock.getAsLong());
     }
 
-    RelayHealth health() {
+    ProviderHealth health() {
         return health;
     }
 
@@ -181,10 +273,26 @@ public final class SendEmailUseCase {
         return pacer;
     }
 
+    private RelayState state() {
+        Failure shared = holds.trouble();
+        RelayState named = health.trouble();
+        boolean isShown = shared != null && (holds.isRecent() || shared.kind() == Failure.Kind.REFUSED);
+        if (shared != null && isShown && (named == null || health.outage() == null)) {
+            return shared.state();
+        }
+        return requireNonNullElse(named, blame.refusesAllRecipients() ? RelayState.REJECTING : RelayState.REACHABLE);
+    }
+
+    @Nullable
+    String lastError() {
+        Failure shared = holds.trouble();
+        return shared != null && health.outage() == null ? shared.reply().text() : health.lastError();
+    }
+
     /** Takes what a gateway knows of without having sent anything. */
     DispatcherReport report(int slowSends, Optional<Unreachable> problem) {
-        RelayState state = health.state();
-        String error = health.lastError();
+        RelayState state = state();
+        String error = lastError();
         if (problem.isPresent() && problem.get().why().severity() >= state.severity()) {
             state = problem.get().why();
             error = problem.get().reply().text();

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -86,22 +87,39 @@ final class SendQueue {
         lock.lock();
         try {
             while (!closed) {
-                ClaimedEmail next = nextToStart();
-                long wait = next == null ? Long.MAX_VALUE : pacer.tryAcquire();
-                if (next != null && wait == 0) {
-                    start(next);
+                ClaimedEmail next = poll();
+                if (next != null) {
                     wakeSender();
                     return next;
                 }
-                if (next != null && waiting.size() >= Math.min(settings.batch(), pacer.rate())) {
-                    pacer.onBacklog();
-                }
-                changed.awaitNanos(wait);
+                changed.awaitNanos(nanosUntilTurn());
             }
             return null;
         } finally {
             lock.unlock();
         }
+    }
+
+    /** Returns an email that may start now, or null. */
+    @Nullable
+    ClaimedEmail poll() {
+        return locked(() -> {
+                    ClaimedEmail next = nextToStart();
+                    if (next != null && pacer.tryAcquire() == 0) {
+                        start(next);
+                        return Optional.of(next);
+                    }
+                    if (next != null && waiting.size() >= Math.min(settings.batch(), pacer.rate())) {
+                        pacer.onBacklog();
+                    }
+                    return Optional.<ClaimedEmail>empty();
+                })
+                .orElse(null);
+    }
+
+    /** Returns how long the pace keeps the next email waiting, which is forever if none could start. */
+    long nanosUntilTurn() {
+        return locked(() -> nextToStart() == null ? Long.MAX_VALUE : pacer.nanosUntilTurn());
     }
 
     private void start(ClaimedEmail email) {

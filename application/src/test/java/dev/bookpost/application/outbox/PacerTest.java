@@ -10,7 +10,6 @@ import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
@@ -86,10 +85,10 @@ class PacerTest {
     void a_reply_to_rcpt_slows_nobody_else(RejectionCause cause) {
         Rejected rejected = new Rejected(REPLY, null, false, false, cause, true);
         Pacer pacer = new Pacer(Double.POSITIVE_INFINITY, () -> now);
-        RelayHealth health = new RelayHealth();
+        ProviderHealth health = new ProviderHealth(() -> now);
         pacer.onStart();
         pacer.onFinish(rejected);
-        health.learn(UUID.randomUUID(), rejected);
+        health.learn(rejected, new Verdict.AsReported());
         assertThat(pacer.rate()).isInfinite();
         assertThat(pacer.connectionLimit()).isEqualTo(Integer.MAX_VALUE);
         assertThat(health.isPaused()).isFalse();

@@ -2,36 +2,25 @@ package dev.bookpost.application.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bookpost.application.outbox.SimulatedProvider.Response;
 import dev.bookpost.application.outbox.internal.OutboxOptions;
-import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.Backoff;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.MailGateway;
-import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.RetryPolicy;
-import dev.bookpost.domain.outbox.SendOutcome;
-import dev.bookpost.domain.outbox.SendOutcome.Delivered;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.PriorityQueue;
-import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
 import java.util.function.IntToLongFunction;
@@ -48,16 +37,11 @@ class UnknownRepliesSimulationTest {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final long SEND_TIME = SECOND / 200;
     private static final MailRules RULES = OutboxOptions.DEFAULT.rules();
-    private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
-    private record Waiting(long dueAt, int number, Mail mail) {}
-
-    private final Queue<Waiting> outbox =
-            new PriorityQueue<>(Comparator.comparingLong(Waiting::dueAt).thenComparingInt(Waiting::number));
     private final Map<Integer, Mail> finished = new HashMap<>();
     private final Map<Integer, Integer> transmissions = new HashMap<>();
     private final Deque<Long> acceptedAt = new ArrayDeque<>();
-    private int stopAfterAccepting = Integer.MAX_VALUE;
+    private final Simulation simulation = new Simulation(1);
     private IntToLongFunction arrival = number -> 0;
     private long now;
 
@@ -101,7 +85,6 @@ class UnknownRepliesSimulationTest {
         List<Integer> numbers = IntStream.range(0, 10_000).boxed().collect(Collectors.toList());
         Collections.shuffle(numbers, new Random(percentRefused));
         Set<Integer> refused = Set.copyOf(numbers.subList(0, 100 * percentRefused));
-        stopAfterAccepting = 100 * (100 - percentRefused);
 
         drain(RULES, 10_000, number -> refused.contains(number));
 
@@ -123,7 +106,7 @@ class UnknownRepliesSimulationTest {
 
         assertThat(IntStream.range(0, 4_000).filter(isAlwaysRefused)).allSatisfy(number -> {
             assertThat(finished.get(number).progress().reason()).isEqualTo(Reason.ATTEMPTS);
-            assertThat(finished.get(number).readAt()).isBefore(START.plusSeconds(300));
+            assertThat(simulation.emails.get(number).endedAt).isLessThan(Duration.ofMinutes(5));
         });
         assertThat(acceptedAt).hasSize(3_970);
     }
@@ -190,73 +173,25 @@ class UnknownRepliesSimulationTest {
         assertThat(transmissions.values()).allMatch(count -> count <= 3);
     }
 
-    /** Claims, sends and settles as a dispatcher does, until every email is sent or dead. */
     private void drain(MailRules rules, int emails, IntPredicate refuses) {
-        MailProgress fresh = new MailProgress(MailState.PENDING, null, null, Duration.ZERO, 0, null, false);
+        simulation.rules = rules;
+        simulation.latency = Duration.ofNanos(SEND_TIME * simulation.settings.senders());
+        simulation.primary.behaviour = (email, time) -> {
+            now = time.toNanos();
+            return reply(email.number, refuses);
+        };
         IntStream.range(0, emails)
-                .forEach(number ->
-                        outbox.add(new Waiting(arrival.applyAsLong(number), number, read(number, fresh, List.of()))));
-        MailGateway server = mail -> reply(Integer.parseInt(mail.contents()), refuses);
-        SendEmailUseCase send =
-                new SendEmailUseCase(server, rules, DispatcherSettings.DEFAULT, new DispatchObserver() {}, () -> now);
-        while (!outbox.isEmpty() && acceptedAt.size() < stopAfterAccepting) {
-            now = Math.max(now, outbox.element().dueAt());
-            for (ClaimedEmail email :
-                    claim(rules, (int) Math.min(20, Math.ceil(send.pacer().rate())))) {
-                for (long wait = send.pacer().tryAcquire();
-                        wait > 0;
-                        wait = send.pacer().tryAcquire()) {
-                    now += wait;
-                }
-                now += SEND_TIME;
-                settle(send.send(email).mail());
-            }
-        }
+                .forEach(number -> simulation.enqueueAt(Duration.ofNanos(arrival.applyAsLong(number))));
+        simulation.run(Duration.ofDays(4));
+        simulation.emails.forEach(email -> finished.put(email.number, email.stored));
     }
 
-    private SendOutcome reply(int number, IntPredicate refuses) {
+    private Response reply(int number, IntPredicate refuses) {
         transmissions.merge(number, 1, Integer::sum);
         if (refuses.test(number)) {
-            return new Rejected(new Reply(554, "554 5.7.9 No thanks, id=" + now), null, false, false);
+            return Response.failure(new Rejected(new Reply(554, "554 5.7.9 No thanks, id=" + now), null, false, false));
         }
         acceptedAt.add(now);
-        return new Delivered(new Reply(250, "250 OK"), false);
-    }
-
-    private List<ClaimedEmail> claim(MailRules rules, int limit) {
-        List<ClaimedEmail> batch = new ArrayList<>();
-        Lease lease = Lease.begin(Duration.ofHours(1), () -> now);
-        while (batch.size() < limit && !outbox.isEmpty() && outbox.element().dueAt() <= now) {
-            Waiting next = outbox.remove();
-            Mail mail = read(next.number(), next.mail().progress(), next.mail().log());
-            batch.add(new ClaimedEmail(mail.with(rules.onClaim(mail, lease.id())), lease));
-        }
-        return batch;
-    }
-
-    private Mail read(int number, MailProgress progress, List<Attempt> log) {
-        UUID id = new UUID(0, number);
-        return new Mail(
-                id,
-                "test",
-                id,
-                "ann@mail.example",
-                Locale.ENGLISH,
-                String.valueOf(number),
-                START,
-                null,
-                false,
-                START.plusNanos(now),
-                progress,
-                log);
-    }
-
-    private void settle(Mail mail) {
-        int number = Integer.parseInt(mail.contents());
-        if (mail.progress().state() == MailState.PENDING) {
-            outbox.add(new Waiting(now + mail.progress().delay().toNanos(), number, mail));
-        } else {
-            finished.put(number, mail);
-        }
+        return SimulatedProvider.ACCEPT;
     }
 }

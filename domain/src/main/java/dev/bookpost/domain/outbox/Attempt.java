@@ -5,7 +5,7 @@ import java.time.Instant;
 /**
  * One line in the log of a mail.
  *
- * @param at when the mail was claimed for it, by the database's clock
+ * @param at when the mail was claimed for it, or when an unexplained failure ended, by the database's clock
  * @param code see {@link Reply}
  */
 public record Attempt(Instant at, int code, String text) {}

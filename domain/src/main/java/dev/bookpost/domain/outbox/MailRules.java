@@ -82,6 +82,27 @@ public record MailRules(
         return isTooSoon ? next.waitingFor(SHORTEST_DELAY) : next;
     }
 
+    /** What becomes of an email after a failure that is not its own. It is not counted, but three days end the retries. */
+    public MailProgress onExcused(Mail mail, SendOutcome outcome, Duration delay) {
+        boolean uncertain = outcome instanceof Rejected rejected && rejected.uncertain();
+        if (policy.countAllFailures() || (uncertain && policy.holdUncertain().contains(mail.kind()))) {
+            return onOutcome(mail, outcome, false);
+        }
+        return waitOrGiveUp(mail, uncertain ? mail.progress().markedUncertain() : mail.progress(), delay);
+    }
+
+    /** What becomes of an email that is not attempted, because others like it are failing. */
+    public static MailProgress onHeld(Mail mail, Duration delay) {
+        return waitOrGiveUp(mail, mail.progress(), delay);
+    }
+
+    private static MailProgress waitOrGiveUp(Mail mail, MailProgress progress, Duration delay) {
+        MailProgress failing = progress.rejected(mail.readAt());
+        return failingFor(mail, failing).compareTo(GIVE_UP_AFTER) > 0
+                ? failing.ended(MailState.DEAD, Reason.GIVEN_UP)
+                : failing.waitingFor(delay);
+    }
+
     /**
      * What becomes of an email whose rejection turned out not to be a rate limit. Its earlier rejections now count too,
      * but they never take away its last attempt.
@@ -90,7 +111,7 @@ public record MailRules(
      */
     public MailProgress onOwnRejection(Mail mail, Rejected rejected, int earlier) {
         MailProgress progress = mail.progress();
-        while (progress.attempts() < Math.min(earlier, maxAttempts - 2)) {
+        while (rejected.cause() == RejectionCause.OTHER && progress.attempts() < Math.min(earlier, maxAttempts - 2)) {
             progress = progress.counted();
         }
         return onOutcome(mail.with(progress), rejected, false);
@@ -210,14 +231,11 @@ public record MailRules(
      */
     private MailProgress defer(Mail mail, MailProgress progress, Rejected rejected) {
         Duration failing = failingFor(mail, progress);
-        if (failing.compareTo(GIVE_UP_AFTER) > 0) {
-            return progress.ended(MailState.DEAD, Reason.GIVEN_UP);
-        }
         boolean isPaced = !rejected.atRecipient()
                 && (rejected.cause() == RejectionCause.RATE_LIMIT || rejected.cause() == RejectionCause.CONNECTION_LIMIT);
         int divisor = isPaced && failing.compareTo(QUICK_RETRIES_FOR) < 0 ? 100 : 10;
         long millis = Math.max(failing.dividedBy(divisor).toMillis(), shortestDeferral(rejected).toMillis());
-        return progress.waitingFor(Duration.ofMillis(Math.min(millis, LONGEST_DELAY.toMillis())));
+        return waitOrGiveUp(mail, progress, Duration.ofMillis(Math.min(millis, LONGEST_DELAY.toMillis())));
     }
 
     /** Zero where the whole sender slows down or pauses. It never does so for a reply to RCPT. */
@@ -232,10 +250,7 @@ public record MailRules(
     /** Waits as long as the mail has been failing: soon back after a short fault, and no burden in a long one. */
     private MailProgress waitForRelay(Mail mail, MailProgress progress) {
         Duration failing = failingFor(mail, progress);
-        if (failing.compareTo(GIVE_UP_AFTER) > 0) {
-            return progress.ended(MailState.DEAD, Reason.GIVEN_UP);
-        }
         Duration atLeast = failing.compareTo(retryDelay) < 0 ? retryDelay : failing;
-        return progress.waitingFor(atLeast.compareTo(LONGEST_DELAY) > 0 ? LONGEST_DELAY : atLeast);
+        return waitOrGiveUp(mail, progress, atLeast.compareTo(LONGEST_DELAY) > 0 ? LONGEST_DELAY : atLeast);
     }
 }

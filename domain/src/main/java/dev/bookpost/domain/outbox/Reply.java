@@ -19,6 +19,6 @@ public record Reply(int code, String text) {
 
     /** The text for places that outlive the email, where erasing a member could not find their address. */
     public String withoutAddresses() {
-        return text.replaceAll("[^\\s<>]+@[^\\s<>]*", "...");
+        return text.indexOf('@') < 0 ? text : text.replaceAll("[^\\s<>]+@[^\\s<>]*", "...");
     }
 }

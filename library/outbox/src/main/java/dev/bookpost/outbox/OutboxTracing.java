@@ -133,6 +133,16 @@ public final class OutboxTracing {
         }
 
         @Override
+        public boolean recognisesRepeats() {
+            return next.recognisesRepeats();
+        }
+
+        @Override
+        public Mail readable(Mail mail) {
+            return next.readable(mail);
+        }
+
+        @Override
         public Optional<SendOutcome.Unreachable> problem() {
             return next.problem();
         }

@@ -55,6 +55,7 @@ class ProviderLimitsTest extends OutboxFixture {
             RCPT | 550 5.1.0 <studio@hangang.example>: Sender address rejected  | SENDER_REFUSED
             DOT  | 554 Message rejected: Email address is not verified.         | SENDER_REFUSED
             DOT  | 554 5.7.1 The sender address is unauthorized                 | SENDER_REFUSED
+            DOT  | 552 5.2.2 This account has exceeded its storage allocation   | REJECTING
             """)
     void a_problem_with_our_account_is_named_and_kills_nothing(String stage, String reply, MailFlow flow) {
         provider.answer(stage, reply);
@@ -158,6 +159,10 @@ class ProviderLimitsTest extends OutboxFixture {
             MAIL | 530 5.7.0 Must issue a STARTTLS command first                   | PORT_WANTS_STARTTLS
             MAIL | 550 5.7.30 Basic authentication is not supported                | OAUTH_REQUIRED
             DOT  | 454 Throttling failure: Daily message quota exceeded            | LIMIT_REACHED
+            DOT  | 550 You have reached your daily email sending quota.            | LIMIT_REACHED
+            DOT  | 554 Message rejected: Sending suspended for this account        | LIMIT_REACHED
+            DOT  | 550 Too many requests. You can only make 10 requests per second | LIMIT_REACHED
+            DOT  | 450 The hangang.example domain is not verified                  | SENDER_REFUSED
             RCPT | 550 5.1.1 host mx.example said: 550 Sender address rejected     | RECIPIENT_REFUSED
             """)
     void the_test_email_names_the_right_setting(String stage, String reply, RelayCheck.Finding finding) {

@@ -7,6 +7,7 @@ import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendReceipt;
 import dev.bookpost.domain.outbox.SendRequest;
 import dev.bookpost.domain.outbox.internal.ComposedEmails.UnsendableException;
+import dev.bookpost.domain.outbox.internal.Provider;
 import dev.bookpost.domain.outbox.internal.ProviderUrl;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -58,6 +59,11 @@ public final class ApiGateway implements MailGateway, AutoCloseable {
         } finally {
             release();
         }
+    }
+
+    @Override
+    public boolean recognisesRepeats() {
+        return url.provider() == Provider.RESEND;
     }
 
     private SendOutcome withoutReply(HttpExchange exchange, String why) {

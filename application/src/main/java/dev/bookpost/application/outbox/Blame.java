@@ -1,0 +1,224 @@
+package dev.bookpost.application.outbox;
+
+import dev.bookpost.domain.outbox.Attempt;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.RejectionCause;
+import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.Reply;
+import dev.bookpost.domain.outbox.SendOutcome;
+import dev.bookpost.domain.outbox.SendOutcome.Delivered;
+import dev.bookpost.domain.outbox.SendOutcome.Published;
+import dev.bookpost.domain.outbox.SendOutcome.Rejected;
+import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides whose fault a provider's failures are. It needs no wordings, only what happens to other emails:
+ *
+ * <ul>
+ *   <li><b>The provider's,</b> if several messages fail in a row and none is accepted.
+ *   <li><b>The sender's,</b> if that happens to one sender while others are accepted.
+ *   <li><b>A rate limit,</b> if emails keep being accepted after they drew the reply.
+ *   <li><b>The email's</b> otherwise. An email that draws a reply again after others were accepted proves nothing else.
+ * </ul>
+ *
+ * <p>Earlier failures are read from the email's log, so they are known whichever process saw them. {@link Holds} acts on
+ * the result. Both lock this object.
+ */
+@NullMarked
+final class Blame {
+
+    private static final Logger log = LoggerFactory.getLogger(Blame.class);
+
+    /** How many senders and replies are remembered. */
+    private static final int MEMORY = 1_000;
+
+    /** A provider that has accepted an email this recently is not down. */
+    static final Duration ACCEPTING_WITHIN = Duration.ofSeconds(3);
+
+    /** The same, for a reply that has been mixed with acceptances. Many rate limits apply per minute. */
+    static final Duration MIXED_WITHIN = Duration.ofMinutes(2);
+
+    private static final Verdict AS_REPORTED = new Verdict.AsReported();
+
+    private final Streak provider = new Streak();
+    private final SequencedMap<String, Streak> senders = new LinkedHashMap<>();
+    private final SequencedMap<String, UnknownReply> replies = new LinkedHashMap<>();
+    private final RecipientRefusals recipients = new RecipientRefusals();
+
+    /** Takes the email with decrypted contents, and when its attempt started and ended by the database's clock. */
+    synchronized Verdict judge(Mail mail, SendOutcome outcome, Instant startedAt, Instant endedAt) {
+        String sender = Origin.senderOf(mail);
+        Failure failure = Failure.of(mail, sender, outcome, endedAt);
+        if (failure != null) {
+            return onFailure(mail, failure);
+        }
+        return switch (outcome) {
+            case Delivered delivered -> onAccepted(mail, sender, delivered.local(), startedAt);
+            case Published published -> onAccepted(mail, sender, false, startedAt);
+            case Unreachable unreachable -> onUnreachable(mail, unreachable, endedAt);
+            case Rejected rejected
+            when isUnknownRefusalOfRecipient(rejected) ->
+                recipients.add(mail.id(), rejected.namesRecipient()) ? new Verdict.Provider() : AS_REPORTED;
+            default -> AS_REPORTED;
+        };
+    }
+
+    private static boolean isUnknownRefusalOfRecipient(Rejected rejected) {
+        return Failure.isAboutRecipient(rejected)
+                && (rejected.cause() == RejectionCause.OTHER || rejected.cause() == RejectionCause.GREYLISTING);
+    }
+
+    /** A server that denies relaying still accepts emails to its own domain, so those prove nothing about others. */
+    private Verdict onAccepted(Mail mail, String sender, boolean isLocal, Instant startedAt) {
+        Failure latest = provider.latest();
+        if (isLocal
+                && latest != null
+                && latest.kind() == Failure.Kind.REFUSED
+                && !latest.recipientDomain().equals(mail.recipientDomain())) {
+            return AS_REPORTED;
+        }
+        if (!isLocal) {
+            recipients.clear();
+        }
+        Failure.attemptsOf(mail).stream()
+                .map(attempt -> Failure.signature(attempt.code(), attempt.text()))
+                .distinct()
+                .forEach(signature -> recall(signature, startedAt).onPass(startedAt));
+        provider.onAccepted(startedAt);
+        remember(senders, sender, Streak::new).onAccepted(startedAt);
+        return AS_REPORTED;
+    }
+
+    /** These replies are taken at their word, unless other emails are accepted meanwhile. */
+    private Verdict onUnreachable(Mail mail, Unreachable outcome, Instant now) {
+        if (provider.is(Failure.Kind.LOST_REPLY)) {
+            provider.clear(); // probing is free again
+        }
+        Reply refusal = outcome.reply();
+        if (refusal.code() < 400) {
+            return AS_REPORTED;
+        }
+        UnknownReply reply = recall(Failure.signature(refusal.code(), refusal.text()), now);
+        reply.onDrawn(mail.id().toString(), now, false, provider.acceptedAt());
+        if (reply.isDrawnBySeveral()) { // as by a limit on connections
+            boolean isAccepting = provider.acceptedAt().plus(ACCEPTING_WITHIN).isAfter(now);
+            return isAccepting && outcome.why() == RelayState.UNREACHABLE ? new Verdict.RateLimit(true) : AS_REPORTED;
+        }
+        boolean isRepeat = Failure.attemptsOf(mail).stream()
+                .anyMatch(attempt ->
+                        attempt.code() == refusal.code() && !attempt.at().isAfter(provider.acceptedAt()));
+        return isRepeat && !reply.isTemporary() ? new Verdict.Email(0) : AS_REPORTED;
+    }
+
+    private Verdict onFailure(Mail mail, Failure failure) {
+        Streak sender = remember(senders, failure.sender(), Streak::new);
+        int earlier =
+                (int) Failure.attemptsOf(mail).stream().filter(failure::repeats).count();
+        UnknownReply reply = recall(failure.signature(), failure.at());
+        reply.onDrawn(failure.message(), failure.at(), earlier > 0, sender.acceptedAt());
+        boolean mayBeLimit = failure.kind() != Failure.Kind.LOST_REPLY;
+        if (mayBeLimit
+                && reply.isRateLimit()
+                && sender.acceptedAt().plus(MIXED_WITHIN).isAfter(failure.at())) {
+            return new Verdict.RateLimit(true);
+        }
+        Verdict shared = blameOthers(mail, failure, sender);
+        if (shared != null) {
+            return shared;
+        }
+        return mayBeLimit && reply.isDrawnBySeveral() && (reply.isTemporary() || earlier == 0)
+                ? new Verdict.RateLimit(false)
+                : new Verdict.Email(earlier);
+    }
+
+    /** Adds the failure to the streaks for which it is evidence, and returns the verdict if one of them explains it. */
+    private @Nullable Verdict blameOthers(Mail mail, Failure failure, Streak sender) {
+        boolean isProbe = !failure.mayBeAboutMessage() || !mail.log().isEmpty();
+        boolean mayBeSenders = !isConvicted(mail, failure, sender);
+        if (mayBeSenders) {
+            sender.add(failure, isProbe);
+            if (sender.compareWith(provider.acceptedAt())) {
+                log.warn(
+                        "Emails from {} are failing, while other senders' are accepted: {}",
+                        failure.sender().isEmpty() ? "the default sender" : failure.sender(),
+                        failure.reply().text());
+            }
+        }
+        if (!sender.isAlone() && failure.kind() == Failure.Kind.SENDER_REFUSED) {
+            return new Verdict.Provider();
+        }
+        if (!sender.isAlone() && !isConvicted(mail, failure, provider)) {
+            provider.add(failure, isProbe);
+            if (provider.isProven()) {
+                return new Verdict.Provider();
+            }
+        }
+        return mayBeSenders && sender.isProven() ? new Verdict.Sender() : null;
+    }
+
+    /** Whether the email drew this refusal before the streak's last acceptance, and no email has got past that reply. */
+    boolean isConvicted(Mail mail, Failure failure, Streak streak) {
+        UnknownReply reply = replies.get(failure.signature());
+        return failure.kind() == Failure.Kind.REFUSED
+                && (reply == null || !reply.isTemporary())
+                && Failure.attemptsOf(mail).stream()
+                        .anyMatch(attempt -> !attempt.at().isAfter(streak.acceptedAt()) && failure.repeats(attempt));
+    }
+
+    /** Whether the provider's failures have lasted too long to be a rate limit or a run of filtered emails. */
+    boolean isOutage() {
+        Failure latest = provider.latest();
+        if (latest == null || latest.kind() == Failure.Kind.LOST_REPLY) {
+            return latest != null; // each further email could get stuck with the provider
+        }
+        UnknownReply reply = replies.get(latest.signature());
+        boolean isMixed = reply != null && reply.isMixedWith(provider.acceptedAt());
+        return provider.isProven() && provider.length().compareTo(isMixed ? MIXED_WITHIN : ACCEPTING_WITHIN) >= 0;
+    }
+
+    /** Whether the provider has accepted an email since this one's last attempt. */
+    synchronized boolean hasAcceptedSinceLastAttempt(Mail mail) {
+        List<Attempt> attempts = Failure.attemptsOf(mail);
+        return !attempts.isEmpty() && !attempts.getLast().at().isAfter(provider.acceptedAt());
+    }
+
+    synchronized boolean refusesAllRecipients() {
+        return recipients.areMany();
+    }
+
+    boolean hasFailingSenders() {
+        return senders.values().stream().anyMatch(sender -> sender.latest() != null);
+    }
+
+    Streak provider() {
+        return provider;
+    }
+
+    SequencedMap<String, Streak> senders() {
+        return senders;
+    }
+
+    private UnknownReply recall(String signature, Instant now) {
+        replies.computeIfPresent(signature, (key, reply) -> reply.isOutdated(provider.acceptedAt()) ? null : reply);
+        return remember(replies, signature, () -> new UnknownReply(now));
+    }
+
+    private static <T> T remember(SequencedMap<String, T> recent, String key, Supplier<T> create) {
+        T value = recent.computeIfAbsent(key, absent -> create.get());
+        recent.putLast(key, value);
+        if (recent.size() > MEMORY) {
+            recent.pollFirstEntry();
+        }
+        return value;
+    }
+}

@@ -1,0 +1,249 @@
+package dev.bookpost.application.outbox;
+
+import dev.bookpost.domain.outbox.Attempt;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MailRules;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps emails away from a provider while {@link Blame} expects them to fail there. They take the fallback or wait, and
+ * now and then one of them probes. All other emails are sent as usual.
+ */
+@NullMarked
+final class Holds {
+
+    /** How long an uncertain email stays with its provider, and how long a last attempt is held. */
+    static final Duration HOUR = Duration.ofHours(1);
+
+    /** How many refused emails may take the fallback at first. They may all be spam, which it should not get. */
+    private static final int FIRST_FAILOVERS = 50;
+
+    private static final Duration FAILOVERS_DOUBLE_EVERY = Duration.ofSeconds(30);
+
+    /** How long operators see a failure that no longer affects any email. */
+    private static final Duration SHOWN_FOR = Duration.ofMinutes(2);
+
+    private final Blame blame;
+    private final MailRules rules;
+    private final UnaryOperator<Mail> decrypt;
+    private final LongSupplier clock;
+    private Instant failoversSince = Instant.EPOCH;
+    private int failovers;
+    private boolean mayUseLastAttempt;
+    private long failedAt;
+    private long shownUntil;
+
+    /** Takes a monotonic clock in nanoseconds. */
+    Holds(Blame blame, MailRules rules, UnaryOperator<Mail> decrypt, LongSupplier clock) {
+        this.blame = blame;
+        this.rules = rules;
+        this.decrypt = decrypt;
+        this.clock = clock;
+        failedAt = clock.getAsLong() - 1;
+        shownUntil = failedAt;
+    }
+
+    /** Call it after each {@link Failure}. */
+    void onFailure() {
+        synchronized (blame) {
+            failedAt = clock.getAsLong();
+            mayUseLastAttempt = false;
+            show(Duration.ZERO);
+        }
+    }
+
+    /**
+     * Decides about an email that is being claimed. If it probes, the next probe must wait for its own turn.
+     *
+     * @param hasLiveKey whether this provider would recognise a repeat of the email
+     * @param canFailOver whether the email is allowed to take another provider, which works
+     */
+    Admission admit(Mail mail, boolean hasLiveKey, boolean canFailOver) {
+        String sender = senderIfNeeded(mail);
+        synchronized (blame) {
+            Streak streak = streakOf(sender);
+            boolean isCostly = streak.is(Failure.Kind.LOST_REPLY) && isHarmedByLostReply(mail, hasLiveKey, canFailOver);
+            Instant turn = isCostly ? streak.costlyTurn(mail.progress().attempts()) : streak.freeTurn();
+            if (canFailOver && streak.equals(blame.provider()) && failsOver(mail, sender, turn)) {
+                return Admission.FAIL_OVER;
+            }
+            if (rules.policy().countAllFailures()) {
+                return Admission.SEND;
+            }
+            if (!hasLiveKey && mustKeepLastAttempt(mail, streak)) {
+                return waitFor(lookAgainAfter(mail), streak.latest());
+            }
+            return isHeld(mail, sender, streak)
+                    ? probeOrWait(streak, turn, isCostly ? streak.costlyTurn(0) : turn, mail.readAt())
+                    : Admission.SEND;
+        }
+    }
+
+    /** It would lose an attempt, or be tied to this provider although it could have taken the other. */
+    private static boolean isHarmedByLostReply(Mail mail, boolean hasLiveKey, boolean canFailOver) {
+        return !hasLiveKey || (canFailOver && !mail.progress().uncertain());
+    }
+
+    /** An email that has not failed here yet stays to probe, if it is its turn. */
+    private boolean failsOver(Mail mail, @Nullable String sender, Instant turn) {
+        Streak provider = blame.provider();
+        if (!blame.isOutage() || !(provider.is(Failure.Kind.LOST_REPLY) || isHeld(mail, sender, provider))) {
+            return false;
+        }
+        boolean isProbe = !mail.readAt().isBefore(turn) && !hasFailedIn(mail, provider);
+        return !isProbe && (!provider.is(Failure.Kind.REFUSED) || takeFailover(mail.readAt()));
+    }
+
+    private boolean takeFailover(Instant now) {
+        if (failoversSince.isBefore(blame.provider().since())) {
+            failoversSince = now;
+            failovers = 0;
+        }
+        double doublings =
+                (double) Duration.between(failoversSince, now).toMillis() / FAILOVERS_DOUBLE_EVERY.toMillis();
+        boolean isAllowed = failovers < FIRST_FAILOVERS * Math.pow(2, doublings);
+        failovers += isAllowed ? 1 : 0;
+        return isAllowed;
+    }
+
+    private Admission probeOrWait(Streak streak, Instant turn, Instant firstTurn, Instant now) {
+        if (now.isBefore(turn)) {
+            return waitFor(streak.delayUntil(turn, firstTurn, now), streak.latest());
+        }
+        streak.onProbe(now);
+        return Admission.SEND;
+    }
+
+    /** Returns how long to put back an email that waits for other emails to be accepted. */
+    static Duration lookAgainAfter(Mail mail) {
+        long waited = Duration.between(mail.dueAt(), mail.readAt()).toSeconds();
+        return Duration.ofSeconds(Math.clamp(waited / 10, 5, 60));
+    }
+
+    /** Another lost reply would make the email dead, so it waits until another email is accepted, or for an hour. */
+    private boolean mustKeepLastAttempt(Mail mail, Streak streak) {
+        if (mail.progress().attempts() + 1 < rules.maxAttempts()
+                || mail.progress().attempts() == 0
+                || mayUseLastAttempt) {
+            return false;
+        }
+        if (streak.is(Failure.Kind.LOST_REPLY)) {
+            return mail.readAt().isBefore(streak.since().plus(HOUR));
+        }
+        Instant failingSince = mail.progress().failingSince(); // the streak may be another process's
+        return failingSince != null
+                && mail.readAt().isBefore(failingSince.plus(HOUR))
+                && hasLostLastReply(mail)
+                && !blame.hasAcceptedSinceLastAttempt(mail);
+    }
+
+    /** The log has only the code: none, or an HTTP timeout or server error. SMTP refuses an email with 550 and up. */
+    private static boolean hasLostLastReply(Mail mail) {
+        List<Attempt> attempts = Failure.attemptsOf(mail);
+        int code = attempts.isEmpty() ? -1 : attempts.getLast().code();
+        return mail.progress().uncertain() && (code == 0 || code == 408 || (code >= 500 && code < 550));
+    }
+
+    /** Whether the streak says that this email would fail too. */
+    private boolean isHeld(Mail mail, @Nullable String sender, Streak streak) {
+        Failure failure = streak.latest();
+        if (failure == null || !streak.isProven()) {
+            return false;
+        }
+        if (failure.mayBeAboutMessage()) {
+            return hasFailedIn(mail, streak) && !blame.isConvicted(mail, failure, streak);
+        }
+        Streak own = blame.senders().get(sender);
+        Failure ownFailure = own == null ? null : own.latest();
+        boolean hasSenderFailed = ownFailure != null && !ownFailure.at().isBefore(streak.since());
+        boolean isFreeToTry =
+                failure.kind() == Failure.Kind.AT_MAIL && failure.reply().code() != 0;
+        return hasSenderFailed || (!isFreeToTry && streak.hasSeveralSenders());
+    }
+
+    private static boolean hasFailedIn(Mail mail, Streak streak) {
+        return Failure.attemptsOf(mail).stream().anyMatch(streak::includes);
+    }
+
+    /** Returns the sender's streak if only that sender is at fault, and otherwise the provider's. */
+    private Streak streakOf(@Nullable String sender) {
+        Streak own = blame.senders().get(sender);
+        return own != null && (own.isAlone() || own.is(Failure.Kind.SENDER_REFUSED)) ? own : blame.provider();
+    }
+
+    /** Decrypts nothing while all is well. */
+    private @Nullable String senderIfNeeded(Mail mail) {
+        synchronized (blame) {
+            if (!blame.hasFailingSenders()) {
+                return null;
+            }
+        }
+        return Origin.senderOf(decrypt.apply(mail));
+    }
+
+    private Admission waitFor(Duration delay, @Nullable Failure failure) {
+        show(delay);
+        String cause = "the provider to accept emails again";
+        return new Admission.Wait(
+                delay,
+                failure == null ? cause + "." : cause + ": " + failure.reply().text());
+    }
+
+    private void show(Duration delay) {
+        long until = clock.getAsLong() + delay.plus(SHOWN_FOR).toNanos();
+        shownUntil = until - shownUntil > 0 ? until : shownUntil;
+    }
+
+    /** Whether a failure since the email's claim may change what a claim would do with it. */
+    boolean isOutdated(ClaimedEmail email) {
+        synchronized (blame) {
+            if (failedAt - email.claimedAt() < 0 || rules.policy().countAllFailures()) {
+                return false;
+            }
+        }
+        String sender = senderIfNeeded(email.mail());
+        synchronized (blame) {
+            Streak streak = streakOf(sender);
+            return streak.is(Failure.Kind.LOST_REPLY) || isHeld(email.mail(), sender, streak);
+        }
+    }
+
+    /** Whether emails should take the fallback. */
+    boolean isOutage() {
+        synchronized (blame) {
+            return blame.isOutage();
+        }
+    }
+
+    /** Returns the provider's latest failure, if operators should know of it. */
+    @Nullable
+    Failure trouble() {
+        synchronized (blame) {
+            return blame.isOutage() || blame.provider().is(Failure.Kind.AT_MAIL)
+                    ? blame.provider().latest()
+                    : null;
+        }
+    }
+
+    /** Whether an email has lately failed or been held. */
+    boolean isRecent() {
+        synchronized (blame) {
+            return clock.getAsLong() - shownUntil < 0;
+        }
+    }
+
+    /** Lets the next email probe at once, even with its last attempt, because an operator has asked for it. */
+    void endWait() {
+        synchronized (blame) {
+            blame.provider().endWait();
+            blame.senders().values().forEach(Streak::endWait);
+            mayUseLastAttempt = true;
+        }
+    }
+}

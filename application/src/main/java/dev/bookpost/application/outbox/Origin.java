@@ -1,0 +1,48 @@
+package dev.bookpost.application.outbox;
+
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MessageContent;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
+/** Reads from an email's decrypted contents what it has in common with other emails. */
+@NullMarked
+final class Origin {
+
+    // Quotes inside JSON strings are escaped, so these match only the payload's own keys. Every store keeps "from"
+    // first.
+    private static final Pattern FROM = Pattern.compile("\\{\"message\": ?\\{\"from\": ?\"([^\"]*)");
+    private static final Pattern ENVELOPE_SENDER = Pattern.compile("\"sender\": ?\"([^\"]*)");
+    private static final Pattern NAMES_RECIPIENTS = Pattern.compile("\"name\": ?\"To\"|\"mime\": ?\"");
+    private static final String ENVELOPE = "\"envelope\":";
+
+    /** More than the longest envelope. */
+    private static final int TAIL_LENGTH = 16 * 1024;
+
+    private Origin() {}
+
+    /** Returns the From address followed by the email's own envelope sender. It is empty for the default sender. */
+    static String senderOf(Mail mail) {
+        Matcher from = FROM.matcher(mail.contents());
+        Matcher envelope = ENVELOPE_SENDER.matcher(mail.contents());
+        return (from.lookingAt() ? from.group(1) : "")
+                + (envelope.find(endOfMessage(mail)) ? " via " + envelope.group(1) : "");
+    }
+
+    /** Returns a key that is equal only for the copies of one message, as for its To, Cc and Bcc recipients. */
+    static String messageOf(Mail mail) {
+        if (!MessageContent.isPayloadOf(mail)
+                || !NAMES_RECIPIENTS.matcher(mail.contents()).find()) {
+            return mail.id().toString();
+        }
+        int end = mail.contents().lastIndexOf('}', endOfMessage(mail) - 2); // the message's own closing brace
+        return Long.toString(mail.contents().chars().limit(end).asLongStream().reduce(0, (hash, c) -> 257 * hash + c));
+    }
+
+    private static int endOfMessage(Mail mail) {
+        String json = mail.contents();
+        int envelope = MessageContent.isPayloadOf(mail) ? json.indexOf(ENVELOPE, json.length() - TAIL_LENGTH) : -1;
+        return envelope < 0 ? json.length() : envelope;
+    }
+}

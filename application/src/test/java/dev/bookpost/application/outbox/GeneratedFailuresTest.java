@@ -1,0 +1,50 @@
+package dev.bookpost.application.outbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Checks the three promises against generated failures. {@code -Dsimulation.seed=N} repeats one run. */
+class GeneratedFailuresTest {
+
+    @Test
+    void the_promises_hold_for_fixed_seeds() {
+        Long seed = Long.getLong("simulation.seed");
+        check(seed == null ? LongStream.range(0, Long.getLong("simulation.runs", 300)) : LongStream.of(seed));
+    }
+
+    @Test
+    @Tag("full")
+    void the_promises_hold_in_a_long_run() {
+        check(LongStream.range(1_000_000, 1_005_000));
+    }
+
+    @Test
+    void a_seed_always_gives_the_same_run() {
+        LongStream.range(0, 20)
+                .forEach(seed -> assertThat(run(seed).simulation.emails.toString())
+                        .isEqualTo(run(seed).simulation.emails.toString()));
+    }
+
+    private static Scenario run(long seed) {
+        Scenario scenario = new Scenario(seed);
+        scenario.simulation.run(Duration.ofDays(10));
+        return scenario;
+    }
+
+    private static void check(LongStream seeds) {
+        List<String> violations = seeds.mapToObj(seed -> new Promises(run(seed)).firstViolation())
+                .flatMap(Optional::stream)
+                .limit(Long.getLong("simulation.show", 3))
+                .toList();
+
+        assertThat(violations)
+                .withFailMessage(() -> String.join("\n", violations))
+                .isEmpty();
+    }
+}

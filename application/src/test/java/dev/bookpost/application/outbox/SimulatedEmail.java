@@ -1,0 +1,78 @@
+package dev.bookpost.application.outbox;
+
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.SendOutcome;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/** An email of a simulation, with everything that happened to it. */
+final class SimulatedEmail {
+
+    /**
+     * One attempt as the provider saw it.
+     *
+     * @param isDelivered whether a copy reached the recipient, whatever the outcome says
+     */
+    record Try(Duration at, String provider, SendOutcome outcome, boolean isDelivered) {}
+
+    final int number;
+    final UUID id;
+    final Duration enqueuedAt;
+    final List<Try> tries = new ArrayList<>();
+    int sender;
+
+    /** Copies have the same number. */
+    int message;
+
+    boolean isBulk;
+    Mail stored;
+    Duration endedAt;
+
+    SimulatedEmail(int number, Duration enqueuedAt) {
+        this.number = number;
+        this.id = new UUID(0, number);
+        this.enqueuedAt = enqueuedAt;
+        message = number;
+    }
+
+    String recipient() {
+        return number + "@domain" + number % 7 + ".example";
+    }
+
+    String contents() {
+        return "{\"message\":{\"from\":\"" + sender + "@shop.example\",\"headers\":[{\"name\":\"To\",\"value\":\""
+                + message + "\"}]}}";
+    }
+
+    MailState state() {
+        return stored.progress().state();
+    }
+
+    long copiesDelivered() {
+        return tries.stream().filter(Try::isDelivered).count();
+    }
+
+    boolean reached(String provider) {
+        return tries.stream().anyMatch(each -> each.provider().equals(provider));
+    }
+
+    /** Returns its timeline. */
+    @Override
+    public String toString() {
+        return "email %d (message %d, sender %d) enqueued at %s, at %s %s%n"
+                        .formatted(number, message, sender, enqueuedAt, endedAt, stored.progress())
+                + tries.stream()
+                        .skip(Math.max(0, tries.size() - 12))
+                        .map(each -> "    %s %s: %s%s%n"
+                                .formatted(
+                                        each.at(),
+                                        each.provider(),
+                                        each.outcome().reply().text(),
+                                        each.isDelivered() ? " (delivered)" : ""))
+                        .collect(Collectors.joining());
+    }
+}

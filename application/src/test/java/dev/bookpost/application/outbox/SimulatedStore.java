@@ -1,0 +1,239 @@
+package dev.bookpost.application.outbox;
+
+import dev.bookpost.domain.outbox.Delivery;
+import dev.bookpost.domain.outbox.DeliveryRepository;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MailProgress;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OutboxRepository;
+import dev.bookpost.domain.outbox.OutboxTransactions;
+import dev.bookpost.domain.outbox.ProviderStatus;
+import dev.bookpost.domain.outbox.RelayState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** An outbox for one thread, with indexes that keep a simulation of thousands of emails fast. */
+final class SimulatedStore implements OutboxTransactions, OutboxRepository, DeliveryRepository {
+
+    private record Row(SimulatedEmail email, Instant nextAttemptAt) {}
+
+    private static final Comparator<Row> ORDER =
+            Comparator.comparing(Row::nextAttemptAt).thenComparingInt(row -> row.email().number);
+
+    private final Supplier<Instant> clock;
+    private final Map<UUID, Row> rows = new HashMap<>();
+    private final NavigableSet<Row> urgent = new TreeSet<>(ORDER);
+    private final NavigableSet<Row> bulk = new TreeSet<>(ORDER);
+    private final NavigableSet<Row> leased = new TreeSet<>(ORDER);
+    private final Map<UUID, Assignment> assignments = new HashMap<>();
+
+    /** Each change of the state that operators see. */
+    final List<RelayState> states = new ArrayList<>();
+
+    boolean isDown;
+    Instant retryAskedAt;
+
+    SimulatedStore(Supplier<Instant> clock) {
+        this.clock = clock;
+    }
+
+    void add(SimulatedEmail email) {
+        MailProgress fresh = new MailProgress(MailState.PENDING, null, null, Duration.ZERO, 0, null, false);
+        Instant now = clock.get();
+        email.stored = new Mail(
+                email.id,
+                "test",
+                email.id,
+                email.recipient(),
+                Locale.ENGLISH,
+                email.contents(),
+                now,
+                null,
+                false,
+                now,
+                fresh,
+                List.of());
+        index(email);
+    }
+
+    boolean isEmpty() {
+        return rows.isEmpty();
+    }
+
+    /** Returns when the next email is due, or its lease ends. */
+    Optional<Instant> nextDue() {
+        return Stream.of(urgent, bulk, leased)
+                .filter(index -> !index.isEmpty())
+                .map(index -> index.first().nextAttemptAt())
+                .min(Comparator.naturalOrder());
+    }
+
+    private void index(SimulatedEmail email) {
+        MailProgress progress = email.stored.progress();
+        if (progress.state() == MailState.DEAD || IsolatedWrites.isFinished(email.stored)) {
+            email.endedAt = Simulation.timeOf(clock.get());
+            return;
+        }
+        Row row = new Row(email, clock.get().plus(progress.delay()));
+        rows.put(email.id, row);
+        indexOf(email).add(row);
+    }
+
+    private NavigableSet<Row> indexOf(SimulatedEmail email) {
+        if (email.stored.isLeased()) {
+            return leased;
+        }
+        return email.isBulk ? bulk : urgent;
+    }
+
+    private Mail read(Row row) {
+        Mail mail = row.email().stored;
+        return new Mail(
+                mail.id(),
+                mail.kind(),
+                mail.reference(),
+                mail.recipient(),
+                mail.locale(),
+                mail.contents(),
+                mail.dueAt(),
+                null,
+                false,
+                clock.get(),
+                mail.progress(),
+                mail.log());
+    }
+
+    private Stream<Mail> due(NavigableSet<Row> index, int limit) {
+        Instant now = clock.get();
+        return index.stream()
+                .takeWhile(row -> !row.nextAttemptAt().isAfter(now))
+                .limit(limit)
+                .map(this::read);
+    }
+
+    private Stream<Mail> unfinished(Collection<UUID> ids) {
+        return ids.stream().filter(rows::containsKey).map(id -> read(rows.get(id)));
+    }
+
+    @Override
+    public <R> R call(Function<OutboxRepository, R> work) {
+        if (isDown) {
+            throw new IllegalStateException("The database is unavailable");
+        }
+        return work.apply(this);
+    }
+
+    @Override
+    public List<Mail> lockDue(int limit) {
+        List<Mail> first = due(urgent, limit).toList();
+        return Stream.concat(first.stream(), due(bulk, limit - first.size())).toList();
+    }
+
+    @Override
+    public Optional<Mail> lockLost() {
+        return due(leased, 1).findFirst();
+    }
+
+    @Override
+    public Set<UUID> findPublished(Map<UUID, UUID> leases) {
+        return lockPublished(leases, leases.size()).stream().map(Mail::id).collect(Collectors.toSet());
+    }
+
+    @Override
+    public List<Mail> lockPublished(Map<UUID, UUID> leases, int limit) {
+        return unfinished(leases.keySet())
+                .filter(mail -> mail.progress().state() == MailState.PUBLISHED
+                        || leases.get(mail.id()).equals(mail.progress().lease()))
+                .limit(limit)
+                .toList();
+    }
+
+    @Override
+    public Map<UUID, UUID> lockLeased(Collection<UUID> ids) {
+        Map<UUID, UUID> leases = new HashMap<>();
+        unfinished(ids)
+                .filter(Mail::isLeased)
+                .forEach(mail -> leases.put(mail.id(), mail.progress().lease()));
+        return leases;
+    }
+
+    @Override
+    public Set<UUID> findRevoked(Map<UUID, UUID> leases) {
+        Map<UUID, UUID> stored = lockLeased(leases.keySet());
+        return leases.keySet().stream()
+                .filter(id -> !leases.get(id).equals(stored.get(id)))
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public void save(Collection<Mail> mails) {
+        for (Mail mail : mails) {
+            Row row = rows.remove(mail.id());
+            indexOf(row.email()).remove(row);
+            row.email().stored = mail;
+            index(row.email());
+        }
+    }
+
+    @Override
+    public Instant report(UUID dispatcher, RelayState state, String lastError) {
+        if (states.isEmpty() || states.getLast() != state) {
+            states.add(state);
+        }
+        return retryAskedAt;
+    }
+
+    @Override
+    public Optional<DeliveryRepository> deliveries() {
+        return Optional.of(this);
+    }
+
+    @Override
+    public Map<UUID, Assignment> findAssignments(Collection<UUID> ids) {
+        return ids.stream().filter(assignments::containsKey).collect(Collectors.toMap(id -> id, assignments::get));
+    }
+
+    @Override
+    public void assign(Map<UUID, Assignment> changed) {
+        assignments.putAll(changed);
+    }
+
+    @Override
+    public Optional<Mail> lockUnfinished(UUID id) {
+        return unfinished(List.of(id)).findFirst();
+    }
+
+    // Nothing that the simulation checks reads these back.
+
+    @Override
+    public void merge(Map<UUID, Delivery> deliveries) {}
+
+    @Override
+    public Map<UUID, Delivery> find(Collection<UUID> ids) {
+        return Map.of();
+    }
+
+    @Override
+    public void report(UUID dispatcher, List<ProviderStatus> providers) {}
+
+    @Override
+    public List<ProviderStatus> reports() {
+        return List.of();
+    }
+}
