@@ -10,6 +10,7 @@ import static dev.bookpost.persistence.outbox.JooqOutboxRepository.currentInstan
 import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.DeliveryRepository;
 import dev.bookpost.domain.outbox.DeliveryRepository.Assignment;
+import dev.bookpost.domain.outbox.DeliveryRepository.ExhaustedQuota;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailState;
@@ -27,7 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
@@ -179,10 +179,16 @@ record JooqDeliveries(DSLContext db) implements DeliveryRepository {
     }
 
     @Override
-    public Map<String, Instant> exhaustedQuotas() {
-        return db.fetch(OUTBOX_PROVIDER, OUTBOX_PROVIDER.STATE.eq(RelayState.QUOTA_EXCEEDED.name())).stream()
-                .filter(row -> row.getDispatcher().equals(StoreConventions.quotaReporter(row.getName())))
-                .collect(Collectors.toMap(row -> row.getName(), row -> row.getSince()));
+    public List<ExhaustedQuota> exhaustedQuotas() {
+        return db
+                .select(OUTBOX_PROVIDER.DISPATCHER, OUTBOX_PROVIDER.NAME, OUTBOX_PROVIDER.SINCE, currentInstant())
+                .from(OUTBOX_PROVIDER)
+                .where(OUTBOX_PROVIDER.STATE.eq(RelayState.QUOTA_EXCEEDED.name()))
+                .fetch()
+                .stream()
+                .filter(row -> row.value1().equals(StoreConventions.quotaReporter(row.value2())))
+                .map(row -> new ExhaustedQuota(row.value2(), row.value3(), row.value4()))
+                .toList();
     }
 
     /**

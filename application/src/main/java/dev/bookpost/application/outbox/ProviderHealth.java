@@ -8,6 +8,7 @@ import dev.bookpost.domain.outbox.SendOutcome.Delivered;
 import dev.bookpost.domain.outbox.SendOutcome.Published;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
@@ -27,6 +28,7 @@ final class ProviderHealth {
     private final LongSupplier clock;
     private long pause;
     private long pauseEnds;
+    private boolean isPauseFixed;
     private RelayState outage = RelayState.UNREACHABLE;
     private @Nullable RelayState accountTrouble;
     private long accountTroubleAt;
@@ -38,6 +40,10 @@ final class ProviderHealth {
     }
 
     synchronized void learn(SendOutcome outcome, Verdict verdict) {
+        isPauseFixed &= isPaused();
+        if (isPauseFixed) {
+            return;
+        }
         switch (outcome) {
             case Delivered delivered -> {
                 accountTrouble = null;
@@ -101,6 +107,13 @@ final class ProviderHealth {
             pause = Math.clamp(longer, SHORTEST_PAUSE, LONGEST_PAUSE);
             pauseEnds = clock.getAsLong() + pause;
         }
+    }
+
+    /** Stops sending for this long, whatever the provider replies to the emails in flight. */
+    synchronized void pauseFor(Duration length, RelayState why, Reply reply) {
+        pause(why, reply);
+        pauseEnds = clock.getAsLong() + length.toNanos();
+        isPauseFixed = true;
     }
 
     /** Returns the problem that recent attempts have shown, or null. */

@@ -1,5 +1,6 @@
 package dev.bookpost.application.outbox;
 
+import dev.bookpost.domain.outbox.DeliveryRepository.ExhaustedQuota;
 import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.ProviderStatus;
@@ -28,7 +29,9 @@ final class RelayReports {
     private RelayState told;
     private int toldSlowSends;
     private List<ProviderStatus> toldProviders = List.of();
+    private long toldAttempts;
     private long toldAt;
+    private List<ExhaustedQuota> quotas = List.of();
     private Instant retryAt;
 
     RelayReports(OutboxTransactions transactions, ProviderLanes lanes, LongSupplier clock) {
@@ -42,7 +45,9 @@ final class RelayReports {
         DispatcherReport report = lanes.report();
         List<ProviderStatus> providers = lanes.statuses();
         RelayState state = report.state();
-        long interval = state == RelayState.THROTTLED ? EVERY / 5 : EVERY; // the console estimates from the rate
+        // The console estimates from the rate, and emails are lost until a quota in an event is noticed.
+        long attempts = lanes.all().stream().mapToLong(lane -> lane.send().attempts()).sum();
+        long interval = state == RelayState.THROTTLED || attempts != toldAttempts ? EVERY / 5 : EVERY;
         boolean unchanged = state == told && report.slowSends() == toldSlowSends && providers.equals(toldProviders);
         if (unchanged && clock.getAsLong() - toldAt < (lanes.hasPause() ? DURING_PAUSE : interval)) {
             return;
@@ -51,6 +56,7 @@ final class RelayReports {
         if (told != null && !Objects.equals(asked, retryAt)) {
             lanes.endPauses();
         }
+        ReportedQuotas.apply(quotas, asked, lanes);
         if (told != null && told != state) {
             if (state == RelayState.REACHABLE || report.lastError() == null) {
                 log.info("The sending state is now {}", state);
@@ -61,6 +67,7 @@ final class RelayReports {
         logProviders(providers);
         toldProviders = providers;
         told = state;
+        toldAttempts = attempts;
         toldSlowSends = report.slowSends();
         toldAt = clock.getAsLong();
         retryAt = asked;
@@ -86,7 +93,10 @@ final class RelayReports {
     private Instant store(DispatcherReport report, List<ProviderStatus> providers) {
         return transactions.call(outbox -> {
             if (!providers.isEmpty() || !toldProviders.isEmpty()) {
-                outbox.deliveries().ifPresent(deliveries -> deliveries.report(dispatcher, providers));
+                outbox.deliveries().ifPresent(deliveries -> {
+                    deliveries.report(dispatcher, providers);
+                    quotas = deliveries.exhaustedQuotas();
+                });
             }
             return outbox.report(dispatcher, report);
         });

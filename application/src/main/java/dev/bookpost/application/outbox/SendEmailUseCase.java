@@ -217,8 +217,8 @@ public final class SendEmailUseCase {
     }
 
     /** Pauses the provider for a failure that it has reported after accepting an email. */
-    void onReportedOutage(RelayState state, Reply reply) {
-        health.pause(state, reply);
+    void onReportedOutage(RelayState state, Reply reply, Duration length) {
+        health.pauseFor(length, state, reply);
     }
 
     /** Returns how many emails it has given to the gateway. */

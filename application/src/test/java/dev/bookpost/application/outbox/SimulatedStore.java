@@ -2,6 +2,7 @@ package dev.bookpost.application.outbox;
 
 import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.DeliveryRepository;
+import dev.bookpost.domain.outbox.DeliveryRepository.ExhaustedQuota;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailState;
@@ -42,6 +43,7 @@ final class SimulatedStore implements OutboxTransactions, OutboxRepository, Deli
     private final NavigableSet<Row> bulk = new TreeSet<>(ORDER);
     private final NavigableSet<Row> leased = new TreeSet<>(ORDER);
     private final Map<UUID, Assignment> assignments = new HashMap<>();
+    private final Map<String, Instant> quotas = new HashMap<>();
 
     /** Each change of the state that operators see. */
     final List<RelayState> states = new ArrayList<>();
@@ -217,6 +219,22 @@ final class SimulatedStore implements OutboxTransactions, OutboxRepository, Deli
     @Override
     public Optional<Mail> lockUnfinished(UUID id) {
         return unfinished(List.of(id)).findFirst();
+    }
+
+    Instant now() {
+        return clock.get();
+    }
+
+    @Override
+    public void reportExhaustedQuota(String provider, Instant at) {
+        quotas.put(provider, at);
+    }
+
+    @Override
+    public List<ExhaustedQuota> exhaustedQuotas() {
+        return quotas.entrySet().stream()
+                .map(quota -> new ExhaustedQuota(quota.getKey(), quota.getValue(), now()))
+                .toList();
     }
 
     // Nothing that the simulation checks reads these back.

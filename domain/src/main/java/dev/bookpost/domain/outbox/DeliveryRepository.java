@@ -63,8 +63,15 @@ public interface DeliveryRepository {
      */
     default void reportExhaustedQuota(String provider, Instant at) {}
 
-    /** Returns the time that was stored for each provider, until retention deletes it. */
-    default Map<String, Instant> exhaustedQuotas() {
-        return Map.of();
+    /**
+     * The latest event that said that a provider has no quota left.
+     *
+     * @param readAt the database's clock when this was read
+     */
+    record ExhaustedQuota(String provider, Instant at, Instant readAt) {}
+
+    /** Returns what was stored for each provider, until retention deletes it. */
+    default List<ExhaustedQuota> exhaustedQuotas() {
+        return List.of();
     }
 }

@@ -8,7 +8,9 @@ import dev.bookpost.application.outbox.internal.ReceiveEventsUseCase;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.TrackingCode;
+import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutboxEvent;
@@ -133,6 +135,30 @@ class LibraryProvidersTest extends SpringHost {
         db.execute("update bookpost.email_outbox set next_attempt_at = now()");
         assertThat(outbox.sendDue()).isOne();
         assertThat(resend.accepted()).hasSize(2);
+    }
+
+    @Test
+    void a_quota_that_another_process_heard_of_is_shown_and_emails_take_the_fallback() {
+        StandIn resend = closeLater(StandIn.of("resend"));
+        StandIn postmark = closeLater(StandIn.of("postmark"));
+        outbox = through(resend.url()).build();
+        commit(welcome(ANN));
+        outbox.sendDue();
+        Instant now = Instant.now();
+        String event = resend.eventJson(Event.FAILED, resend.accepted().getFirst(), now)
+                .toString();
+        receive(resend.sign(event.replace("invalid_attachment", "reached_daily_quota"), now));
+        // The pause ends at midnight UTC, which may be just about to come.
+        db.execute("update bookpost.outbox_provider set since = since + interval '1 hour'");
+        closeLater(() -> db.execute("delete from bookpost.outbox_provider"));
+        commit(welcome("bob@mail.example"));
+
+        JdbcMailOutbox sender =
+                closeLater(through(resend.url()).fallbackUrl(postmark.url()).open());
+        Eventually.until(() -> postmark.acceptances().containsKey("bob@mail.example"));
+        Eventually.until(
+                () -> sender.providers().stream().anyMatch(status -> status.state() == RelayState.QUOTA_EXCEEDED));
+        assertThat(resend.accepted()).hasSize(1);
     }
 
     @Test

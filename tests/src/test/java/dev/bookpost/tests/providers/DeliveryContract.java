@@ -341,8 +341,14 @@ public abstract class DeliveryContract {
         reportProviders(
                 dispatcher, List.of(new ProviderStatus("ses", false, RelayState.QUOTA_EXCEEDED, true, NOON, null)));
         assertThat(withRecords(DeliveryRepository::exhaustedQuotas))
-                .containsEntry(delivery(id).provider(), NOON.plusSeconds(5))
-                .doesNotContainKey("ses");
+                .filteredOn(quota -> !quota.provider().equals("resend")) // from other tests
+                .singleElement()
+                .satisfies(quota -> {
+                    assertThat(quota.provider()).isEqualTo("resend-fallback");
+                    assertThat(quota.at()).isEqualTo(NOON.plusSeconds(5));
+                    assertThat(quota.readAt())
+                            .isAfterOrEqualTo(find(id).log().getLast().at());
+                });
     }
 
     @Test

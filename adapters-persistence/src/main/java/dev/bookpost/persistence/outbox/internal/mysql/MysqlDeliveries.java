@@ -8,6 +8,7 @@ import static java.util.Objects.requireNonNull;
 import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.DeliveryRepository;
 import dev.bookpost.domain.outbox.DeliveryRepository.Assignment;
+import dev.bookpost.domain.outbox.DeliveryRepository.ExhaustedQuota;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.RelayState;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.impl.DSL;
@@ -148,9 +148,15 @@ record MysqlDeliveries(DSLContext db) implements DeliveryRepository {
     }
 
     @Override
-    public Map<String, Instant> exhaustedQuotas() {
-        return db.fetch(PROVIDER, PROVIDER.STATE.eq(RelayState.QUOTA_EXCEEDED.name())).stream()
-                .filter(row -> row.getDispatcher().equals(StoreConventions.quotaReporter(row.getName())))
-                .collect(Collectors.toMap(row -> row.getName(), row -> row.getStateSince()));
+    public List<ExhaustedQuota> exhaustedQuotas() {
+        return db
+                .select(PROVIDER.DISPATCHER, PROVIDER.NAME, PROVIDER.STATE_SINCE, Sql.NOW)
+                .from(PROVIDER)
+                .where(PROVIDER.STATE.eq(RelayState.QUOTA_EXCEEDED.name()))
+                .fetch()
+                .stream()
+                .filter(row -> row.value1().equals(StoreConventions.quotaReporter(row.value2())))
+                .map(row -> new ExhaustedQuota(row.value2(), row.value3(), row.value4()))
+                .toList();
     }
 }
