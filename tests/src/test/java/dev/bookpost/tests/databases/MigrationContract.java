@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.testkit.FakeGateway;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.flywaydb.core.api.FlywayException;
@@ -56,6 +58,24 @@ abstract class MigrationContract {
 
         assertThatThrownBy(() -> MailOutbox.builder(pool).schema("x".repeat(41)).build())
                 .hasMessageContaining("at most 40 characters");
+    }
+
+    @Test
+    void a_prefix_is_not_confused_with_an_alias() throws SQLException {
+        try (JdbcMailOutbox outbox = MailOutbox.builder(pool)
+                        .schema("first")
+                        .gateway(new FakeGateway())
+                        .from("hello@shop.example")
+                        .build();
+                Connection connection = Jdbc.begin(pool)) {
+            outbox.enqueue(
+                    connection,
+                    StoreFixture.welcome(StoreFixture.ANN).group("a").dueAt(Instant.parse("2100-01-01T00:00:00Z")));
+            outbox.enqueue(connection, StoreFixture.welcome(StoreFixture.ANN).group("b"));
+            connection.commit();
+
+            assertThat(outbox.sendDue()).isEqualTo(1);
+        }
     }
 
     @Test

@@ -81,7 +81,7 @@ record Claims(DSLContext db, ClaimLimits limits, Set<String> skippedDomains) {
     }
 
     static Condition isFirstOfItsGroup(DSLContext db) {
-        Email first = EMAIL.as("first_email");
+        Email first = EMAIL.as("head");
         return EMAIL.GROUP_KEY
                 .isNull()
                 .or(EMAIL.SEQ.eq(

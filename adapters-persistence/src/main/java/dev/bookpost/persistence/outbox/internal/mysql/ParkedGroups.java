@@ -63,7 +63,7 @@ final class ParkedGroups {
 
     /** Selects the next attempt of the second email in the group, for {@link #unparkBehind}. */
     static Field<Instant> secondAttempt(DSLContext db) {
-        Email second = EMAIL.as("second_email");
+        Email second = EMAIL.as("successor");
         return DSL.field(Claims.groupInOrder(db, second, EMAIL.GROUP_KEY, second.NEXT_ATTEMPT_AT)
                         .limit(DSL.inline(1))
                         .offset(DSL.inline(1)))

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import dev.bookpost.persistence.outbox.internal.mysql.generated.DefaultSchema;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.jooq.Configuration;
 import org.jooq.ExecuteListener;
 import org.jooq.SQLDialect;
@@ -22,24 +21,21 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class TableNames {
 
-    /** Replaced after rendering, because jOOQ cannot keep the case of one name while it changes that of the others. */
-    private static final String DATABASE = "outbox__database";
-
-    /** Columns need no database, and jOOQ would also put it before the alias of an upsert's new row. */
-    private static final Pattern BEFORE_COLUMN = Pattern.compile(DATABASE + "\\.(?=\\w++\\.)");
+    /**
+     * Precedes each table's name until the statement is rendered. jOOQ's own mapping of schemas cannot keep the case of the
+     * database's name while it changes that of the others.
+     */
+    private static final char MARK = '§';
 
     private TableNames() {}
 
     static Configuration configuration(SQLDialect dialect, String database, String prefix) {
         List<MappedTable> prefixed = DefaultSchema.DEFAULT_SCHEMA.getTables().stream()
-                .map(table -> new MappedTable().withInput(table.getName()).withOutput(prefix + table.getName()))
+                .map(table -> new MappedTable().withInput(table.getName()).withOutput(MARK + prefix + table.getName()))
                 .toList();
         Settings settings = new Settings()
                 .withRenderMapping(new RenderMapping()
-                        .withSchemata(new MappedSchema()
-                                .withInput("")
-                                .withOutput(DATABASE)
-                                .withTables(prefixed)))
+                        .withSchemata(new MappedSchema().withInput("").withTables(prefixed)))
                 // As in the migrations, so that the names match whichever case the database folds them to.
                 .withRenderQuotedNames(RenderQuotedNames.NEVER)
                 .withRenderNameCase(RenderNameCase.LOWER)
@@ -49,9 +45,25 @@ final class TableNames {
         return new DefaultConfiguration()
                 .set(dialect)
                 .set(settings)
-                .set(ExecuteListener.onRenderEnd(statement -> statement.sql(BEFORE_COLUMN
-                        .matcher(requireNonNull(statement.sql()))
-                        .replaceAll("")
-                        .replace(DATABASE, quoted))));
+                .set(ExecuteListener.onRenderEnd(
+                        statement -> statement.sql(qualify(requireNonNull(statement.sql()), quoted))));
+    }
+
+    /** A table that only qualifies a column needs no database. */
+    private static String qualify(String sql, String database) {
+        StringBuilder qualified = new StringBuilder(sql.length());
+        int copied = 0;
+        for (int mark = sql.indexOf(MARK); mark >= 0; mark = sql.indexOf(MARK, copied)) {
+            qualified.append(sql, copied, mark);
+            copied = mark + 1;
+            int end = copied;
+            while (end < sql.length() && Character.isJavaIdentifierPart(sql.charAt(end))) {
+                end++;
+            }
+            if (!sql.startsWith(".", end)) {
+                qualified.append(database).append('.');
+            }
+        }
+        return qualified.append(sql, copied, sql.length()).toString();
     }
 }

@@ -49,8 +49,7 @@ record TrackedEmails(DSLContext db) {
     }
 
     Page<TrackedMail> list(Set<MailState> states, Page.Request page) {
-        // Unfinished emails are sorted from their part of an index, because the whole history may be newer than they
-        // are.
+        // Unfinished emails are sorted from the index of lanes, because the whole history may be newer.
         boolean inHistory = states.stream().anyMatch(EmailWrites::isFinal);
         Table<?> newest = DSL.select(EMAIL.ID)
                 .from(inHistory ? EMAIL : Lane.index(db))
