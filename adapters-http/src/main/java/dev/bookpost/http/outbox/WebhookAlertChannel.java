@@ -2,6 +2,7 @@ package dev.bookpost.http.outbox;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.bookpost.domain.outbox.AlertChannel;
+import dev.bookpost.domain.outbox.internal.LiveHttpClient;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -10,6 +11,10 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.NullMarked;
 
 /** Posts alerts as {@code {"text": "..."}}, which Slack and compatible services accept. The URL is never logged. */
@@ -19,10 +24,8 @@ public final class WebhookAlertChannel implements AlertChannel {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final JsonMapper JSON = new JsonMapper();
 
-    private final HttpClient http = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(TIMEOUT)
-            .build();
+    private final LiveHttpClient http = new LiveHttpClient(
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(TIMEOUT));
     private final URI url;
     private final String consoleUrl;
 
@@ -45,15 +48,20 @@ public final class WebhookAlertChannel implements AlertChannel {
     }
 
     private int send(HttpRequest request) throws IOException {
+        Future<HttpResponse<InputStream>> pending =
+                http.get().sendAsync(request, HttpResponse.BodyHandlers.ofInputStream());
         try {
-            HttpResponse<InputStream> response = http.send(request, HttpResponse.BodyHandlers.ofInputStream());
+            // The request's own timeout depends on the client's thread, which may die meanwhile.
+            HttpResponse<InputStream> response = pending.get(2 * TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             response.body().close(); // the timeout does not cover reading it
             return response.statusCode();
-        } catch (IOException e) {
+        } catch (ExecutionException | TimeoutException e) {
             throw new IOException("could not reach " + url.getHost(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
+        } finally {
+            pending.cancel(true);
         }
     }
 }

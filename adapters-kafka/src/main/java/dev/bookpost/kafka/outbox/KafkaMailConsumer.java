@@ -83,6 +83,12 @@ public final class KafkaMailConsumer implements MailGateway, AutoCloseable {
             if (isNew) {
                 log.warn("{}", failure.reply().text());
             }
+        } catch (RuntimeException | Error e) {
+            // The client may be broken, or have lost records. A new one continues from the last commit.
+            KafkaConsumer<UUID, UUID> broken = consumer;
+            consumer = null;
+            close(broken);
+            throw e;
         }
     }
 
@@ -139,10 +145,14 @@ public final class KafkaMailConsumer implements MailGateway, AutoCloseable {
     }
 
     @Override
-    @SuppressWarnings({"deprecation", "removal"}) // host applications may have a 3.x client, which lacks CloseOptions
     public void close() {
-        if (consumer != null) {
-            consumer.close(Duration.ofSeconds(2));
+        close(consumer);
+    }
+
+    @SuppressWarnings({"deprecation", "removal"}) // host applications may have a 3.x client, which lacks CloseOptions
+    private static void close(KafkaConsumer<UUID, UUID> client) {
+        if (client != null) {
+            client.close(Duration.ofSeconds(2));
         }
     }
 }

@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -52,11 +54,30 @@ public final class KafkaMailPublisher implements MailGateway, AutoCloseable {
             if (existing == null) {
                 return problem().orElse(TopicMonitor.unavailable("Kafka has not answered yet."));
             }
-            RecordMetadata written =
-                    producer().send(new ProducerRecord<>(topic.name, mail.id(), mail.progress().lease())).get();
-            return new Published(UnreadOffsets.positionOf(existing, written));
+            return new Published(UnreadOffsets.positionOf(existing, write(mail)));
         } catch (ExecutionException | InterruptedException | KafkaException e) {
             return TopicMonitor.unavailable("Kafka did not accept the email: " + TopicMonitor.reason(e));
+        } catch (TimeoutException | IllegalStateException e) {
+            return TopicMonitor.unavailable("The Kafka client had stopped, and has been replaced.");
+        }
+    }
+
+    /** The client reports its own timeouts sooner, unless an error has ended its thread. */
+    private RecordMetadata write(Mail mail) throws ExecutionException, InterruptedException, TimeoutException {
+        KafkaProducer<UUID, UUID> client = producer();
+        try {
+            return client.send(new ProducerRecord<>(topic.name, mail.id(), mail.progress().lease()))
+                    .get(topic.timeout.multipliedBy(2).toNanos(), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException e) {
+            discard(client);
+            throw e;
+        }
+    }
+
+    private synchronized void discard(KafkaProducer<UUID, UUID> client) {
+        if (producer == client) {
+            producer = null;
+            client.close(Duration.ZERO);
         }
     }
 

@@ -3,13 +3,16 @@ package dev.bookpost.kafka.outbox;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
+import dev.bookpost.domain.outbox.internal.ThreadLoop;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -32,6 +35,11 @@ final class TopicMonitor implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(5);
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
+    private static final int FAILURES_PER_CLIENT = 10;
+
+    /** The clients have shorter limits of their own, but those depend on their threads. */
+    private static final Duration LONGEST_WAIT = Duration.ofMinutes(2);
+
     /** Offsets, and when they were requested on the clock of {@link System#nanoTime}. */
     record Snapshot(UnreadOffsets unread, long takenAt) {}
 
@@ -41,6 +49,8 @@ final class TopicMonitor implements AutoCloseable {
     private final Thread thread =
             Thread.ofPlatform().daemon().name("kafka-monitor").unstarted(this::run);
     private @Nullable Admin admin;
+    private int failures;
+    private volatile boolean closed;
     private volatile @Nullable TopicDescription description;
     private volatile @Nullable Snapshot snapshot;
     private volatile @Nullable String error;
@@ -66,15 +76,28 @@ final class TopicMonitor implements AutoCloseable {
     }
 
     private void run() {
+        ThreadLoop.repeat(
+                this::refreshAndWait, e -> log.warn("Could not watch the Kafka topic, and will keep trying", e));
+        closeClient();
+    }
+
+    private boolean refreshAndWait() {
         try {
-            while (true) {
+            if (!closed) {
                 refresh();
                 TimeUnit.MILLISECONDS.sleep((description == null ? RETRY_INTERVAL : INTERVAL).toMillis());
             }
-        } catch (InterruptedException closed) {
-            if (admin != null) {
-                admin.close(Duration.ZERO);
-            }
+        } catch (InterruptedException e) {
+            // Closing interrupts this thread.
+        }
+        return !closed;
+    }
+
+    private void closeClient() {
+        Admin client = admin;
+        admin = null;
+        if (client != null) {
+            client.close(Duration.ofMillis(1)); // zero would wait for its thread without a limit
         }
     }
 
@@ -92,17 +115,22 @@ final class TopicMonitor implements AutoCloseable {
                 log.info("Kafka is available again");
             }
             error = null;
-        } catch (ExecutionException | RuntimeException e) {
+            failures = 0;
+        } catch (ExecutionException | TimeoutException | RuntimeException e) {
             String message = "Kafka at " + config.get("bootstrap.servers") + ": " + reason(e);
             if (error == null) {
                 log.warn("Could not read the topic or its offsets, and will keep trying. {}", message);
             }
             error = message;
             snapshot = null;
+            if (failures++ % FAILURES_PER_CLIENT == 0) {
+                closeClient(); // an error on its thread ends a client for good, and looks like an outage
+            }
         }
     }
 
-    private TopicDescription describeOrCreate(Admin client) throws ExecutionException, InterruptedException {
+    private TopicDescription describeOrCreate(Admin client)
+            throws ExecutionException, InterruptedException, TimeoutException {
         try {
             return describe(client);
         } catch (ExecutionException e) {
@@ -112,7 +140,7 @@ final class TopicMonitor implements AutoCloseable {
         }
         description = null;
         try {
-            client.createTopics(List.of(newTopic)).all().get();
+            await(client.createTopics(List.of(newTopic)).all());
         } catch (ExecutionException e) {
             if (!(e.getCause() instanceof TopicExistsException)) {
                 throw e;
@@ -122,13 +150,15 @@ final class TopicMonitor implements AutoCloseable {
         return describe(client);
     }
 
-    private TopicDescription describe(Admin client) throws ExecutionException, InterruptedException {
-        return client.describeTopics(List.of(newTopic.name()))
-                .allTopicNames()
-                .get()
+    private TopicDescription describe(Admin client) throws ExecutionException, InterruptedException, TimeoutException {
+        return await(client.describeTopics(List.of(newTopic.name())).allTopicNames())
                 .values()
                 .iterator()
                 .next();
+    }
+
+    static <T> T await(Future<T> result) throws ExecutionException, InterruptedException, TimeoutException {
+        return result.get(LONGEST_WAIT.toSeconds(), TimeUnit.SECONDS);
     }
 
     /** Returns the topic if it is known to exist, waiting for it only after startup. */
@@ -156,6 +186,7 @@ final class TopicMonitor implements AutoCloseable {
 
     @Override
     public void close() {
+        closed = true;
         thread.interrupt();
     }
 }

@@ -1,9 +1,12 @@
 package dev.bookpost.kafka.outbox;
 
+import static dev.bookpost.kafka.outbox.TopicMonitor.await;
+
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
@@ -26,22 +29,21 @@ final class UnreadOffsets {
     private UnreadOffsets() {}
 
     static UnreadOffsets fetch(Admin admin, TopicDescription topic, String group)
-            throws ExecutionException, InterruptedException {
+            throws ExecutionException, InterruptedException, TimeoutException {
         List<TopicPartition> partitions = topic.partitions().stream()
                 .map(partition -> new TopicPartition(topic.name(), partition.partition()))
                 .toList();
-        Map<TopicPartition, OffsetAndMetadata> committed = admin.listConsumerGroupOffsets(group)
-                .partitionsToOffsetAndMetadata()
-                .get();
+        Map<TopicPartition, OffsetAndMetadata> committed =
+                await(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata());
         var starts = admin.listOffsets(request(partitions, OffsetSpec.earliest()));
         var ends = admin.listOffsets(request(partitions, OffsetSpec.latest()));
         UnreadOffsets unread = new UnreadOffsets();
         for (TopicPartition partition : partitions) {
             OffsetAndMetadata next = committed.get(partition); // a new group starts at the beginning
-            long first = Math.max(starts.partitionResult(partition).get().offset(), next == null ? 0 : next.offset());
+            long first = Math.max(await(starts.partitionResult(partition)).offset(), next == null ? 0 : next.offset());
             unread.byPartition.put(
                     name(topic, partition.partition()),
-                    new Range(first, ends.partitionResult(partition).get().offset()));
+                    new Range(first, await(ends.partitionResult(partition)).offset()));
         }
         return unread;
     }

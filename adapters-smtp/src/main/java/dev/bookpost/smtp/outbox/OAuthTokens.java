@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
+import dev.bookpost.domain.outbox.internal.LiveHttpClient;
 import dev.bookpost.domain.outbox.internal.Loopback;
 import java.io.IOException;
 import java.net.URI;
@@ -40,8 +41,8 @@ public final class OAuthTokens {
     private static final Set<Integer> REJECTION_STATUSES = Set.of(400, 401, 403);
     private static final long DEFAULT_LIFETIME_SECONDS = 300;
 
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final LiveHttpClient http =
+            new LiveHttpClient(HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1));
     private final ReentrantLock lock = new ReentrantLock();
     private final URI endpoint;
     private final Map<String, String> form;
@@ -127,7 +128,7 @@ public final class OAuthTokens {
                 .header("Content-Type", "application/x-www-form-urlencoded")
                 .POST(HttpRequest.BodyPublishers.ofString(body))
                 .build();
-        Future<HttpResponse<String>> response = http.sendAsync(request, HttpResponse.BodyHandlers.ofString());
+        Future<HttpResponse<String>> response = http.get().sendAsync(request, HttpResponse.BodyHandlers.ofString());
         try {
             return response.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {

@@ -10,6 +10,7 @@ import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendOutcome.NotStarted;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
+import dev.bookpost.domain.outbox.internal.ThreadLoop;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
 import java.io.IOException;
@@ -26,11 +27,14 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Sends finished messages over connections that stay open, and closes any connection that runs out of time. */
 @NullMarked
 final class SmtpConnectionPool implements AutoCloseable {
 
+    private static final Logger log = LoggerFactory.getLogger(SmtpConnectionPool.class);
     private static final long CHECK_EVERY_MILLIS = 100;
 
     private record Send(long deadline, BooleanSupplier mayKeepWaiting) {}
@@ -131,6 +135,10 @@ final class SmtpConnectionPool implements AutoCloseable {
             connection.send(message);
         } catch (IOException | MessagingException | RuntimeException e) {
             failure = e;
+        } catch (Error e) {
+            busy.remove(connection, send);
+            connection.abort(); // or the server would keep waiting for the rest of the message
+            throw e;
         }
         SendOutcome outcome = connection.outcome(message.recipient(), failure);
         boolean needsAnother =
@@ -147,15 +155,19 @@ final class SmtpConnectionPool implements AutoCloseable {
     }
 
     private void watch() {
-        while (!closed || callers.get() > 0) {
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(CHECK_EVERY_MILLIS));
-            busy.forEach((connection, send) -> {
-                if (isOverdue(connection, send) && busy.remove(connection, send)) {
-                    connection.abort();
-                }
-            });
-            closeIdleConnections();
-        }
+        ThreadLoop.repeat(this::checkConnections, e -> log.warn("Could not check the SMTP connections", e));
+    }
+
+    /** Returns whether there may be anything to check later. */
+    private boolean checkConnections() {
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(CHECK_EVERY_MILLIS));
+        busy.forEach((connection, send) -> {
+            if (isOverdue(connection, send) && busy.remove(connection, send)) {
+                connection.abort();
+            }
+        });
+        closeIdleConnections();
+        return !closed || callers.get() > 0;
     }
 
     private boolean isOverdue(SmtpConnection connection, Send send) {

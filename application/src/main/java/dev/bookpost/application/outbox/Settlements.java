@@ -3,8 +3,10 @@ package dev.bookpost.application.outbox;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +22,7 @@ final class Settlements {
     private final Consumer<ClaimedEmail> onSettled;
     private final List<SendResult> unwritten = new ArrayList<>();
     private final Executor background;
-    private @Nullable CompletableFuture<List<SendResult>> backgroundWrite;
+    private @Nullable FutureTask<List<SendResult>> backgroundWrite;
 
     Settlements(SettleEmailsUseCase settle, Consumer<ClaimedEmail> onSettled, Executor background) {
         this.background = background;
@@ -39,7 +41,9 @@ final class Settlements {
     void writeInBackground(BlockingQueue<SendResult> results) {
         awaitBackgroundWrite();
         results.drainTo(unwritten);
-        backgroundWrite = CompletableFuture.supplyAsync(() -> settle.settle(unwritten), background);
+        // Unlike a CompletableFuture, this completes even if there is no memory left.
+        backgroundWrite = new FutureTask<>(() -> settle.settle(unwritten));
+        background.execute(backgroundWrite);
     }
 
     /** Returns the emails whose results were taken from the queue and are not known to be written. */
@@ -57,10 +61,21 @@ final class Settlements {
     }
 
     private void awaitBackgroundWrite() {
-        CompletableFuture<List<SendResult>> previous = backgroundWrite;
-        if (previous != null) {
+        FutureTask<List<SendResult>> previous = backgroundWrite;
+        if (previous == null) {
+            return;
+        }
+        previous.run(); // does nothing unless the other thread has not begun it, perhaps because it has died
+        try {
+            List<SendResult> pending = previous.get();
             backgroundWrite = null;
-            removeSettled(previous.join());
+            removeSettled(pending);
+        } catch (ExecutionException e) {
+            backgroundWrite = null;
+            throw new CompletionException(e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CompletionException(e);
         }
     }
 

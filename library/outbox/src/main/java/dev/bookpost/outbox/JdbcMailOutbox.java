@@ -1,6 +1,7 @@
 package dev.bookpost.outbox;
 
 import static dev.bookpost.outbox.EmailLimits.require;
+import static dev.bookpost.outbox.OutboxStoreException.translating;
 
 import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.application.outbox.RecordBounceUseCase;
@@ -40,7 +41,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The outbox in PostgreSQL, MySQL, MariaDB or H2, or in the store that its builder was given. Any number of processes can
- * share one. It adds lifecycle and operations to the interface.
+ * share one. It adds lifecycle and operations to the interface. A method that opens its own transaction throws
+ * {@link OutboxStoreException} if the database fails.
  */
 @NullMarked
 public abstract class JdbcMailOutbox implements MailOutbox {
@@ -58,7 +60,6 @@ public abstract class JdbcMailOutbox implements MailOutbox {
     private final Listeners listeners;
     private final EmailEncoder encoder;
     private final Running running = new Running();
-    private volatile boolean started;
 
     JdbcMailOutbox(OutboxOptions options, LibraryStore store, LibraryWiring wiring) {
         this.options = options;
@@ -84,18 +85,18 @@ public abstract class JdbcMailOutbox implements MailOutbox {
 
     /** Starts sending in the background, unless it is already running. It can be started again after {@link #close}. */
     public synchronized void start() {
-        if (started) {
+        if (isRunning()) {
             return;
         }
+        running.close();
         store.requireWritable();
         try {
             OutboxAdapters adapters = wiring.open(options, observer, recordBounce, clock, running);
             running.add(runtime).start(adapters);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             running.close();
             throw e;
         }
-        started = true;
     }
 
     @Override
@@ -129,17 +130,17 @@ public abstract class JdbcMailOutbox implements MailOutbox {
 
     @Override
     public Optional<TrackedMail> status(UUID id) {
-        return store.find(id);
+        return translating(() -> store.find(id));
     }
 
     @Override
     public List<TrackedMail> findByReference(String reference) {
-        return store.findByReference(References.toId(reference));
+        return translating(() -> store.findByReference(References.toId(reference)));
     }
 
     @Override
     public boolean requeue(UUID id) {
-        return store.requeue(id);
+        return translating(() -> store.requeue(id));
     }
 
     /**
@@ -150,12 +151,12 @@ public abstract class JdbcMailOutbox implements MailOutbox {
      */
     public Page<TrackedMail> list(Set<MailState> states, @Nullable String after, int limit) {
         require(limit >= 1 && limit <= MAX_PAGE, "limit must be from 1 to " + MAX_PAGE);
-        return store.list(states, new Page.Request(after, limit));
+        return translating(() -> store.list(states, new Page.Request(after, limit)));
     }
 
     /** Ends a queued or dead email without sending it. Returns false if it is in flight, finished or unknown. */
     public boolean discard(UUID id) {
-        boolean discarded = store.discard(id);
+        boolean discarded = translating(() -> store.discard(id));
         if (discarded) {
             listeners.publish(OutboxEvent.Type.DISCARDED, id);
         }
@@ -164,12 +165,12 @@ public abstract class JdbcMailOutbox implements MailOutbox {
 
     /** Stops sending in all processes, until {@link #resume}. Emails are still enqueued. */
     public void pause() {
-        store.setPaused(true);
+        OutboxStoreException.run(() -> store.setPaused(true));
     }
 
     /** Ends a pause. */
     public void resume() {
-        store.setPaused(false);
+        OutboxStoreException.run(() -> store.setPaused(false));
         wakeUp();
     }
 
@@ -178,12 +179,12 @@ public abstract class JdbcMailOutbox implements MailOutbox {
      * paused or the mail server is unavailable, and logs a warning with the number of emails that are left.
      */
     public void drain(Duration timeout) {
-        runtime.drain(started ? timeout : Duration.ZERO);
+        runtime.drain(isRunning() ? timeout : Duration.ZERO);
     }
 
     /** Allows emails to an address that was reported not to exist. Returns false if it was not suppressed. */
     public boolean liftSuppression(String address) {
-        return store.liftSuppression(EmailLimits.address("address", address));
+        return translating(() -> store.liftSuppression(EmailLimits.address("address", address)));
     }
 
     /**
@@ -191,14 +192,14 @@ public abstract class JdbcMailOutbox implements MailOutbox {
      * transaction of its own. An email that is in flight may still arrive.
      */
     public void erase(String address) {
-        store.erase(EmailLimits.address("address", address));
+        OutboxStoreException.run(() -> store.erase(EmailLimits.address("address", address)));
     }
 
     /** Reads one incoming message, and returns whether it was a new bounce or complaint about one of our emails. */
     public boolean readBounce(InputStream message) throws IOException {
         boolean recorded = false;
         for (BounceReport report : BounceParser.parse(message)) {
-            recorded |= recordBounce.record(report);
+            recorded |= translating(() -> recordBounce.record(report));
         }
         return recorded;
     }
@@ -225,23 +226,23 @@ public abstract class JdbcMailOutbox implements MailOutbox {
     /** Like {@link #delivery}, for up to 200 emails at once. */
     public Map<UUID, Delivery> deliveries(Collection<UUID> ids) {
         require(ids.size() <= MAX_PAGE, "At most " + MAX_PAGE + " emails can be read at once");
-        return store.call(
-                outbox -> outbox.deliveries().map(stored -> stored.find(ids)).orElse(Map.of()));
+        return translating(() -> store.call(
+                outbox -> outbox.deliveries().map(stored -> stored.find(ids)).orElse(Map.of())));
     }
 
     /** Returns the state of the primary provider and then of the fallback, or nothing while no process sends. */
     public List<ProviderStatus> providers() {
-        return store.providers();
+        return translating(() -> store.providers());
     }
 
     /** Returns the size of the queue and the state of the mail server, across all processes. */
     public MailDesk.Stats stats() {
-        return store.stats();
+        return translating(() -> store.stats());
     }
 
     /** Whether this process is sending in the background. */
     public boolean isRunning() {
-        return started;
+        return runtime.isRunning();
     }
 
     /** Whether a call to the database has been blocking the dispatcher for more than 20 seconds. */
@@ -262,13 +263,12 @@ public abstract class JdbcMailOutbox implements MailOutbox {
     @Override
     public int sendDue() {
         try (Running once = new Running()) {
-            return runtime.sendDue(wiring.providers(options, once), observer);
+            return translating(() -> runtime.sendDue(wiring.providers(options, once), observer));
         }
     }
 
     @Override
     public synchronized void close() {
-        started = false;
         running.close();
         listeners.flush();
     }

@@ -11,7 +11,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.common.metrics.KafkaMetric;
+import org.apache.kafka.common.metrics.MetricsReporter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,5 +40,51 @@ abstract class KafkaContract extends StoreFixture {
             }
         }
         assertThat(sent()).hasSize(2);
+    }
+
+    /** Throws one error on each thread of a Kafka client that registers a metric, as it does when it connects. */
+    public static final class FailsOnce implements MetricsReporter {
+
+        static final Set<String> THREADS = ConcurrentHashMap.newKeySet();
+
+        @Override
+        public void metricChange(KafkaMetric metric) {
+            String thread = Thread.currentThread().getName();
+            if (metric.metricName().group().endsWith("node-metrics") && THREADS.removeIf(thread::startsWith)) {
+                throw new OutOfMemoryError("Thrown by the test");
+            }
+        }
+
+        @Override
+        public void init(List<KafkaMetric> metrics) {}
+
+        @Override
+        public void metricRemoval(KafkaMetric metric) {}
+
+        @Override
+        public void configure(Map<String, ?> settings) {}
+
+        @Override
+        public void close() {}
+    }
+
+    @Test
+    void sending_resumes_after_an_error_in_each_kafka_client(@TempDir Path folder) throws IOException {
+        FailsOnce.THREADS.addAll(List.of("kafka-admin-client-thread", "kafka-producer-network-thread", "outbox"));
+        try (KafkaServer broker = KafkaServer.start(folder)) {
+            Map<String, String> client = Map.of(
+                    "bootstrap.servers", broker.address(),
+                    "group.id", "shop",
+                    "metric.reporters", FailsOnce.class.getName());
+            UUID id = commit(welcome(ANN));
+            outbox = builder()
+                    .kafka(new KafkaTransport("emails", client, KafkaTransport.Mode.BOTH))
+                    .open();
+
+            Eventually.within(Duration.ofMinutes(2), () -> status(id).state() == MailState.SENT);
+            outbox.close();
+        }
+        assertThat(FailsOnce.THREADS).isEmpty();
+        assertThat(sent()).hasSize(1);
     }
 }

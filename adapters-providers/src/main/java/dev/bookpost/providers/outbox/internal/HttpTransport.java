@@ -1,5 +1,6 @@
 package dev.bookpost.providers.outbox.internal;
 
+import dev.bookpost.domain.outbox.internal.LiveHttpClient;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
@@ -17,7 +18,7 @@ final class HttpTransport implements AutoCloseable {
     private final Proxies proxies;
     private final Duration deadline;
     private final Duration finalReplyTimeout;
-    private final HttpClient client;
+    private final LiveHttpClient client;
 
     /** Without a TLS context, the JVM's default is used. */
     HttpTransport(Proxies proxies, @Nullable SSLContext tls, Duration deadline, Duration finalReplyTimeout) {
@@ -29,16 +30,16 @@ final class HttpTransport implements AutoCloseable {
                 .followRedirects(HttpClient.Redirect.NEVER)
                 .connectTimeout(deadline)
                 .proxy(proxies);
-        client = (tls == null ? builder : builder.sslContext(tls)).build();
+        client = new LiveHttpClient(tls == null ? builder : builder.sslContext(tls));
     }
 
     /** Starts the clock for one request. */
     HttpExchange begin(BooleanSupplier mayKeepWaiting) {
-        return new HttpExchange(client, proxies, deadline, finalReplyTimeout, mayKeepWaiting);
+        return new HttpExchange(client.get(), proxies, deadline, finalReplyTimeout, mayKeepWaiting);
     }
 
     @Override
     public void close() {
-        client.shutdownNow();
+        client.close();
     }
 }

@@ -204,6 +204,12 @@ public final class OutboxRuntime implements AutoCloseable {
         return providers.get().orElse(List.of());
     }
 
+    /** Whether it has been started, and every dispatcher is still running. */
+    public boolean isRunning() {
+        List<Dispatcher> started = dispatchers;
+        return !started.isEmpty() && started.stream().allMatch(Dispatcher::isAlive);
+    }
+
     /** Whether a call to the store has been blocking a dispatcher for too long. */
     public boolean isStuck() {
         return dispatchers.stream().anyMatch(Dispatcher::isStuck);

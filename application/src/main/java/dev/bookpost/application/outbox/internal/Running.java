@@ -1,12 +1,11 @@
 package dev.bookpost.application.outbox.internal;
 
+import dev.bookpost.domain.outbox.internal.ThreadLoop;
 import java.time.Duration;
 import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,6 +16,8 @@ public final class Running implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(Running.class);
 
+    private static final Duration TIME_TO_FINISH = Duration.ofSeconds(3);
+
     private final Deque<AutoCloseable> parts = new ConcurrentLinkedDeque<>();
 
     /** Registers a part to be closed, and returns it. */
@@ -25,33 +26,14 @@ public final class Running implements AutoCloseable {
         return part;
     }
 
-    /** Runs the work now and after each period, on a thread of its own. Shutdown waits for a run that has started. */
+    /** Runs the work now and after each period, on a thread of its own. Shutdown waits briefly for a run that has started. */
     public void every(Duration period, Runnable work) {
-        add(schedule(period, work));
+        add(new Task(period, work, TIME_TO_FINISH)).thread.start();
     }
 
     /** Like {@link #every}, for work that is safe to abandon: shutdown interrupts it and does not wait. */
     public void everyUntilShutdown(Duration period, Runnable work) {
-        parts.push(schedule(period, work)::shutdownNow);
-    }
-
-    private static ScheduledExecutorService schedule(Duration period, Runnable work) {
-        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-                Thread.ofPlatform().daemon().name("housekeeping").factory());
-        AtomicBoolean failing = new AtomicBoolean();
-        Runnable again = () -> {
-            try {
-                work.run();
-                failing.set(false);
-            } catch (RuntimeException | Error e) { // or it would never run again
-                boolean isRepeat = failing.getAndSet(true) && period.toMinutes() == 0;
-                if (!timer.isShutdown() && !isRepeat) {
-                    log.warn("Housekeeping failed and will be tried again", e);
-                }
-            }
-        };
-        timer.scheduleWithFixedDelay(again, 0, period.toMillis(), TimeUnit.MILLISECONDS);
-        return timer;
+        add(new Task(period, work, Duration.ZERO)).thread.start();
     }
 
     @Override
@@ -59,9 +41,61 @@ public final class Running implements AutoCloseable {
         for (AutoCloseable part = parts.poll(); part != null; part = parts.poll()) {
             try {
                 part.close();
-            } catch (Exception e) {
+            } catch (Exception | Error e) {
                 log.warn("Could not stop {}", part, e);
             }
+        }
+    }
+
+    private static final class Task implements AutoCloseable {
+
+        private final Duration period;
+        private final Runnable work;
+        private final Duration timeToFinish;
+        private final CountDownLatch closed = new CountDownLatch(1);
+        private final Thread thread = Thread.ofPlatform()
+                .daemon()
+                .name("housekeeping")
+                .unstarted(() -> ThreadLoop.repeat(this::waitAndRun, this::onFailure));
+        private long delayNanos;
+        private boolean failing;
+
+        Task(Duration period, Runnable work, Duration timeToFinish) {
+            this.period = period;
+            this.work = work;
+            this.timeToFinish = timeToFinish;
+        }
+
+        private boolean waitAndRun() throws InterruptedException {
+            Thread.interrupted(); // the work may have left the flag set
+            if (closed.await(delayNanos, TimeUnit.NANOSECONDS)) {
+                return false;
+            }
+            delayNanos = TimeUnit.NANOSECONDS.convert(period);
+            work.run();
+            failing = false;
+            return true;
+        }
+
+        private void onFailure(Throwable failure) {
+            boolean isRepeat = failing && period.toMinutes() == 0;
+            failing = true;
+            if (closed.getCount() > 0 && !isRepeat) {
+                log.warn("Housekeeping failed and will be tried again", failure);
+            }
+        }
+
+        @Override
+        public void close() {
+            closed.countDown();
+            try {
+                if (thread.isAlive() && timeToFinish.isPositive() && !thread.join(timeToFinish)) {
+                    log.warn("A background task is still running at shutdown, and is being interrupted");
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+            thread.interrupt();
         }
     }
 }
