@@ -24,22 +24,26 @@ import static org.jooq.impl.DSL.when;
 
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.persistence.outbox.internal.AddressMentions;
+import dev.bookpost.persistence.outbox.internal.KeyRanges;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.JSONB;
 import org.jooq.Table;
+import org.jooq.TableField;
 import org.jooq.impl.DSL;
 import org.jooq.impl.SQLDataType;
 import org.jspecify.annotations.NullMarked;
 
-/** Removes one address from every table of the outbox, inside an open transaction. */
+/** Removes one address from every table of the outbox, one range of rows at a time. It is safe to repeat. */
 @NullMarked
 final class AddressErasure {
 
-    private final DSLContext db;
+    private final KeyRanges.Transactions transactions;
     private final String address;
 
     private final String wholeAddress;
@@ -47,21 +51,28 @@ final class AddressErasure {
     /** Makes the hash that replaces a group key useless for guessing the address. */
     private final String salt = UUID.randomUUID().toString();
 
-    AddressErasure(DSLContext db, EmailAddress address) {
-        this.db = db;
+    AddressErasure(KeyRanges.Transactions transactions, EmailAddress address) {
+        this.transactions = transactions;
         this.address = address.value();
         wholeAddress = AddressMentions.regex(this.address, longerRecipients());
     }
 
     /** Only the outbox's own data can tell the address mary-ann@x.org from a reference such as signup-ann@x.org. */
     private List<String> longerRecipients() {
-        return db.selectDistinct(EMAIL.RECIPIENT)
-                .from(EMAIL)
-                .where(DSL.right(EMAIL.RECIPIENT, address.length()).eq(address))
-                .and(EMAIL.RECIPIENT.ne(address))
-                .and(DSL.left(EMAIL.RECIPIENT, -address.length()).notLikeRegex("[a-z0-9]$"))
-                .limit(MAX_LONGER_RECIPIENTS)
-                .fetch(EMAIL.RECIPIENT);
+        Set<String> longer = new LinkedHashSet<>();
+        for (TableField<?, Long> seq : List.of(EMAIL_OUTBOX.SEQ, EMAIL_HISTORY.SEQ)) {
+            Table<?> emails = requireNonNull(seq.getTable());
+            Field<String> recipient = column(emails, EMAIL.RECIPIENT);
+            KeyRanges.forEach(
+                    transactions,
+                    seq,
+                    (db, range) -> longer.addAll(db.selectDistinct(recipient)
+                            .from(emails)
+                            .where(range, DSL.right(recipient, address.length()).eq(address), recipient.ne(address))
+                            .and(DSL.left(recipient, -address.length()).notLikeRegex("[a-z0-9]$"))
+                            .fetch(recipient)));
+        }
+        return longer.stream().limit(MAX_LONGER_RECIPIENTS).toList();
     }
 
     /**
@@ -69,24 +80,40 @@ final class AddressErasure {
      * the later statements then see the history and suppression that it wrote.
      */
     void run() {
+        KeyRanges.forEach(transactions, EMAIL_OUTBOX.SEQ, this::eraseFromQueue);
+        KeyRanges.forEach(transactions, EMAIL_DEDUP.KEY, this::deleteKeys); // while the history has the recipient
+        KeyRanges.forEach(transactions, EMAIL_HISTORY.SEQ, this::eraseFromHistory);
+        KeyRanges.forEach(transactions, EMAIL_SUPPRESSION.RECIPIENT, this::eraseFromSuppressions);
+        transactions.run(this::eraseFromSmallTables);
+    }
+
+    private void eraseFromQueue(DSLContext db, Condition range) {
         UUID[] deleted = db.deleteFrom(EMAIL_OUTBOX)
-                .where(EMAIL_OUTBOX.RECIPIENT.eq(address))
+                .where(range, EMAIL_OUTBOX.RECIPIENT.eq(address))
                 .returningResult(EMAIL_OUTBOX.ID)
                 .fetchArray(EMAIL_OUTBOX.ID);
-        SharedContents.deleteUnused(db);
-        deleteKeys(deleted);
-        removeMentions(EMAIL_OUTBOX);
-        removeMentions(EMAIL_HISTORY);
+        db.deleteFrom(EMAIL_DEDUP).where(EMAIL_DEDUP.EMAIL_ID.eq(any(deleted))).execute();
+        db.deleteFrom(EMAIL_BOUNCE)
+                .where(EMAIL_BOUNCE.EMAIL_ID.eq(any(deleted)))
+                .execute();
+        removeMentions(db, EMAIL_OUTBOX, range);
+    }
+
+    private void eraseFromHistory(DSLContext db, Condition range) {
+        removeMentions(db, EMAIL_HISTORY, range);
         UUID[] finished = db.update(EMAIL_HISTORY)
                 .set(EMAIL_HISTORY.RECIPIENT, "")
                 .set(EMAIL_HISTORY.LOG, JSONB.valueOf("[]"))
-                .where(EMAIL_HISTORY.RECIPIENT.eq(address))
+                .where(range, EMAIL_HISTORY.RECIPIENT.eq(address))
                 .returningResult(EMAIL_HISTORY.ID)
                 .fetchArray(EMAIL_HISTORY.ID);
         db.deleteFrom(EMAIL_BOUNCE)
-                .where(EMAIL_BOUNCE.EMAIL_ID.eq(any(deleted)).or(EMAIL_BOUNCE.EMAIL_ID.eq(any(finished))))
+                .where(EMAIL_BOUNCE.EMAIL_ID.eq(any(finished)))
                 .execute();
-        removeSuppression();
+    }
+
+    private void eraseFromSmallTables(DSLContext db) {
+        SharedContents.deleteUnused(db);
         db.update(OUTBOX_DISPATCHER) // earlier releases stored replies with the recipient in them
                 .setNull(OUTBOX_DISPATCHER.LAST_ERROR)
                 .where(contains(OUTBOX_DISPATCHER.LAST_ERROR))
@@ -98,19 +125,18 @@ final class AddressErasure {
     }
 
     /** Other keys of finished emails stay, so that a retrying application does not write to the address again. */
-    private void deleteKeys(UUID[] deletedEmails) {
+    private void deleteKeys(DSLContext db, Condition range) {
         Field<String> recipient = field(select(EMAIL.RECIPIENT)
                 .from(EMAIL)
                 .where(EMAIL.ID.eq(EMAIL_DEDUP.EMAIL_ID))
                 .limit(1));
         db.deleteFrom(EMAIL_DEDUP)
-                .where(EMAIL_DEDUP.EMAIL_ID.eq(any(deletedEmails)))
-                .or(mentions(EMAIL_DEDUP.KEY, coalesce(recipient, "")))
+                .where(range, mentions(EMAIL_DEDUP.KEY, coalesce(recipient, "")))
                 .execute();
     }
 
     /** Takes the queue or the history, which both have the columns of {@code EMAIL} that are used here. */
-    private void removeMentions(Table<?> emails) {
+    private void removeMentions(DSLContext db, Table<?> emails, Condition range) {
         Field<String> recipient = column(emails, EMAIL.RECIPIENT);
         Field<String> kind = column(emails, EMAIL.KIND);
         Field<String> group = column(emails, EMAIL.GROUP_KEY);
@@ -127,17 +153,17 @@ final class AddressErasure {
                 .set(referenceText, when(inReference, ERASED).else_(referenceText))
                 .set(reference, when(inReference, column(emails, EMAIL.ID)).else_(reference)) // a hash of the text
                 .set(log, without(logText).cast(SQLDataType.JSONB))
-                .where(or(inKind, inGroup, inReference, mentions(logText, recipient)))
+                .where(range, or(inKind, inGroup, inReference, mentions(logText, recipient)))
                 .execute();
     }
 
-    private void removeSuppression() {
+    private void eraseFromSuppressions(DSLContext db, Condition range) {
         db.deleteFrom(EMAIL_SUPPRESSION)
-                .where(EMAIL_SUPPRESSION.RECIPIENT.eq(address))
+                .where(range, EMAIL_SUPPRESSION.RECIPIENT.eq(address))
                 .execute();
         db.update(EMAIL_SUPPRESSION)
                 .set(EMAIL_SUPPRESSION.REPLY, without(EMAIL_SUPPRESSION.REPLY))
-                .where(mentions(EMAIL_SUPPRESSION.REPLY, EMAIL_SUPPRESSION.RECIPIENT))
+                .where(range, mentions(EMAIL_SUPPRESSION.REPLY, EMAIL_SUPPRESSION.RECIPIENT))
                 .execute();
     }
 

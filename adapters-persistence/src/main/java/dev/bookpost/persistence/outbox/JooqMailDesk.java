@@ -17,7 +17,6 @@ import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
 import dev.bookpost.domain.outbox.MailDesk.DeadGroup;
 import dev.bookpost.domain.outbox.MailDesk.DeadMail;
 import dev.bookpost.domain.outbox.MailDesk.Minute;
-import dev.bookpost.domain.outbox.MailDesk.Objection;
 import dev.bookpost.domain.outbox.MailDesk.Overview;
 import dev.bookpost.domain.outbox.MailDesk.Stats;
 import dev.bookpost.domain.outbox.MailDesk.Suppression;
@@ -25,8 +24,10 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.RequeueRule;
 import dev.bookpost.persistence.generated.tables.records.OutboxActRecord;
 import dev.bookpost.persistence.outbox.internal.JooqMailboxStatus;
+import dev.bookpost.persistence.outbox.internal.KeyRanges;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.time.Duration;
 import java.time.Instant;
@@ -128,17 +129,23 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
 
     @Override
     public List<DeadMail> findDead(DeadFilter filter, long afterSeq, int limit) {
+        // The history has no contents, so a copy is recognised by the start time of the transaction that enqueued it.
+        Condition isCopy = EMAIL_OUTBOX.CONTENT_ID.isNotNull()
+                .and(EMAIL.ENQUEUED_AT.eq(EMAIL_OUTBOX.ENQUEUED_AT))
+                .and(EMAIL.RECIPIENT.ne(EMAIL_OUTBOX.RECIPIENT))
+                .and(EMAIL.KIND.eq(EMAIL_OUTBOX.KIND))
+                .and(EMAIL.REFERENCE_TEXT.isNotDistinctFrom(EMAIL_OUTBOX.REFERENCE_TEXT));
         Condition isSuperseded = exists(selectOne()
                 .from(EMAIL)
                 .where(EMAIL.GROUP_KEY.eq(EMAIL_OUTBOX.GROUP_KEY))
-                .and(EMAIL.SEQ.gt(EMAIL_OUTBOX.SEQ)));
+                .and(EMAIL.SEQ.gt(EMAIL_OUTBOX.SEQ))
+                .andNot(isCopy));
         Condition isSuppressed = filter.reason() == Reason.NO_SUCH_ADDRESS ? falseCondition() : exists(selectOne()
                 .from(EMAIL_SUPPRESSION)
                 .where(EMAIL_SUPPRESSION.RECIPIENT.eq(EMAIL_OUTBOX.RECIPIENT)));
-        Field<String> objection = when(EMAIL_OUTBOX.EXPIRES_AT.lt(currentInstant()), Objection.EXPIRED.name())
-                .when(isSuperseded, Objection.SUPERSEDED.name())
-                .when(isSuppressed, Objection.SUPPRESSED.name());
-        return db.select(EMAIL_OUTBOX.ID, EMAIL_OUTBOX.SEQ, objection)
+        return db.select(
+                        EMAIL_OUTBOX.ID, EMAIL_OUTBOX.SEQ, EMAIL_OUTBOX.EXPIRES_AT, currentInstant(),
+                        field(EMAIL_OUTBOX.GROUP_KEY.isNotNull().and(isSuperseded)), field(isSuppressed))
                 .from(EMAIL_OUTBOX)
                 .where(IS_DEAD)
                 .and(matches(filter.mails(), EMAIL_OUTBOX))
@@ -148,8 +155,8 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
                 .and(EMAIL_OUTBOX.SEQ.gt(afterSeq))
                 .orderBy(EMAIL_OUTBOX.SEQ)
                 .limit(limit)
-                .fetch(mapping((id, seq, why) ->
-                        new DeadMail(id, seq, Optional.ofNullable(why).map(Objection::valueOf))));
+                .fetch(mapping((id, seq, expiresAt, now, superseded, suppressed) ->
+                        new DeadMail(id, seq, RequeueRule.objection(expiresAt, now, superseded, suppressed))));
     }
 
     @Override
@@ -373,7 +380,7 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
 
     @Override
     public void erase(EmailAddress address) {
-        new AddressErasure(db, address).run();
+        new AddressErasure(KeyRanges.within(db), address).run();
     }
 
     @Override

@@ -152,10 +152,7 @@ public final class JooqOutboxStore implements LibraryStore {
 
     @Override
     public void erase(EmailAddress address) {
-        manage(desk -> {
-            desk.erase(address);
-            return address;
-        });
+        new AddressErasure(transactions::call, address).run();
     }
 
     @Override
@@ -166,6 +163,17 @@ public final class JooqOutboxStore implements LibraryStore {
     @Override
     public UUID add(Connection connection, EncodedEmail email) throws SQLException {
         return encoding.write(connection, () -> inserts.insert(connection, email));
+    }
+
+    @Override
+    public UUID addCopies(Connection connection, List<EncodedEmail> copies) throws SQLException {
+        UUID first = add(connection, copies.getFirst());
+        if (!inserts.wasDuplicate(connection, copies.getFirst())) {
+            for (EncodedEmail copy : copies.subList(1, copies.size())) {
+                add(connection, copy);
+            }
+        }
+        return first;
     }
 
     /** Stores an unencrypted email to one recipient in the connection's transaction, and returns its id. */

@@ -60,6 +60,12 @@ final class MessageInserts {
         }
     }
 
+    /** Takes the first email with its contents, which are deleted again if it is a duplicate. */
+    boolean wasDuplicate(Connection connection, EncodedEmail first) throws SQLException {
+        UUID key = first.contentKey();
+        return first.message().dedupKey() != null && key != null && share(connection, key, null) == null;
+    }
+
     private @Nullable UUID share(Connection connection, UUID key, @Nullable String contents) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(share)) {
             statement.setObject(1, key);

@@ -21,6 +21,18 @@ public interface LibraryStore extends OutboxStore {
      */
     UUID add(Connection connection, EncodedEmail email) throws SQLException;
 
+    /**
+     * Stores the copies of one message, each for one recipient, and returns the id of the first. If the first is a
+     * duplicate, a store should add none: the keys of the others contain their addresses, so erasure removes them.
+     */
+    default UUID addCopies(Connection connection, List<EncodedEmail> copies) throws SQLException {
+        UUID first = add(connection, copies.getFirst());
+        for (EncodedEmail copy : copies.subList(1, copies.size())) {
+            add(connection, copy);
+        }
+        return first;
+    }
+
     /** Withdraws the email in the connection's transaction, unless it is in flight or finished. */
     boolean withdraw(Connection connection, UUID id) throws SQLException;
 
@@ -37,7 +49,10 @@ public interface LibraryStore extends OutboxStore {
     /** Returns all emails with this reference, oldest first. */
     List<TrackedMail> findByReference(UUID reference);
 
-    /** Makes a dead email due again, unless it has expired, is suppressed or has a later email in its group. */
+    /**
+     * Makes a dead email due again, unless it has expired, is suppressed or has a later email in its group. A copy of
+     * it to another recipient is not a later email.
+     */
     boolean requeue(UUID id);
 
     /** Returns emails in any of the states, newest first, without their contents. */

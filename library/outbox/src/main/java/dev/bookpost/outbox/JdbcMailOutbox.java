@@ -14,6 +14,7 @@ import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.BounceReport;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Delivery;
+import dev.bookpost.domain.outbox.EncodedEmail;
 import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
@@ -28,7 +29,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -116,11 +116,9 @@ public abstract class JdbcMailOutbox implements MailOutbox {
 
     private UUID add(Connection connection, List<Submission> submissions, Map<String, String> trace)
             throws SQLException {
-        List<UUID> ids = new ArrayList<>();
-        for (Submission submission : submissions) {
-            ids.add(store.add(connection, encoder.encode(submission, trace)));
-        }
-        return ids.getFirst();
+        List<EncodedEmail> copies =
+                submissions.stream().map(each -> encoder.encode(each, trace)).toList();
+        return copies.size() == 1 ? store.add(connection, copies.getFirst()) : store.addCopies(connection, copies);
     }
 
     @Override

@@ -54,7 +54,7 @@ public interface MailOutbox extends AutoCloseable {
 
     /**
      * Retries a dead email. Returns false if it is not dead, has expired, goes to a suppressed address, or
-     * has a later email in its group.
+     * has a later email in its group. A copy of it to another recipient is not a later email.
      */
     boolean requeue(UUID id);
 

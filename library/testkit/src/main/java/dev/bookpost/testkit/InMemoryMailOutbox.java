@@ -8,11 +8,12 @@ import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.NewMail;
 import dev.bookpost.domain.outbox.NewMessage;
-import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.References;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.RequeueRule;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.smtp.outbox.MessageComposer;
@@ -38,7 +39,18 @@ public final class InMemoryMailOutbox implements MailOutbox {
 
     private static final MailRules RULES = new MailRules(Duration.ofMinutes(1), 3, Duration.ofMinutes(1));
 
-    private record Entry(UUID id, int seq, NewMessage message, Instant enqueuedAt) {}
+    private record Entry(UUID id, int seq, NewMessage message, Instant enqueuedAt) {
+
+        /** The copies of one message share the very same contents, or the source of a complete message. */
+        @SuppressWarnings("ReferenceEquality") // two messages may be equal
+        boolean isCopyOf(Entry other) {
+            MessageContent content = message.content();
+            MessageContent others = other.message().content();
+            return (content == others
+                            || (content.mime() != null && content.mime().equals(others.mime())))
+                    && !message.recipient().equals(other.message().recipient());
+        }
+    }
 
     private final InMemoryOutbox store;
     private final MailGateway gateway;
@@ -59,7 +71,11 @@ public final class InMemoryMailOutbox implements MailOutbox {
 
     @Override
     public synchronized UUID enqueue(@Nullable Connection connection, OutgoingEmail email) {
-        return email.validatedCopies().stream().map(this::addOnce).toList().getFirst();
+        List<NewMessage> copies = email.validatedCopies();
+        UUID earlier = byDedupKey.get(copies.getFirst().dedupKey());
+        return earlier != null
+                ? earlier
+                : copies.stream().map(this::addOnce).toList().getFirst();
     }
 
     private UUID addOnce(NewMessage message) {
@@ -103,12 +119,12 @@ public final class InMemoryMailOutbox implements MailOutbox {
         }
         Mail mail = store.get(id);
         String group = entry.message().group();
-        boolean isExpired = mail.expiresAt() != null && mail.expiresAt().isBefore(store.now());
-        boolean isSuperseded = group != null
+        boolean hasLaterEmail = group != null
                 && entries.values().stream()
-                        .anyMatch(other -> other.seq() > entry.seq()
-                                && group.equals(other.message().group()));
-        if (isExpired || isSuperseded || mail.progress().reason() == Reason.NO_SUCH_ADDRESS) {
+                        .filter(other -> other.seq() > entry.seq() && !other.isCopyOf(entry))
+                        .anyMatch(other -> group.equals(other.message().group()));
+        if (RequeueRule.objection(mail.expiresAt(), store.now(), hasLaterEmail, store.isSuppressed(mail.recipient()))
+                .isPresent()) {
             return false;
         }
         setState(id, MailState.PENDING);
@@ -116,7 +132,9 @@ public final class InMemoryMailOutbox implements MailOutbox {
     }
 
     private void setState(UUID id, MailState state) {
-        store.save(List.of(store.get(id).with(new MailProgress(state, null, null, Duration.ZERO, 0, null, false))));
+        Mail mail = store.get(id);
+        boolean uncertain = mail.progress().uncertain();
+        store.save(List.of(mail.with(new MailProgress(state, null, null, Duration.ZERO, 0, null, uncertain))));
     }
 
     @Override

@@ -187,7 +187,7 @@ public final class InMemoryOutbox implements OutboxTransactions, OutboxRepositor
                 mail.log());
     }
 
-    private boolean isSuppressed(String recipient) {
+    synchronized boolean isSuppressed(String recipient) {
         return rows.values().stream()
                 .map(Row::mail)
                 .anyMatch(mail ->

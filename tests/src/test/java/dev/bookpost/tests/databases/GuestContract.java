@@ -214,6 +214,24 @@ abstract class GuestContract extends StoreFixture {
         assertThat(outbox.status(commit(welcome(ANN).dedupKey("once")))).isPresent();
     }
 
+    @Test
+    void a_failed_copy_does_not_use_up_the_key_of_its_message() throws SQLException {
+        String constraint = "constraint no_bob";
+        Jdbc.query(
+                database.pool, "alter table bookpost_email add " + constraint + " check (recipient not like 'bob%')");
+        try (Connection connection = begin()) {
+            assertThatThrownBy(() -> outbox.enqueue(
+                            connection, welcome(ANN).cc("bob@mail.example").dedupKey("once")))
+                    .isInstanceOf(SQLException.class);
+            connection.commit();
+        } finally {
+            Jdbc.query(database.pool, "alter table bookpost_email drop " + constraint);
+        }
+
+        commit(welcome(ANN).cc("bob@mail.example").dedupKey("once"));
+        assertThat(outbox.sendDue()).isEqualTo(2);
+    }
+
     /** MySQL's driver reports it with the SQLSTATE of a deadlock, but only the statement is rolled back. */
     @Test
     void a_lock_timeout_does_not_use_up_a_key() throws SQLException {

@@ -25,6 +25,7 @@ import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutgoingEmail;
+import dev.bookpost.testkit.FakeGateway;
 import dev.bookpost.testkit.OutboxContract;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.delivery.Reports;
@@ -40,6 +41,7 @@ import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -54,7 +56,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 /** What the library does in the same way on every database. */
-abstract class LibraryContract extends StoreFixture {
+abstract class LibraryContract extends ErasureContract implements RequeueContract {
 
     private static final Duration MONTH = Duration.ofDays(30);
     private static final String TEXT = "예약이 확정됐어요 🎉 'a' \"b\" \\ é";
@@ -429,41 +431,25 @@ abstract class LibraryContract extends StoreFixture {
         assertThat(commit(welcome(ANN).dedupKey("waiting"))).isEqualTo(waiting);
     }
 
-    @Test
-    void erasure_removes_a_key_that_has_outlived_its_email() {
-        UUID deleted = commit(welcome(ANN).dedupKey("welcome:" + ANN));
-        database.store.call(tx -> tx.deleteWithoutHistory(deleted));
-
-        outbox.erase(ANN);
-
-        assertThat(commit(welcome(ANN).dedupKey("welcome:" + ANN))).isNotEqualTo(deleted);
+    @Override
+    public MailOutbox outbox() {
+        return outbox;
     }
 
-    @Test
-    void erasure_removes_an_address_from_everything_but_leaves_similar_ones() {
-        UUID sent = commit(welcome(ANN).kind("for Ann@mail.example").dedupKey("neutral"));
-        UUID named = commit(welcome(ANN).dedupKey("welcome:" + ANN));
-        UUID similar = commit(welcome("mary.ann@mail.example").reference("mary.ann@mail.example"));
-        outbox.sendDue();
-        database.store.bounces().add(sent, BounceType.HARD, null);
-        UUID about = dead(
-                welcome("staff@shop.example").reference("signup:" + ANN).group(ANN),
-                Reason.REFUSED,
-                "not for <ANN@mail.example>");
-        UUID queued = commit(welcome(ANN).dedupKey("queued"));
+    @Override
+    public FakeGateway gateway() {
+        return gateway;
+    }
 
-        outbox.erase(ANN);
-
-        assertThat(outbox.status(queued)).isEmpty();
-        assertThat(Stream.of(sent, named, about).map(id -> status(id).toString()))
-                .allSatisfy(text -> assertThat(text).doesNotContainIgnoringCase(ANN));
-        assertThat(status(sent).bounce()).isNull();
-        assertThat(status(about).log().getLast().text()).isEqualTo("not for <erased>");
-        assertThat(outbox.findByReference("signup:" + ANN)).isEmpty();
-        assertThat(status(similar).referenceText()).isEqualTo("mary.ann@mail.example");
-        assertThat(outbox.liftSuppression(ANN)).isFalse();
-        assertThat(commit(welcome(ANN).dedupKey("neutral"))).isEqualTo(sent);
-        assertThat(commit(welcome(ANN).dedupKey("welcome:" + ANN))).isNotEqualTo(named);
-        assertThat(commit(welcome(ANN).dedupKey("queued"))).isNotEqualTo(queued);
+    @Override
+    public UUID commitTogether(List<OutgoingEmail> emails) throws SQLException {
+        List<UUID> ids = new ArrayList<>();
+        try (Connection connection = begin()) {
+            for (OutgoingEmail email : emails) {
+                ids.add(outbox.enqueue(connection, email));
+            }
+            connection.commit();
+        }
+        return ids.getFirst();
     }
 }

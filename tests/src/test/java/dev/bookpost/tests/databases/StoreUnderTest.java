@@ -11,6 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jooq.DSLContext;
 import org.jooq.SQLDialect;
 import org.jooq.impl.DSL;
@@ -157,6 +159,34 @@ final class StoreUnderTest implements AutoCloseable {
                     "update bookpost_email set next_attempt_at = next_attempt_at" + earlier + ", due_at = due_at"
                             + earlier);
         }
+    }
+
+    /** Adds up to 10,000 sent emails. The SQL of the recipient may use {@code n}, which counts from zero. */
+    void addHistory(int emails, String recipient) {
+        String digit = IntStream.range(0, 10)
+                .mapToObj(value -> "select " + value + " as d")
+                .collect(Collectors.joining(" union all ", "(", ")"));
+        String numbers = "(select a.d + 10 * b.d + 100 * c.d + 1000 * e.d as n from X a, X b, X c, X e) numbers"
+                .replace("X", digit);
+        String postgres = """
+                insert into bookpost.email_history (id, seq, kind, reference, recipient, locale, enqueued_at, due_at,
+                                                    attempt_count, uncertain, state, log)
+                select gen_random_uuid(), nextval(pg_get_serial_sequence('bookpost.email_outbox', 'seq')), 'email',
+                       gen_random_uuid(), %s, 'en', now(), now(), 0, false, 'SENT', '[]' from %s where n < %d""";
+        String others = """
+                insert into bookpost_email (id, kind, version, reference, recipient, bulk, payload_bytes, tracking_id,
+                                            enqueued_at, due_at, state, next_attempt_at, log)
+                select concat(substr(id, 1, 24), 100000000000 + n), kind, version, reference, %s, bulk, 0, tracking_id,
+                       enqueued_at, due_at, state, next_attempt_at, log
+                from (select * from bookpost_email order by seq desc limit 1) latest, %s where n < %d""";
+        Jdbc.query(pool, (isPostgres ? postgres : others).formatted(recipient, numbers, emails));
+    }
+
+    long emailsTo(String recipient) {
+        String table = isPostgres ? "bookpost.email" : "bookpost_email";
+        return Jdbc.query(pool, "select recipient from " + table).stream()
+                .filter(recipient::equals)
+                .count();
     }
 
     /** Counts the copies of contents that are stored apart from their emails. */

@@ -36,7 +36,35 @@ record CallerWrites(DSLContext db) {
     static final Condition IS_WITHDRAWABLE = Lane.IS_WAITING.or(Lane.DEAD.hasEmail());
 
     UUID add(EncodedEmail email) {
-        UUID id = RowIds.next();
+        return add(RowIds.next(email.contentKey()), email);
+    }
+
+    UUID addCopies(List<EncodedEmail> copies) {
+        EncodedEmail first = copies.getFirst();
+        if (first.message().dedupKey() == null) {
+            return copies.stream().map(this::add).toList().getFirst();
+        }
+        db.execute("savepoint bookpost_copies");
+        try {
+            UUID id = RowIds.next(first.contentKey());
+            UUID stored = add(id, first);
+            if (stored.equals(id)) {
+                copies.stream().skip(1).forEach(this::add);
+            }
+            return stored;
+        } catch (DataAccessException e) {
+            if (leavesTransactionOpen(e)) { // if the application commits, the first key must not swallow a retry
+                db.execute("rollback to savepoint bookpost_copies");
+            }
+            throw e;
+        }
+    }
+
+    private static boolean leavesTransactionOpen(DataAccessException error) {
+        return !Sql.isDeadlock(error) && !String.valueOf(error.sqlState()).startsWith("08");
+    }
+
+    private UUID add(UUID id, EncodedEmail email) {
         Contents contents = new Contents(db);
         UUID key = email.contentKey();
         Optional<Contents.Stored> shared = key == null ? Optional.empty() : contents.lockShared(key);
@@ -66,9 +94,7 @@ record CallerWrites(DSLContext db) {
             try {
                 insert.run();
             } catch (DataAccessException e) {
-                if (key != null
-                        && !Sql.isDeadlock(e)
-                        && !String.valueOf(e.sqlState()).startsWith("08")) {
+                if (key != null && leavesTransactionOpen(e)) {
                     // Only the statement was rolled back. If the application commits, the key must not swallow a retry.
                     Sql.delete(db, DEDUP.DEDUP_KEY, List.of(key));
                 }

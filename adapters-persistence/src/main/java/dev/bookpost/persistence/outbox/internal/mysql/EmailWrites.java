@@ -139,7 +139,7 @@ record EmailWrites(DSLContext db) {
                 db.insertInto(SUPPRESSION)
                         .set(SUPPRESSION.RECIPIENT, recipient)
                         .set(SUPPRESSION.EMAIL_ID, emailId)
-                        .set(SUPPRESSION.REPLY, reply)
+                        .set(SUPPRESSION.REPLY, Sql.text(reply, SUPPRESSION.REPLY))
                         .set(SUPPRESSION.SUPPRESSED_AT, Sql.NOW),
                 SUPPRESSION.RECIPIENT);
     }

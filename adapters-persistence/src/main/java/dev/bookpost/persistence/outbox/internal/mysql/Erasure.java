@@ -9,9 +9,13 @@ import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.SU
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.References;
 import dev.bookpost.persistence.outbox.internal.AddressMentions;
+import dev.bookpost.persistence.outbox.internal.KeyRanges;
 import dev.bookpost.persistence.outbox.internal.mysql.generated.tables.records.EmailRecord;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jooq.Condition;
@@ -21,56 +25,79 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Removes one address from every table, inside an open transaction. It reads every email. */
+/** Removes one address from every table, in short transactions. It reads every email, and is safe to repeat. */
 @NullMarked
 final class Erasure {
 
     private static final List<Field<String>> TEXTS =
             List.of(EMAIL.KIND, EMAIL.GROUP_KEY, EMAIL.REFERENCE_TEXT, EMAIL.DEDUP_KEY, EMAIL.LOG);
 
-    private final DSLContext db;
+    private final KeyRanges.Transactions transactions;
     private final String address;
     private final Pattern wholeAddress;
+
+    /** The ranges of emails that have the address somewhere. */
+    private final List<Condition> ranges = new ArrayList<>();
 
     /** Makes the hash that replaces a group key useless for guessing the address. */
     private final String salt = UUID.randomUUID().toString();
 
-    Erasure(DSLContext db, EmailAddress address) {
-        this.db = db;
+    Erasure(KeyRanges.Transactions transactions, EmailAddress address) {
+        this.transactions = transactions;
         this.address = address.value();
-        wholeAddress = Pattern.compile(AddressMentions.regex(this.address, longerRecipients()));
+        wholeAddress = Pattern.compile(AddressMentions.regex(this.address, search()));
     }
 
-    private List<String> longerRecipients() {
+    /** Notes the ranges to erase from, and returns the longer recipients that end with the address. */
+    private List<String> search() {
         Pattern afterPunctuation = Pattern.compile(".*[^a-z0-9]" + Pattern.quote(address));
-        return db
-                .selectDistinct(EMAIL.RECIPIENT)
-                .from(EMAIL)
-                .where(EMAIL.RECIPIENT.endsWith(address))
-                .fetch(EMAIL.RECIPIENT)
-                .stream()
-                .filter(afterPunctuation.asMatchPredicate())
-                .limit(AddressMentions.MAX_LONGER_RECIPIENTS)
-                .toList();
+        Set<String> longer = new LinkedHashSet<>();
+        KeyRanges.forEach(transactions, EMAIL.ID, (db, range) -> {
+            List<String> recipients = db.selectDistinct(EMAIL.RECIPIENT)
+                    .from(Sql.byKey(db, EMAIL))
+                    .where(range, mayMention(db).or(EMAIL.RECIPIENT.endsWith(address)))
+                    .fetch(EMAIL.RECIPIENT);
+            if (!recipients.isEmpty()) {
+                ranges.add(range);
+            }
+            recipients.stream().filter(afterPunctuation.asMatchPredicate()).forEach(longer::add);
+        });
+        return longer.stream().limit(AddressMentions.MAX_LONGER_RECIPIENTS).toList();
+    }
+
+    private Condition mayMention(DSLContext db) {
+        return TEXTS.stream().map(text -> contains(db, text)).reduce(EMAIL.RECIPIENT.eq(address), Condition::or);
     }
 
     /** Emails come first. Locking them waits for a result or bounce that is being written, with its suppression. */
     void run() {
-        Condition mayMention = TEXTS.stream().map(this::contains).reduce(EMAIL.RECIPIENT.eq(address), Condition::or);
-        for (List<UUID> ids :
-                Sql.batches(db.select(EMAIL.ID).from(EMAIL).where(mayMention).fetch(EMAIL.ID))) {
-            db.select(EMAIL.ID, EMAIL.LANE, EMAIL.RECIPIENT, EMAIL.REFERENCE)
-                    .select(TEXTS)
+        for (Condition range : ranges) {
+            List<UUID> ids = transactions.call(db -> db.select(EMAIL.ID)
                     .from(Sql.byKey(db, EMAIL))
-                    .where(EMAIL.ID.in(ids))
-                    .forUpdate()
-                    .fetchInto(EMAIL)
-                    .forEach(this::erase);
+                    .where(range, mayMention(db))
+                    .fetch(EMAIL.ID));
+            Sql.batches(ids).forEach(batch -> transactions.run(db -> eraseFromEmails(db, batch)));
         }
-        deleteKeysWithoutEmail();
-        new Contents(db).deleteUnused();
-        db.deleteFrom(SUPPRESSION).where(SUPPRESSION.RECIPIENT.eq(address)).execute();
-        db.selectFrom(SUPPRESSION).where(contains(SUPPRESSION.REPLY)).fetch().stream()
+        KeyRanges.forEach(transactions, DEDUP.DEDUP_KEY, this::deleteKeysWithoutEmail);
+        transactions.run(db -> {
+            new Contents(db).deleteUnused();
+            Sql.delete(db, SUPPRESSION.RECIPIENT, List.of(address));
+        });
+        KeyRanges.forEach(transactions, SUPPRESSION.RECIPIENT, this::eraseFromReplies);
+    }
+
+    private void eraseFromEmails(DSLContext db, List<UUID> ids) {
+        db.select(EMAIL.ID, EMAIL.LANE, EMAIL.RECIPIENT, EMAIL.REFERENCE)
+                .select(TEXTS)
+                .from(Sql.byKey(db, EMAIL))
+                .where(EMAIL.ID.in(ids))
+                .forUpdate()
+                .fetchInto(EMAIL)
+                .forEach(email -> erase(db, email));
+    }
+
+    private void eraseFromReplies(DSLContext db, Condition range) {
+        db.selectFrom(SUPPRESSION).where(range, contains(db, SUPPRESSION.REPLY)).fetch().stream()
                 .filter(row -> mentions(row.getReply(), row.getRecipient()))
                 .forEach(row -> db.update(SUPPRESSION)
                         .set(SUPPRESSION.REPLY, without(row.getReply()))
@@ -78,10 +105,10 @@ final class Erasure {
                         .execute());
     }
 
-    private void deleteKeysWithoutEmail() {
+    private void deleteKeysWithoutEmail(DSLContext db, Condition range) {
         List<String> keys = db.select(DEDUP.DEDUP_KEY)
                 .from(DEDUP)
-                .where(contains(DEDUP.DEDUP_KEY))
+                .where(range, contains(db, DEDUP.DEDUP_KEY))
                 .andNotExists(DSL.selectOne().from(EMAIL).where(EMAIL.ID.eq(DEDUP.EMAIL_ID)))
                 .fetch(DEDUP.DEDUP_KEY);
         Sql.delete(
@@ -91,7 +118,7 @@ final class Erasure {
     }
 
     /** Other keys of finished emails stay, so that a retrying application does not write to the address again. */
-    private void erase(EmailRecord email) {
+    private void erase(DSLContext db, EmailRecord email) {
         String recipient = email.getRecipient();
         boolean isOwn = recipient.equals(address);
         boolean isDeleted = isOwn && !email.getLane().equals(Lane.FINISHED.name());
@@ -105,12 +132,15 @@ final class Erasure {
         }
         removeMentions(email);
         if (isOwn) {
-            email.setRecipient("");
             email.setLog("[]");
             Sql.delete(db, BOUNCE.EMAIL_ID, List.of(email.getId()));
         }
         if (email.touched()) {
-            db.update(EMAIL).set(email).where(EMAIL.ID.eq(email.getId())).execute();
+            db.update(EMAIL)
+                    .set(email)
+                    .set(EMAIL.RECIPIENT, isOwn ? Sql.text("", EMAIL.RECIPIENT) : EMAIL.RECIPIENT)
+                    .where(EMAIL.ID.eq(email.getId()))
+                    .execute();
         }
     }
 
@@ -141,7 +171,7 @@ final class Erasure {
                 : !recipient.contains(address) && wholeAddress.matcher(text).find();
     }
 
-    private Condition contains(Field<String> binary) {
+    private Condition contains(DSLContext db, Field<String> binary) {
         return DSL.position(Sql.lowerCaseText(db, binary), address).gt(0);
     }
 

@@ -6,6 +6,7 @@ import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.Reply;
 import java.time.Instant;
 import java.util.UUID;
+import org.jooq.Field;
 import org.jspecify.annotations.NullMarked;
 
 /** Stores the status of one reader of the bounce mailbox, for operators to query. */
@@ -20,7 +21,7 @@ record MysqlMailboxStatus(OwnTransactions transactions, UUID reader) implements 
 
     @Override
     public void recordFailure(String error) {
-        String storable = new Reply(0, error).withoutAddresses();
+        Field<String> storable = Sql.text(new Reply(0, error).withoutAddresses(), MAILBOX_FAILURE.LAST_ERROR);
         transactions.run(db -> db.insertInto(MAILBOX_FAILURE)
                 .set(MAILBOX_FAILURE.READER, reader)
                 .set(MAILBOX_FAILURE.LAST_ERROR, storable)

@@ -63,6 +63,11 @@ public final class MysqlOutboxStore implements LibraryStore {
     }
 
     @Override
+    public UUID addCopies(Connection connection, List<EncodedEmail> copies) throws SQLException {
+        return write(connection, writes -> writes.addCopies(copies));
+    }
+
+    @Override
     public boolean withdraw(Connection connection, UUID id) throws SQLException {
         return write(connection, writes -> writes.withdraw(id, () -> isWithdrawableNow(id)));
     }
@@ -137,7 +142,7 @@ public final class MysqlOutboxStore implements LibraryStore {
 
     @Override
     public void erase(EmailAddress address) {
-        transactions.run(db -> new Erasure(db, address).run());
+        new Erasure(transactions::call, address).run();
     }
 
     @Override

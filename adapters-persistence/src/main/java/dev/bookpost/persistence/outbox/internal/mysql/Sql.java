@@ -60,6 +60,11 @@ final class Sql {
         return after(time.negated());
     }
 
+    /** Returns a value that may be empty. MariaDB's EMPTY_STRING_IS_NULL turns an empty literal or parameter into null. */
+    static Field<String> text(String value, Field<String> column) {
+        return value.isEmpty() ? DSL.field("left('x', 0)", column.getDataType()) : DSL.val(value, column);
+    }
+
     /** Returns a binary column as text in lower case, for searching. */
     static Field<String> lowerCaseText(DSLContext db, Field<String> binary) {
         return DSL.lower(

@@ -10,6 +10,7 @@ import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.RequeueRule;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import dev.bookpost.persistence.outbox.internal.StoredJson;
 import dev.bookpost.persistence.outbox.internal.mysql.generated.tables.Email;
@@ -19,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BinaryOperator;
@@ -26,6 +28,7 @@ import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
+import org.jooq.Records;
 import org.jooq.Result;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
@@ -108,13 +111,23 @@ record TrackedEmails(DSLContext db) {
 
     boolean requeue(UUID id) {
         Email later = EMAIL.as("later_email");
-        Condition hasNoObjection = DSL.and(
-                EMAIL.EXPIRES_AT.isNull().or(EMAIL.EXPIRES_AT.ge(Sql.NOW)),
-                DSL.notExists(DSL.selectOne()
-                        .from(later)
-                        .where(later.GROUP_KEY.eq(EMAIL.GROUP_KEY), later.SEQ.gt(EMAIL.SEQ))),
-                DSL.notExists(DSL.selectOne().from(SUPPRESSION).where(SUPPRESSION.RECIPIENT.eq(EMAIL.RECIPIENT))));
-        return db.fetchExists(EMAIL, EMAIL.ID.eq(id), hasNoObjection)
+        Condition isCopy = later.RECIPIENT
+                .ne(EMAIL.RECIPIENT)
+                .and(RowIds.areOfOneMessage(later.ID, EMAIL.ID)
+                        // The ids of 0.4 do not show it.
+                        .or(later.CONTENT_ID.isNotNull().and(later.CONTENT_ID.isNotDistinctFrom(EMAIL.CONTENT_ID))));
+        Condition hasLaterEmail = DSL.exists(DSL.selectOne()
+                .from(later)
+                .where(later.GROUP_KEY.eq(EMAIL.GROUP_KEY), later.SEQ.gt(EMAIL.SEQ), DSL.not(isCopy)));
+        Condition isSuppressed =
+                DSL.exists(DSL.selectOne().from(SUPPRESSION).where(SUPPRESSION.RECIPIENT.eq(EMAIL.RECIPIENT)));
+        boolean mayRequeue = db.select(EMAIL.EXPIRES_AT, Sql.NOW, DSL.field(hasLaterEmail), DSL.field(isSuppressed))
+                .from(EMAIL)
+                .where(EMAIL.ID.eq(id))
+                .fetchOptional(Records.mapping(RequeueRule::objection))
+                .filter(Optional::isEmpty)
+                .isPresent();
+        return mayRequeue
                 && EmailWrites.enter(db, MailState.PENDING, null)
                                 .set(EMAIL.ATTEMPT_COUNT, 0)
                                 .setNull(EMAIL.FAILING_SINCE)
