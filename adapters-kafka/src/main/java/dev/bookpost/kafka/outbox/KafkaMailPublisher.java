@@ -62,13 +62,13 @@ public final class KafkaMailPublisher implements MailGateway, AutoCloseable {
         }
     }
 
-    /** The client reports its own timeouts sooner, unless an error has ended its thread. */
+    /** A client whose thread has died looks like an outage, or never answers. So one that fails is replaced. */
     private RecordMetadata write(Mail mail) throws ExecutionException, InterruptedException, TimeoutException {
         KafkaProducer<UUID, UUID> client = producer();
         try {
             return client.send(new ProducerRecord<>(topic.name, mail.id(), mail.progress().lease()))
                     .get(topic.timeout.multipliedBy(2).toNanos(), TimeUnit.NANOSECONDS);
-        } catch (TimeoutException e) {
+        } catch (ExecutionException | TimeoutException | IllegalStateException e) {
             discard(client);
             throw e;
         }
