@@ -3,6 +3,7 @@ package dev.bookpost.tests.databases;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailState;
@@ -10,6 +11,8 @@ import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendReceipt;
 import dev.bookpost.domain.outbox.SendRequest;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.outbox.JdbcMailOutbox;
+import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.testkit.OutboxContract;
 import dev.bookpost.tests.Eventually;
 import java.sql.Connection;
@@ -17,12 +20,15 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.h2.api.Trigger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 /** A write that the database refuses for one email affects no other, whatever the error's code is. */
 abstract class RefusedRowsContract extends StoreFixture {
@@ -122,6 +128,37 @@ abstract class RefusedRowsContract extends StoreFixture {
 
         Eventually.until(() -> good.stream().allMatch(id -> status(id).state() == MailState.SENT));
         assertThat(outbox.deliveries(good)).containsOnlyKeys(good);
+    }
+
+    @Test
+    void a_database_that_turns_read_only_is_no_fault_of_any_email() {
+        String session = isOn("postgresql") ? "set session characteristics as transaction" : "set session transaction";
+        AtomicBoolean isReadOnly = new AtomicBoolean();
+        AtomicInteger readOnlyConnections = new AtomicInteger();
+        List<UUID> ids = Stream.generate(() -> commit(welcome(ANN))).limit(3).toList();
+        try (HikariDataSource pool = Jdbc.pool(database.url, 4);
+                JdbcMailOutbox sending = MailOutbox.builder(new DelegatingDataSource(pool) {
+                            @Override
+                            public Connection getConnection() throws SQLException {
+                                Connection connection = super.getConnection();
+                                boolean refuses = isReadOnly.get() && readOnlyConnections.incrementAndGet() < 20;
+                                if (!isOn("h2")) { // it has no read-only sessions
+                                    Jdbc.query(connection, session + (refuses ? " read only" : " read write"));
+                                }
+                                return connection;
+                            }
+                        })
+                        .skipMigrations()
+                        .pollInterval(Duration.ofMillis(20))
+                        .gateway(mail -> {
+                            isReadOnly.set(true);
+                            return gateway.send(mail);
+                        })
+                        .open()) {
+            Eventually.until(() -> ids.stream().allMatch(id -> status(id).state() == MailState.SENT));
+            assertThat(sending.isRunning()).isTrue();
+        }
+        assertThat(gateway.given()).hasSize(3);
     }
 
     private void sendAnother() {
