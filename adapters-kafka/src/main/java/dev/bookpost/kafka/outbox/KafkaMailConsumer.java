@@ -135,8 +135,8 @@ public final class KafkaMailConsumer implements MailGateway, AutoCloseable {
     }
 
     @Override
-    public Mail readable(Mail mail) {
-        return relay.readable(mail);
+    public Mail decrypted(Mail mail) {
+        return relay.decrypted(mail);
     }
 
     @Override

@@ -69,8 +69,8 @@ final class SmtpReplies {
     private static final String QUOTES_ANOTHER_SERVER = " said: ";
 
     /** RFC 5321 and RFC 3463: the message is too large, or its content is invalid. A bare 552 can also be about our account. */
-    private static final Pattern INVALID_MESSAGE =
-            Pattern.compile("(?is)552\\b.*(size|large|big|long|length)|5\\d\\d[ -]5\\.(2\\.3|3\\.4|6\\.\\d+)\\b");
+    private static final Pattern INVALID_MESSAGE = Pattern.compile(
+            "(?is)552\\b.*(too (large|big|long)|\\bsize\\b|message length)|5\\d\\d[ -]5\\.(2\\.3|3\\.4|6\\.\\d+)\\b");
 
     /** For servers that send no enhanced code. */
     private static final Pattern UNKNOWN_RECIPIENT = Pattern.compile(

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  *   <li><b>The provider's,</b> if several messages fail in a row and none is accepted.
  *   <li><b>The sender's,</b> if that happens to one sender while others are accepted.
  *   <li><b>A rate limit,</b> if emails keep being accepted after they drew the reply.
- *   <li><b>The email's</b> otherwise. An email that draws a reply again after others were accepted proves nothing else.
+ *   <li><b>The email's</b> otherwise, and also if it draws a reply again after others were accepted.
  * </ul>
  *
  * <p>Earlier failures are read from the email's log, so they are known whichever process saw them. {@link Holds} acts on
@@ -55,9 +55,12 @@ final class Blame {
     private final SequencedMap<String, UnknownReply> replies = new LinkedHashMap<>();
     private final RecipientRefusals recipients = new RecipientRefusals();
 
-    /** Takes the email with decrypted contents, and when its attempt started and ended by the database's clock. */
-    synchronized Verdict judge(Mail mail, SendOutcome outcome, Instant startedAt, Instant endedAt) {
-        String sender = Origin.senderOf(mail);
+    /**
+     * Takes when the attempt started and ended, by the database's clock.
+     *
+     * @param mail with decrypted contents, if the outcome is a {@link Failure}
+     */
+    synchronized Verdict judge(Mail mail, String sender, SendOutcome outcome, Instant startedAt, Instant endedAt) {
         Failure failure = Failure.of(mail, sender, outcome, endedAt);
         if (failure != null) {
             return onFailure(mail, failure);
@@ -93,7 +96,7 @@ final class Blame {
         Failure.attemptsOf(mail).stream()
                 .map(attempt -> Failure.signature(attempt.code(), attempt.text()))
                 .distinct()
-                .forEach(signature -> recall(signature, startedAt).onPass(startedAt));
+                .forEach(signature -> rememberReply(signature, startedAt).onAcceptedOnRetry(startedAt));
         provider.onAccepted(startedAt);
         remember(senders, sender, Streak::new).onAccepted(startedAt);
         return AS_REPORTED;
@@ -108,15 +111,17 @@ final class Blame {
         if (refusal.code() < 400) {
             return AS_REPORTED;
         }
-        UnknownReply reply = recall(Failure.signature(refusal.code(), refusal.text()), now);
-        reply.onDrawn(mail.id().toString(), now, false, provider.acceptedAt());
+        UnknownReply reply = rememberReply(Failure.signature(refusal.code(), refusal.text()), now);
+        reply.onReceived(mail.id().toString(), now, false, provider.acceptedAt());
         if (reply.isDrawnBySeveral()) { // as by a limit on connections
             boolean isAccepting = provider.acceptedAt().plus(ACCEPTING_WITHIN).isAfter(now);
             return isAccepting && outcome.why() == RelayState.UNREACHABLE ? new Verdict.RateLimit(true) : AS_REPORTED;
         }
+        Instant failingSince = mail.progress().failingSince(); // the log keeps only the latest attempts
+        boolean failedBefore = failingSince != null && !failingSince.isAfter(provider.acceptedAt());
         boolean isRepeat = Failure.attemptsOf(mail).stream()
-                .anyMatch(attempt ->
-                        attempt.code() == refusal.code() && !attempt.at().isAfter(provider.acceptedAt()));
+                .filter(attempt -> attempt.code() == refusal.code())
+                .anyMatch(attempt -> failedBefore || !attempt.at().isAfter(provider.acceptedAt()));
         return isRepeat && !reply.isTemporary() ? new Verdict.Email(0) : AS_REPORTED;
     }
 
@@ -124,41 +129,43 @@ final class Blame {
         Streak sender = remember(senders, failure.sender(), Streak::new);
         int earlier =
                 (int) Failure.attemptsOf(mail).stream().filter(failure::repeats).count();
-        UnknownReply reply = recall(failure.signature(), failure.at());
-        reply.onDrawn(failure.message(), failure.at(), earlier > 0, sender.acceptedAt());
+        UnknownReply reply = rememberReply(failure.signature(), failure.at());
+        reply.onReceived(failure.messageKey(), failure.at(), earlier > 0, sender.acceptedAt());
         boolean mayBeLimit = failure.kind() != Failure.Kind.LOST_REPLY;
         if (mayBeLimit
                 && reply.isRateLimit()
                 && sender.acceptedAt().plus(MIXED_WITHIN).isAfter(failure.at())) {
             return new Verdict.RateLimit(true);
         }
-        Verdict shared = blameOthers(mail, failure, sender);
+        Verdict shared = addToStreaks(mail, failure, sender);
         if (shared != null) {
             return shared;
         }
-        return mayBeLimit && reply.isDrawnBySeveral() && (reply.isTemporary() || earlier == 0)
+        if (mayBeLimit && wasHeldFor(mail, failure) && !wasRefusedBefore(mail, failure, sender.acceptedAt())) {
+            return new Verdict.Provider(); // as another process found, or this one before it restarted
+        }
+        return mayBeLimit && reply.isDrawnBySeveral() && (earlier == 0 || reply.isTemporaryAt(failure.at()))
                 ? new Verdict.RateLimit(false)
                 : new Verdict.Email(earlier);
     }
 
     /** Adds the failure to the streaks for which it is evidence, and returns the verdict if one of them explains it. */
-    private @Nullable Verdict blameOthers(Mail mail, Failure failure, Streak sender) {
-        boolean isProbe = !failure.mayBeAboutMessage() || !mail.log().isEmpty();
-        boolean mayBeSenders = !isConvicted(mail, failure, sender);
+    private @Nullable Verdict addToStreaks(Mail mail, Failure failure, Streak sender) {
+        boolean mayBeSenders = !isEmailsOwn(mail, failure, sender);
         if (mayBeSenders) {
-            sender.add(failure, isProbe);
-            if (sender.compareWith(provider.acceptedAt())) {
+            sender.add(mail, failure);
+            if (sender.noteOtherSenders(provider.acceptedAt())) {
                 log.warn(
                         "Emails from {} are failing, while other senders' are accepted: {}",
                         failure.sender().isEmpty() ? "the default sender" : failure.sender(),
                         failure.reply().text());
             }
         }
-        if (!sender.isAlone() && failure.kind() == Failure.Kind.SENDER_REFUSED) {
+        if (!sender.isOnlySenderFailing() && failure.kind() == Failure.Kind.SENDER_REFUSED) {
             return new Verdict.Provider();
         }
-        if (!sender.isAlone() && !isConvicted(mail, failure, provider)) {
-            provider.add(failure, isProbe);
+        if (!sender.isOnlySenderFailing() && !isEmailsOwn(mail, failure, provider)) {
+            provider.add(mail, failure);
             if (provider.isProven()) {
                 return new Verdict.Provider();
             }
@@ -166,13 +173,46 @@ final class Blame {
         return mayBeSenders && sender.isProven() ? new Verdict.Sender() : null;
     }
 
-    /** Whether the email drew this refusal before the streak's last acceptance, and no email has got past that reply. */
-    boolean isConvicted(Mail mail, Failure failure, Streak streak) {
+    /**
+     * Whether the email drew this refusal before the streak's last acceptance too. That means nothing if other emails have
+     * got past the reply, or if every new email draws it now.
+     */
+    boolean isEmailsOwn(Mail mail, Failure failure, Streak streak) {
         UnknownReply reply = replies.get(failure.signature());
         return failure.kind() == Failure.Kind.REFUSED
                 && (reply == null || !reply.isTemporary())
-                && Failure.attemptsOf(mail).stream()
-                        .anyMatch(attempt -> !attempt.at().isAfter(streak.acceptedAt()) && failure.repeats(attempt));
+                && !(streak.hitsNewEmails() && streak.includes(failure.reply().code()))
+                && wasRefusedBefore(mail, failure, streak.acceptedAt());
+    }
+
+    private static boolean wasRefusedBefore(Mail mail, Failure failure, Instant time) {
+        return Failure.attemptsOf(mail).stream()
+                .anyMatch(attempt -> !attempt.at().isAfter(time) && failure.repeats(attempt));
+    }
+
+    private static boolean wasHeldFor(Mail mail, Failure failure) {
+        return mail.log().stream().filter(Attempt::isNote).anyMatch(note -> wasRefusedBefore(mail, failure, note.at()));
+    }
+
+    /** Returns the streak that explains the failures of this sender's emails, if they fail. */
+    Streak streakOf(@Nullable String sender) {
+        Streak own = senders.get(sender);
+        Failure failure = own == null ? null : own.latest();
+        if (own == null || failure == null) {
+            return provider;
+        }
+        boolean isShared = isOutage() && provider.includes(failure.reply().code());
+        return failure.kind() == Failure.Kind.SENDER_REFUSED || (own.isOnlySenderFailing() && !isShared)
+                ? own
+                : provider;
+    }
+
+    /** Returns the sender's own streak if it has failed during the given one, or null. */
+    @Nullable
+    Streak ownPartOf(Streak streak, @Nullable String sender) {
+        Streak own = senders.get(sender);
+        Failure failure = own == null ? null : own.latest();
+        return failure != null && !failure.at().isBefore(streak.since()) ? own : null;
     }
 
     /** Whether the provider's failures have lasted too long to be a rate limit or a run of filtered emails. */
@@ -183,7 +223,8 @@ final class Blame {
         }
         UnknownReply reply = replies.get(latest.signature());
         boolean isMixed = reply != null && reply.isMixedWith(provider.acceptedAt());
-        return provider.isProven() && provider.length().compareTo(isMixed ? MIXED_WITHIN : ACCEPTING_WITHIN) >= 0;
+        return provider.isProven()
+                && provider.probes().length().compareTo(isMixed ? MIXED_WITHIN : ACCEPTING_WITHIN) >= 0;
     }
 
     /** Whether the provider has accepted an email since this one's last attempt. */
@@ -204,11 +245,13 @@ final class Blame {
         return provider;
     }
 
-    SequencedMap<String, Streak> senders() {
-        return senders;
+    /** Lets the next email of each streak probe at once. */
+    void endWaits() {
+        provider.probes().endWait();
+        senders.values().forEach(sender -> sender.probes().endWait());
     }
 
-    private UnknownReply recall(String signature, Instant now) {
+    private UnknownReply rememberReply(String signature, Instant now) {
         replies.computeIfPresent(signature, (key, reply) -> reply.isOutdated(provider.acceptedAt()) ? null : reply);
         return remember(replies, signature, () -> new UnknownReply(now));
     }

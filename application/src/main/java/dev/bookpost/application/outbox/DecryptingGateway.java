@@ -75,8 +75,8 @@ public final class DecryptingGateway implements MailGateway {
     }
 
     @Override
-    public Mail readable(Mail mail) {
-        return next.readable(
+    public Mail decrypted(Mail mail) {
+        return next.decrypted(
                 cipher.decrypt(mail.contents()).map(mail::withContents).orElse(mail));
     }
 

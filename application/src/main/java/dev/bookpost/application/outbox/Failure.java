@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * A failed attempt that may have the same cause as others.
  *
  * @param reply without recipients' addresses
- * @param message see {@link Origin#messageOf}
+ * @param messageKey see {@link Origin#messageOf}
  * @param state what operators see if the provider is at fault
  * @param at when the attempt ended, by the database's clock
  */
@@ -30,7 +30,7 @@ record Failure(
         Kind kind,
         Reply reply,
         String signature,
-        String message,
+        String messageKey,
         String sender,
         String recipientDomain,
         RelayState state,
@@ -58,12 +58,6 @@ record Failure(
             return null;
         }
         Reply reply = outcome.reply();
-        RelayState state = switch (kind) {
-            case SENDER_REFUSED -> RelayState.SENDER_REFUSED;
-            case AT_MAIL -> ((Unreachable) outcome).why();
-            case REFUSED -> RelayState.REJECTING;
-            case LOST_REPLY -> RelayState.UNREACHABLE;
-        };
         return new Failure(
                 kind,
                 new Reply(reply.code(), describe(reply)),
@@ -71,8 +65,18 @@ record Failure(
                 Origin.messageOf(mail),
                 sender,
                 mail.recipientDomain(),
-                state,
+                stateOf(outcome),
                 at);
+    }
+
+    /** Takes an outcome that has a {@link Kind}. */
+    static RelayState stateOf(SendOutcome outcome) {
+        return switch (outcome) {
+            case Unreachable atMail -> atMail.why();
+            case Rejected lost when lost.uncertain() -> RelayState.UNREACHABLE;
+            case Rejected refused when refused.cause() == RejectionCause.SENDER -> RelayState.SENDER_REFUSED;
+            default -> RelayState.REJECTING;
+        };
     }
 
     static @Nullable Kind kindOf(SendOutcome outcome) {
@@ -126,7 +130,7 @@ record Failure(
     static List<Attempt> attemptsOf(Mail mail) {
         return mail.log().stream()
                 .filter(attempt -> attempt.at() != null && !attempt.at().isBefore(mail.dueAt()))
-                .filter(attempt -> !Admission.isNote(attempt))
+                .filter(attempt -> !attempt.isNote())
                 .toList();
     }
 

@@ -1,5 +1,7 @@
 package dev.bookpost.application.outbox;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailRules;
@@ -18,8 +20,10 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class Holds {
 
-    /** How long an uncertain email stays with its provider, and how long a last attempt is held. */
-    static final Duration HOUR = Duration.ofHours(1);
+    private static final Duration KEEP_LAST_ATTEMPT_FOR = Duration.ofHours(1);
+
+    /** Each refused email gets another try this often, because the probes may all be filtered emails. */
+    private static final Duration RETRY_REFUSED_AFTER = Duration.ofHours(1);
 
     /** How many refused emails may take the fallback at first. They may all be spam, which it should not get. */
     private static final int FIRST_FAILOVERS = 50;
@@ -54,7 +58,7 @@ final class Holds {
         synchronized (blame) {
             failedAt = clock.getAsLong();
             mayUseLastAttempt = false;
-            show(Duration.ZERO);
+            keepShowingFor(Duration.ZERO);
         }
     }
 
@@ -64,24 +68,25 @@ final class Holds {
      * @param hasLiveKey whether this provider would recognise a repeat of the email
      * @param canFailOver whether the email is allowed to take another provider, which works
      */
-    Admission admit(Mail mail, boolean hasLiveKey, boolean canFailOver) {
+    Decision admit(Mail mail, boolean hasLiveKey, boolean canFailOver) {
         String sender = senderIfNeeded(mail);
         synchronized (blame) {
-            Streak streak = streakOf(sender);
+            Streak streak = blame.streakOf(sender);
+            // Each sender has its own turns, so that one that keeps failing cannot use up another's.
+            Probes probes =
+                    requireNonNullElse(blame.ownPartOf(streak, sender), streak).probes();
             boolean isCostly = streak.is(Failure.Kind.LOST_REPLY) && isHarmedByLostReply(mail, hasLiveKey, canFailOver);
-            Instant turn = isCostly ? streak.costlyTurn(mail.progress().attempts()) : streak.freeTurn();
-            if (canFailOver && streak.equals(blame.provider()) && failsOver(mail, sender, turn)) {
-                return Admission.FAIL_OVER;
-            }
-            if (rules.policy().countAllFailures()) {
-                return Admission.SEND;
+            boolean isTurn = streak.latest() == null || probes.isTurnOf(mail, isCostly);
+            if (canFailOver && streak.equals(blame.provider()) && failsOver(mail, sender, isTurn)) {
+                return Decision.FAIL_OVER;
             }
             if (!hasLiveKey && mustKeepLastAttempt(mail, streak)) {
                 return waitFor(lookAgainAfter(mail), streak.latest());
             }
-            return isHeld(mail, sender, streak)
-                    ? probeOrWait(streak, turn, isCostly ? streak.costlyTurn(0) : turn, mail.readAt())
-                    : Admission.SEND;
+            if (rules.policy().countAllFailures() || !isHeld(mail, sender, streak)) {
+                return Decision.SEND;
+            }
+            return isTurn ? probe(mail, probes) : waitFor(probes.delayFor(mail, isCostly), streak.latest());
         }
     }
 
@@ -91,12 +96,12 @@ final class Holds {
     }
 
     /** An email that has not failed here yet stays to probe, if it is its turn. */
-    private boolean failsOver(Mail mail, @Nullable String sender, Instant turn) {
+    private boolean failsOver(Mail mail, @Nullable String sender, boolean isTurn) {
         Streak provider = blame.provider();
         if (!blame.isOutage() || !(provider.is(Failure.Kind.LOST_REPLY) || isHeld(mail, sender, provider))) {
             return false;
         }
-        boolean isProbe = !mail.readAt().isBefore(turn) && !hasFailedIn(mail, provider);
+        boolean isProbe = isTurn && !hasFailedIn(mail, provider);
         return !isProbe && (!provider.is(Failure.Kind.REFUSED) || takeFailover(mail.readAt()));
     }
 
@@ -112,12 +117,9 @@ final class Holds {
         return isAllowed;
     }
 
-    private Admission probeOrWait(Streak streak, Instant turn, Instant firstTurn, Instant now) {
-        if (now.isBefore(turn)) {
-            return waitFor(streak.delayUntil(turn, firstTurn, now), streak.latest());
-        }
-        streak.onProbe(now);
-        return Admission.SEND;
+    private static Decision probe(Mail mail, Probes probes) {
+        probes.onProbe(mail);
+        return Decision.SEND;
     }
 
     /** Returns how long to put back an email that waits for other emails to be accepted. */
@@ -128,17 +130,19 @@ final class Holds {
 
     /** Another lost reply would make the email dead, so it waits until another email is accepted, or for an hour. */
     private boolean mustKeepLastAttempt(Mail mail, Streak streak) {
-        if (mail.progress().attempts() + 1 < rules.maxAttempts()
-                || mail.progress().attempts() == 0
-                || mayUseLastAttempt) {
+        int attempts = mail.progress().attempts();
+        Instant failingSince = requireNonNullElse(mail.progress().failingSince(), Instant.EPOCH);
+        if (attempts + 1 < rules.maxAttempts()
+                || attempts == 0
+                || mayUseLastAttempt
+                || rules.policy().countAllFailures()) {
             return false;
         }
         if (streak.is(Failure.Kind.LOST_REPLY)) {
-            return mail.readAt().isBefore(streak.since().plus(HOUR));
+            return mail.readAt()
+                    .isBefore(Streak.later(streak.since(), failingSince).plus(KEEP_LAST_ATTEMPT_FOR));
         }
-        Instant failingSince = mail.progress().failingSince(); // the streak may be another process's
-        return failingSince != null
-                && mail.readAt().isBefore(failingSince.plus(HOUR))
+        return mail.readAt().isBefore(failingSince.plus(KEEP_LAST_ATTEMPT_FOR)) // the streak may be another process's
                 && hasLostLastReply(mail)
                 && !blame.hasAcceptedSinceLastAttempt(mail);
     }
@@ -157,27 +161,21 @@ final class Holds {
             return false;
         }
         if (failure.mayBeAboutMessage()) {
-            return hasFailedIn(mail, streak) && !blame.isConvicted(mail, failure, streak);
+            return hasFailedIn(mail, streak) && !blame.isEmailsOwn(mail, failure, streak);
         }
-        Streak own = blame.senders().get(sender);
-        Failure ownFailure = own == null ? null : own.latest();
-        boolean hasSenderFailed = ownFailure != null && !ownFailure.at().isBefore(streak.since());
         boolean isFreeToTry =
                 failure.kind() == Failure.Kind.AT_MAIL && failure.reply().code() != 0;
-        return hasSenderFailed || (!isFreeToTry && streak.hasSeveralSenders());
+        return blame.ownPartOf(streak, sender) != null || (!isFreeToTry && streak.hasSeveralSenders());
     }
 
     private static boolean hasFailedIn(Mail mail, Streak streak) {
-        return Failure.attemptsOf(mail).stream().anyMatch(streak::includes);
+        Instant recently = mail.readAt().minus(RETRY_REFUSED_AFTER);
+        return Failure.attemptsOf(mail).stream()
+                .anyMatch(attempt ->
+                        streak.includes(attempt.code()) && attempt.at().isAfter(recently));
     }
 
-    /** Returns the sender's streak if only that sender is at fault, and otherwise the provider's. */
-    private Streak streakOf(@Nullable String sender) {
-        Streak own = blame.senders().get(sender);
-        return own != null && (own.isAlone() || own.is(Failure.Kind.SENDER_REFUSED)) ? own : blame.provider();
-    }
-
-    /** Decrypts nothing while all is well. */
+    /** Decrypts nothing unless some sender's last attempt has failed. */
     private @Nullable String senderIfNeeded(Mail mail) {
         synchronized (blame) {
             if (!blame.hasFailingSenders()) {
@@ -187,15 +185,15 @@ final class Holds {
         return Origin.senderOf(decrypt.apply(mail));
     }
 
-    private Admission waitFor(Duration delay, @Nullable Failure failure) {
-        show(delay);
+    private Decision waitFor(Duration delay, @Nullable Failure failure) {
+        keepShowingFor(delay);
         String cause = "the provider to accept emails again";
-        return new Admission.Wait(
+        return new Decision.Wait(
                 delay,
-                failure == null ? cause + "." : cause + ": " + failure.reply().text());
+                failure == null ? cause + "." : cause + ": " + failure.reply().withoutAddresses());
     }
 
-    private void show(Duration delay) {
+    private void keepShowingFor(Duration delay) {
         long until = clock.getAsLong() + delay.plus(SHOWN_FOR).toNanos();
         shownUntil = until - shownUntil > 0 ? until : shownUntil;
     }
@@ -209,7 +207,7 @@ final class Holds {
         }
         String sender = senderIfNeeded(email.mail());
         synchronized (blame) {
-            Streak streak = streakOf(sender);
+            Streak streak = blame.streakOf(sender);
             return streak.is(Failure.Kind.LOST_REPLY) || isHeld(email.mail(), sender, streak);
         }
     }
@@ -241,8 +239,7 @@ final class Holds {
     /** Lets the next email probe at once, even with its last attempt, because an operator has asked for it. */
     void endWait() {
         synchronized (blame) {
-            blame.provider().endWait();
-            blame.senders().values().forEach(Streak::endWait);
+            blame.endWaits();
             mayUseLastAttempt = true;
         }
     }

@@ -15,6 +15,10 @@ final class Origin {
     private static final Pattern FROM = Pattern.compile("\\{\"message\": ?\\{\"from\": ?\"([^\"]*)");
     private static final Pattern ENVELOPE_SENDER = Pattern.compile("\"sender\": ?\"([^\"]*)");
     private static final Pattern NAMES_RECIPIENTS = Pattern.compile("\"name\": ?\"To\"|\"mime\": ?\"");
+
+    /** What makes an envelope sender differ for each recipient, as in bounce+ann=mail.example@shop.example. */
+    private static final Pattern TAG = Pattern.compile("[+=][^@]*");
+
     private static final String ENVELOPE = "\"envelope\":";
 
     /** More than the longest envelope. */
@@ -27,7 +31,9 @@ final class Origin {
         Matcher from = FROM.matcher(mail.contents());
         Matcher envelope = ENVELOPE_SENDER.matcher(mail.contents());
         return (from.lookingAt() ? from.group(1) : "")
-                + (envelope.find(endOfMessage(mail)) ? " via " + envelope.group(1) : "");
+                + (envelope.find(endOfMessage(mail))
+                        ? " via " + TAG.matcher(envelope.group(1)).replaceFirst("")
+                        : "");
     }
 
     /** Returns a key that is equal only for the copies of one message, as for its To, Cc and Bcc recipients. */

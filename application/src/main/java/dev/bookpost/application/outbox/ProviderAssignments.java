@@ -1,6 +1,7 @@
 package dev.bookpost.application.outbox;
 
 import dev.bookpost.application.outbox.Route.Availability;
+import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.DeliveryRepository;
 import dev.bookpost.domain.outbox.DeliveryRepository.Assignment;
 import dev.bookpost.domain.outbox.Mail;
@@ -27,6 +28,8 @@ final class ProviderAssignments {
     /** Providers keep a key for 24 hours. */
     private static final Duration KEY_TRUSTED_FOR = Duration.ofHours(23);
 
+    private static final Duration STAY_WITH_PROVIDER_FOR = Duration.ofHours(1);
+
     private final List<? extends Route> routes;
     private final @Nullable Route target;
     private final Map<UUID, Choice> chosen = new HashMap<>();
@@ -49,7 +52,7 @@ final class ProviderAssignments {
     record Choice(Assignment assignment, @Nullable Assignment movedFrom, boolean hasLiveKey) {}
 
     /** The provider that was asked last, and its answer. */
-    private record Placement(Route route, Admission admission) {}
+    private record Placement(Route route, Decision decision) {}
 
     static ProviderAssignments none() {
         return new ProviderAssignments(List.of(), null);
@@ -91,7 +94,7 @@ final class ProviderAssignments {
             Mail mail, Route target, @Nullable Assignment stored, boolean hasRecords, Map<UUID, Assignment> changed) {
         Assignment before = stored == null ? new Assignment(routes.getFirst().name(), 0, mail.readAt()) : stored;
         Placement placement = place(mail, target, before, hasRecords && routes.size() > 1);
-        if (placement.admission() instanceof Admission.Wait wait) {
+        if (placement.decision() instanceof Decision.Wait wait) {
             if (stored == null && mail.progress().uncertain()) {
                 changed.put(mail.id(), before); // its hour starts now
             }
@@ -118,7 +121,7 @@ final class ProviderAssignments {
     }
 
     private static boolean wasAttempted(Mail mail) {
-        return mail.progress().uncertain() || !mail.log().stream().allMatch(Admission::isNote);
+        return mail.progress().uncertain() || !mail.log().stream().allMatch(Attempt::isNote);
     }
 
     private Placement place(Mail mail, Route target, Assignment before, boolean hasChoice) {
@@ -136,7 +139,7 @@ final class ProviderAssignments {
 
     private Placement placeUncertain(Mail mail, Route own, Route target, Assignment before) {
         Instant since = Streak.later(before.since(), mail.dueAt()); // a requeue starts a new wait
-        boolean mayMove = !mail.readAt().isBefore(since.plus(Holds.HOUR));
+        boolean mayMove = !mail.readAt().isBefore(since.plus(STAY_WITH_PROVIDER_FOR));
         Availability availability = own.availability();
         Placement placement = null;
         if (availability == Availability.READY || (availability == Availability.BUSY && own.equals(target))) {
@@ -146,25 +149,25 @@ final class ProviderAssignments {
                 && otherThan(own).availability() != Availability.FAILING) {
             placement = offer(mail, before, otherThan(own), false);
         }
-        if (placement != null && !(placement.admission() instanceof Admission.Wait)) {
+        if (placement != null && !(placement.decision() instanceof Decision.Wait)) {
             return placement;
         }
-        Duration delay = placement != null && placement.admission() instanceof Admission.Wait wait
+        Duration delay = placement != null && placement.decision() instanceof Decision.Wait wait
                 ? wait.delay()
                 : Holds.lookAgainAfter(mail);
         return new Placement(
-                own, new Admission.Wait(delay, own.name() + ", which may already have accepted this email."));
+                own, new Decision.Wait(delay, own.name() + ", which may already have accepted this email."));
     }
 
     /** If both providers are failing, the email may probe whichever has its turn. */
     private Placement offerToBoth(Mail mail, Assignment before, Route first, boolean mayMove) {
         Route other = otherThan(first);
         Placement placement = offer(mail, before, first, mayMove && other.availability() == Availability.READY);
-        if (!placement.admission().equals(Admission.FAIL_OVER)) {
+        if (!placement.decision().equals(Decision.FAIL_OVER)) {
             return placement;
         }
         Placement moved = offer(mail, before, other, false);
-        return moved.admission().equals(Admission.SEND) ? moved : offer(mail, before, first, false);
+        return moved.decision().equals(Decision.SEND) ? moved : offer(mail, before, first, false);
     }
 
     private static Placement offer(Mail mail, Assignment before, Route route, boolean canFailOver) {

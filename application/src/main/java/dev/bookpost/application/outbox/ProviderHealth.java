@@ -52,10 +52,10 @@ final class ProviderHealth {
             case Published published -> pause = 0;
             case SendOutcome refused
             when verdict instanceof Verdict.RateLimit limit && limit.slowDown() ->
-                show(RelayState.THROTTLED, refused.reply());
+                resumeAndShow(RelayState.THROTTLED, refused.reply());
             case SendOutcome refused when verdict instanceof Verdict.Sender -> pause = 0; // other emails are being sent
             case Unreachable notForAll
-            when Failure.kindOf(notForAll) != null || verdict instanceof Verdict.Email -> onAnswer(notForAll.reply());
+            when Failure.kindOf(notForAll) != null || verdict instanceof Verdict.Email -> resume(notForAll.reply());
             case Unreachable unreachable -> pause(unreachable.why(), unreachable.reply());
             case Rejected rejected -> onRejected(rejected);
             default -> {} // the provider was not asked
@@ -69,19 +69,19 @@ final class ProviderHealth {
                         ? RelayState.QUOTA_EXCEEDED
                         : RelayState.PASSWORD_REFUSED;
                 if (rejected.atRecipient()) { // a stranger's domain can dictate that reply
-                    show(why, rejected.reply());
+                    resumeAndShow(why, rejected.reply());
                 } else {
                     pause(why, rejected.reply());
                 }
             }
-            case SENDER -> show(RelayState.SENDER_REFUSED, rejected.reply());
-            case RATE_LIMIT, CONNECTION_LIMIT -> show(RelayState.THROTTLED, rejected.reply());
-            case OTHER, GREYLISTING -> onAnswer(rejected.reply());
+            case SENDER -> resumeAndShow(RelayState.SENDER_REFUSED, rejected.reply());
+            case RATE_LIMIT, CONNECTION_LIMIT -> resumeAndShow(RelayState.THROTTLED, rejected.reply());
+            case OTHER, GREYLISTING -> resume(rejected.reply());
             case MISSING_KEY -> {} // the provider was not asked
         }
     }
 
-    private void onAnswer(Reply reply) {
+    private void resume(Reply reply) {
         pause = 0;
         lastError = reply.withoutAddresses();
         if (accountTrouble == RelayState.THROTTLED) { // it would hide that every email is now refused
@@ -90,7 +90,7 @@ final class ProviderHealth {
     }
 
     /** Operators see the state until an email is accepted. */
-    private void show(RelayState why, Reply reply) {
+    private void resumeAndShow(RelayState why, Reply reply) {
         pause = 0;
         accountTrouble = why;
         accountTroubleAt = clock.getAsLong();
@@ -137,6 +137,11 @@ final class ProviderHealth {
     /** During a pause nothing is claimed or sent. */
     synchronized boolean isPaused() {
         return pause > 0 && clock.getAsLong() - pauseEnds < 0;
+    }
+
+    /** Whether it is in a pause from {@link #pauseFor}. */
+    synchronized boolean isPauseFixed() {
+        return isPauseFixed && isPaused();
     }
 
     /** If an attempt that has already started fails, the next pause is short. */

@@ -100,9 +100,9 @@ final class ProviderLane implements Route {
     }
 
     @Override
-    public Admission admit(Mail mail, boolean hasLiveKey, boolean canFailOver) {
+    public Decision admit(Mail mail, boolean hasLiveKey, boolean canFailOver) {
         if (canFailOver && isCutOff() && !Failure.attemptsOf(mail).isEmpty()) {
-            return Admission.FAIL_OVER; // on a quiet system, it would otherwise be the probe every time
+            return Decision.FAIL_OVER; // on a quiet system, it would otherwise be the probe every time
         }
         return send.holds().admit(mail, hasLiveKey, canFailOver);
     }

@@ -15,7 +15,7 @@ final class RecipientRefusals {
     /** A server that refuses so many emails in a row is at fault. */
     private static final int MANY = 5;
 
-    /** It is even if it blames the recipients, because it may be unable to look up their domains. */
+    /** A server that blames the recipients needs more. It may then be unable to look up their domains. */
     private static final int MANY_THAT_BLAME_RECIPIENTS = 20;
 
     private final Set<UUID> all = new HashSet<>();

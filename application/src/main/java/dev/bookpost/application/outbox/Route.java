@@ -24,5 +24,5 @@ interface Route {
     boolean recognisesRepeats();
 
     /** See {@link Holds#admit}. */
-    Admission admit(Mail mail, boolean hasLiveKey, boolean canFailOver);
+    Decision admit(Mail mail, boolean hasLiveKey, boolean canFailOver);
 }

@@ -74,11 +74,11 @@ public final class SendEmailUseCase {
         this.observer = new GuardedObserver(observer);
         this.pacer = new Pacer(settings.maxPerSecond(), clock);
         this.health = new ProviderHealth(clock);
-        this.holds = new Holds(blame, rules, this::readable, clock);
+        this.holds = new Holds(blame, rules, this::decrypted, clock);
     }
 
     /** An attempt whose reply has not been judged yet. A simulation lets time pass in between. */
-    record Transmission(ClaimedEmail email, Instant startedAt, long turn, SendReceipt receipt) {}
+    record Transmission(ClaimedEmail email, String sender, Instant startedAt, long turn, SendReceipt receipt) {}
 
     /** Attempts the email, unless the mail server is being left alone or the send could outlast the lease. */
     public SendResult send(ClaimedEmail email) {
@@ -86,7 +86,9 @@ public final class SendEmailUseCase {
     }
 
     Transmission transmit(ClaimedEmail email) {
-        return new Transmission(email, email.now(), pacer.onStart(), attempt(email));
+        String sender =
+                Origin.senderOf(decrypted(email.mail())); // first, because an error now cannot lose an acceptance
+        return new Transmission(email, sender, email.now(), pacer.onStart(), attempt(email));
     }
 
     SendResult judge(Transmission transmission) {
@@ -98,11 +100,17 @@ public final class SendEmailUseCase {
         observer.attempted(outcome);
 
         Instant now = email.now();
-        Verdict found = blame.judge(readable(email.mail()), outcome, transmission.startedAt(), now);
-        Verdict verdict = rules.policy().countAllFailures() ? new Verdict.AsReported() : found;
-        health.learn(outcome, verdict);
-        pace(transmission, verdict);
         boolean isEvidence = Failure.kindOf(outcome) != null;
+        Mail judged = isEvidence ? decrypted(email.mail()) : email.mail();
+        Verdict found = blame.judge(judged, transmission.sender(), outcome, transmission.startedAt(), now);
+        Verdict verdict = rules.policy().countAllFailures() ? new Verdict.AsReported() : found;
+        if (rules.policy().countAllFailures() && isEvidence && Failure.stateOf(outcome) == RelayState.UNREACHABLE) {
+            health.pause(
+                    RelayState.UNREACHABLE, outcome.reply()); // there are no attempts to spare for finding out more
+        } else {
+            health.learn(outcome, verdict);
+        }
+        pace(transmission, verdict);
         if (isEvidence) {
             holds.onFailure();
         }
@@ -129,7 +137,10 @@ public final class SendEmailUseCase {
         }
         return switch (verdict) {
             case Verdict.AsReported reported -> rules.onOutcome(mail, outcome, false);
-            case Verdict.RateLimit limit -> spread(mail, rules.onSuspectedRateLimit(mail, outcome.reply()));
+            case Verdict.RateLimit limit ->
+                spread(
+                        mail,
+                        limit.slowDown() ? rules.onSuspectedRateLimit(mail, outcome.reply()) : excuse(mail, outcome));
             case Verdict.Email(int earlier)
             when outcome instanceof Rejected refusal -> rules.onOwnRejection(mail, refusal, earlier);
             case Verdict.Provider all
@@ -151,7 +162,7 @@ public final class SendEmailUseCase {
 
     private MailProgress excuse(Mail mail, SendOutcome outcome) {
         Instant failingSince = requireNonNullElse(mail.progress().failingSince(), mail.readAt());
-        return rules.onExcused(mail, outcome, Streak.gapAfter(Duration.between(failingSince, mail.readAt())));
+        return rules.onExcused(mail, outcome, Probes.gapAfter(Duration.between(failingSince, mail.readAt())));
     }
 
     /** Limits apply per second or per minute, so retries after exactly that long would meet the same full period. */
@@ -187,8 +198,8 @@ public final class SendEmailUseCase {
     }
 
     /** Only an application's own message can name a sender. */
-    private Mail readable(Mail mail) {
-        return MessageContent.isPayloadOf(mail) ? gateway.readable(mail) : mail;
+    private Mail decrypted(Mail mail) {
+        return MessageContent.isPayloadOf(mail) ? gateway.decrypted(mail) : mail;
     }
 
     /** Returns the email to the outbox without an attempt. */
@@ -206,7 +217,7 @@ public final class SendEmailUseCase {
 
     /** Whether nothing should be claimed or sent, because the provider has just failed or has asked for a pause. */
     boolean isPaused() {
-        return (!rules.policy().countAllFailures() && health.isPaused()) || pacer.isOnLongHold();
+        return (rules.policy().countAllFailures() ? health.isPauseFixed() : health.isPaused()) || pacer.isOnLongHold();
     }
 
     /** Lets the next email try the provider at once. */

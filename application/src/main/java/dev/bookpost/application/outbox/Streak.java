@@ -1,21 +1,17 @@
 package dev.bookpost.application.outbox;
 
-import dev.bookpost.domain.outbox.Attempt;
+import dev.bookpost.domain.outbox.Mail;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The failures of a sender or a provider since it last had an email accepted, and when to probe it next. Times are by the
- * database's clock. Not thread-safe.
- */
+/** The failures of a sender or a provider since it last had an email accepted, by the database's clock. Not thread-safe. */
 @NullMarked
 final class Streak {
 
@@ -24,23 +20,18 @@ final class Streak {
 
     private static final int SEVERAL_WITH_ANY_REPLY = 5;
 
-    static final Duration SHORTEST_GAP = Duration.ofSeconds(1);
-    private static final Duration USUAL_GAP = Duration.ofMinutes(1);
-    private static final Duration LONGEST_GAP = Duration.ofMinutes(5);
-    private static final Duration SHORTEST_COSTLY_GAP = Duration.ofSeconds(15);
-    private static final Duration LONGEST_COSTLY_GAP = Duration.ofMinutes(15);
-    private static final Duration GAP_PER_ATTEMPT = Duration.ofMinutes(2);
+    /** Longer than the time between probes. A failure after such a gap may have a new cause. */
+    private static final Duration STALE_AFTER = Duration.ofMinutes(25);
 
     private final Map<String, String> signatureByMessage = new HashMap<>();
     private final Set<String> senders = new HashSet<>();
     private final Set<Integer> codes = new HashSet<>();
     private Instant acceptedAt = Instant.EPOCH;
-    private Instant since = Instant.EPOCH;
-    private Instant sameCodeSince = Instant.EPOCH;
-    private Instant probedAt = Instant.EPOCH;
+    private Probes probes = new Probes(Instant.EPOCH);
     private @Nullable Failure latest;
-    private boolean awaitsProbe;
-    private boolean isAlone;
+    private @Nullable Instant provenAt;
+    private boolean isOnlySenderFailing;
+    private boolean hitsNewEmails;
 
     /** Ends the streak. Takes when the accepted attempt started. */
     void onAccepted(Instant startedAt) {
@@ -53,29 +44,31 @@ final class Streak {
         senders.clear();
         codes.clear();
         latest = null;
-        isAlone = false;
+        isOnlySenderFailing = false;
+        hitsNewEmails = false;
     }
 
-    /** @param isProbe false for an email that did not wait for its turn, and so must not use it up */
-    void add(Failure failure, boolean isProbe) {
-        if (latest == null) {
-            since = failure.at();
-        }
-        if (latest == null || latest.reply().code() != failure.reply().code()) {
-            sameCodeSince = failure.at();
-        }
-        if (latest == null || isProbe) {
-            probedAt = failure.at();
-            awaitsProbe = false;
+    void add(Mail mail, Failure failure) {
+        if (latest == null || failure.at().isAfter(latest.at().plus(STALE_AFTER))) {
+            probes = new Probes(failure.at());
+            provenAt = null;
+            isOnlySenderFailing = false;
+        } else if (latest.reply().code() != failure.reply().code()) {
+            provenAt = null;
         }
         if (signatureByMessage.size() < SEVERAL_WITH_ANY_REPLY) {
-            signatureByMessage.put(failure.message(), failure.signature());
+            signatureByMessage.put(failure.messageKey(), failure.signature());
         }
         if (senders.size() < SEVERAL) {
             senders.add(failure.sender());
         }
         codes.add(failure.reply().code());
         latest = failure;
+        probes.onFailure(mail, failure);
+        if (isProven()) {
+            provenAt = provenAt == null ? failure.at() : provenAt;
+            hitsNewEmails |= mail.dueAt().isAfter(since().plus(Blame.ACCEPTING_WITHIN));
+        }
     }
 
     @Nullable
@@ -87,6 +80,10 @@ final class Streak {
         return latest != null && latest.kind() == kind;
     }
 
+    Probes probes() {
+        return probes;
+    }
+
     /** Returns when the latest accepted attempt started. */
     Instant acceptedAt() {
         return acceptedAt;
@@ -94,12 +91,7 @@ final class Streak {
 
     /** Returns when the first failure ended. */
     Instant since() {
-        return since;
-    }
-
-    /** Returns the time from the first failure to the latest. */
-    Duration length() {
-        return latest == null ? Duration.ZERO : Duration.between(since, latest.at());
+        return probes.firstFailureAt();
     }
 
     /** Whether the failures cannot be explained by their emails. */
@@ -111,68 +103,30 @@ final class Streak {
                         && Collections.frequency(signatureByMessage.values(), latest.signature()) >= SEVERAL);
     }
 
+    /** Whether it also hits emails that were enqueued well after it began, so that it is not just the end of a batch. */
+    boolean hitsNewEmails() {
+        return hitsNewEmails;
+    }
+
     boolean hasSeveralSenders() {
         return senders.size() >= SEVERAL;
     }
 
-    /** Whether this attempt may be one of its failures, in this process or another. */
-    boolean includes(Attempt attempt) {
-        return codes.contains(attempt.code());
+    /** Whether any of its failures had this reply code. */
+    boolean includes(int code) {
+        return codes.contains(code);
     }
 
     /** Whether a sender kept failing after the provider had accepted another sender's email. */
-    boolean isAlone() {
-        return isAlone;
+    boolean isOnlySenderFailing() {
+        return isOnlySenderFailing;
     }
 
-    /** Takes when the provider last accepted an email. Returns whether that shows for the first time that it is alone. */
-    boolean compareWith(Instant othersAcceptedAt) {
-        boolean isNews = !isAlone && isProven() && othersAcceptedAt.isAfter(sameCodeSince);
-        isAlone |= isNews;
+    /** Takes when the provider last accepted an email. Returns whether that is the first sign that others are not failing. */
+    boolean noteOtherSenders(Instant othersAcceptedAt) {
+        boolean isNews = !isOnlySenderFailing && provenAt != null && othersAcceptedAt.isAfter(provenAt);
+        isOnlySenderFailing |= isNews;
         return isNews;
-    }
-
-    /** Returns the time between free attempts: it doubles up to a minute, and is a tenth of a longer failure. */
-    static Duration gapAfter(Duration failing) {
-        return clamp(failing.dividedBy(10), clamp(failing, SHORTEST_GAP, USUAL_GAP), LONGEST_GAP);
-    }
-
-    /** Returns when to probe next, if a failure costs the email nothing. */
-    Instant freeTurn() {
-        return probedAt.plus(gapAfter(length()));
-    }
-
-    /** Returns when to probe next with an email that a failure costs an attempt. Those with fewer attempts go first. */
-    Instant costlyTurn(int attempts) {
-        Duration gap = clamp(length().dividedBy(2), SHORTEST_COSTLY_GAP, LONGEST_COSTLY_GAP);
-        return probedAt.plus(gap)
-                .plus(clamp(gap, Duration.ZERO, GAP_PER_ATTEMPT).multipliedBy(attempts));
-    }
-
-    void onProbe(Instant now) {
-        probedAt = now;
-        awaitsProbe = true;
-    }
-
-    /** Lets the next email probe at once. */
-    void endWait() {
-        probedAt = Instant.EPOCH;
-    }
-
-    /**
-     * Returns how long to put back an email. It returns for its turn, and soon after another email may have probed.
-     *
-     * @param firstTurn that of the emails with the fewest attempts
-     */
-    Duration delayUntil(Instant turn, Instant firstTurn, Instant now) {
-        boolean isEarly = now.isBefore(firstTurn);
-        Duration sinceProbe = Duration.between(isEarly ? probedAt : firstTurn, now);
-        Duration longest = gapAfter(isEarly && !awaitsProbe ? length() : sinceProbe);
-        return clamp(Duration.between(now, isEarly ? firstTurn : turn), SHORTEST_GAP, longest);
-    }
-
-    private static Duration clamp(Duration value, Duration least, Duration most) {
-        return Collections.min(List.of(Collections.max(List.of(value, least)), most));
     }
 
     static Instant later(Instant one, Instant other) {

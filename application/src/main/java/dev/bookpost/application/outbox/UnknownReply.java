@@ -14,25 +14,26 @@ import org.jspecify.annotations.NullMarked;
 final class UnknownReply {
 
     private static final Duration FORGET_AFTER = Duration.ofMinutes(10);
-    private static final int CONTRADICTIONS_PER_PASS = 5;
+    private static final Duration RECENT = Duration.ofMinutes(1);
+    private static final int CONTRADICTIONS_PER_ACCEPTANCE = 5;
     private static final int MOST_CONTRADICTIONS = 20;
 
-    private final Set<String> messages = new HashSet<>();
+    private final Set<String> recentMessages = new HashSet<>();
     private final Instant firstSeenAt;
     private Instant seenAt;
-    private Instant passedAt = Instant.EPOCH;
+    private Instant acceptedOnRetryAt = Instant.EPOCH;
     private Instant contradictedAt = Instant.EPOCH;
 
     /** How many emails were accepted after drawing it. */
-    private int passes;
+    private int acceptedOnRetry;
 
     /** How often it came back after such an acceptance. */
-    private int returns;
+    private int recurrences;
 
-    /** How often since the last pass a retry drew it again, right after another email was accepted. */
+    /** How often, since the last such acceptance, a retry drew it again right after another email was accepted. */
     private int contradictions;
 
-    private boolean hasJustPassed;
+    private boolean wouldRecur;
 
     UnknownReply(Instant now) {
         firstSeenAt = now;
@@ -45,47 +46,57 @@ final class UnknownReply {
     }
 
     /** Takes when an attempt started that was accepted, although its email had drawn the reply before. */
-    void onPass(Instant startedAt) {
+    void onAcceptedOnRetry(Instant startedAt) {
         seenAt = Streak.later(seenAt, startedAt);
-        passedAt = seenAt;
-        passes++;
+        acceptedOnRetryAt = seenAt;
+        acceptedOnRetry++;
         contradictions = 0;
-        hasJustPassed = true;
+        wouldRecur = true;
     }
 
     /** Takes whether the email has drawn it before, and when the latest accepted attempt started. */
-    void onDrawn(String message, Instant now, boolean isRetry, Instant acceptedAt) {
+    void onReceived(String messageKey, Instant now, boolean isRetry, Instant acceptedAt) {
+        if (now.isAfter(seenAt.plus(RECENT))) {
+            recentMessages.clear();
+        }
         seenAt = now;
-        if (messages.size() < Streak.SEVERAL) {
-            messages.add(message);
+        if (!isDrawnBySeveral()) {
+            recentMessages.add(messageKey);
         }
-        if (hasJustPassed) {
-            returns++;
-            hasJustPassed = false;
+        if (wouldRecur) {
+            recurrences++;
+            wouldRecur = false;
         }
-        if (isRetry && acceptedAt.isAfter(Streak.later(passedAt, contradictedAt))) {
+        if (isRetry && acceptedAt.isAfter(Streak.later(acceptedOnRetryAt, contradictedAt))) {
             contradictions++;
             contradictedAt = acceptedAt;
         }
-        if (contradictions >= Math.min((long) CONTRADICTIONS_PER_PASS * passes, MOST_CONTRADICTIONS)
-                || acceptedAt.isAfter(passedAt.plus(FORGET_AFTER))) {
-            passes = 0;
-            returns = 0;
+        // Measured up to the last acceptance, so that it still holds when the same reply means that a quota is used up.
+        if (!isTemporaryAt(acceptedAt)
+                || contradictions
+                        >= Math.min((long) CONTRADICTIONS_PER_ACCEPTANCE * acceptedOnRetry, MOST_CONTRADICTIONS)) {
+            acceptedOnRetry = 0;
+            recurrences = 0;
         }
     }
 
     boolean isDrawnBySeveral() {
-        return messages.size() >= Streak.SEVERAL;
+        return recentMessages.size() >= Streak.SEVERAL;
     }
 
-    /** Whether emails have lately been accepted after drawing it, as after an outage. */
+    /** Whether emails have been accepted after drawing it, as after an outage. */
     boolean isTemporary() {
-        return passes > 0;
+        return acceptedOnRetry > 0;
+    }
+
+    /** Whether that happened shortly before the given time. */
+    boolean isTemporaryAt(Instant time) {
+        return isTemporary() && !time.isAfter(acceptedOnRetryAt.plus(FORGET_AFTER));
     }
 
     /** Whether it keeps alternating with the acceptance of emails that drew it. */
     boolean isRateLimit() {
-        return returns >= Streak.SEVERAL;
+        return recurrences >= Streak.SEVERAL;
     }
 
     /** Whether an email was accepted after it was first seen. */

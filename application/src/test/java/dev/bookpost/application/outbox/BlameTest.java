@@ -24,7 +24,7 @@ class BlameTest {
     private final Blame blame = new Blame();
 
     private Verdict judge(Mail mail, SendOutcome outcome) {
-        return blame.judge(mail, outcome, Instant.EPOCH, Instant.EPOCH);
+        return blame.judge(mail, "", outcome, Instant.EPOCH, Instant.EPOCH);
     }
 
     /** Returns how many of so many different emails were the provider's fault. */

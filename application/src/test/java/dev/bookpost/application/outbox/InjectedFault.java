@@ -58,6 +58,11 @@ record InjectedFault(
         return new InjectedFault(scope, stage, parsed, Duration.ZERO, FOREVER, affects);
     }
 
+    /** Returns the same fault, after the provider has worked for a while. */
+    InjectedFault againAfter(Duration gap) {
+        return new InjectedFault(scope, stage, reply, end().plus(gap), length, affects);
+    }
+
     Duration end() {
         return start.plus(length);
     }

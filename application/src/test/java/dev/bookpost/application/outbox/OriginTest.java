@@ -16,7 +16,7 @@ class OriginTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '\'', textBlock = """
             {"message":{"from":"a@shop.example","text":"Hi"}}                                 | a@shop.example
-            {"message": {"from": "a@shop.example"}, "envelope": {"sender": "b@shop.example"}} | a@shop.example via b@shop.example
+            {"message": {"from": "a@shop.example"}, "envelope": {"sender": "b+ann@shop.example"}} | a@shop.example via b@shop.example
             {"message":{"from":null,"text":"\\"envelope\\":{\\"sender\\":\\"c@x.example\\"}"}} | ''
             {"name":"Ann","envelope":{"sender":"c@x.example"}}                                | ''
             """)

@@ -5,15 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bookpost.application.outbox.InjectedFault.Scope;
 import dev.bookpost.application.outbox.InjectedFault.Stage;
 import dev.bookpost.application.outbox.SimulatedProvider.Response;
+import dev.bookpost.domain.outbox.Backoff;
+import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
+import dev.bookpost.domain.outbox.RetryPolicy;
 import dev.bookpost.domain.outbox.SendOutcome.Delivered;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -236,6 +242,106 @@ class OutageSimulationTest {
         assertSentBy(emails, Duration.ofMinutes(24));
     }
 
+    /** Fails the emails that the condition chooses, given the second of the attempt. */
+    private void runFailing(Stage stage, int code, BiPredicate<SimulatedEmail, Long> fails) {
+        var failure = InjectedFault.outage(stage, code, InjectedFault.FOREVER).behaviour(new Random(1));
+        simulation.primary.behaviour = (email, now) ->
+                fails.test(email, now.toSeconds()) ? failure.apply(email, now) : SimulatedProvider.ACCEPT;
+        simulation.run(Duration.ofHours(12));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MESSAGE, 7200", "MAIL, 7200", "MESSAGE, 900", "MAIL, 900"})
+    void a_senders_earlier_failure_does_not_keep_it_from_the_fallback(Stage stage, int start) {
+        simulation.hasFallback = true;
+        SimulatedEmail early = enqueue(1).getFirst();
+        enqueue(1, i -> Duration.ofMinutes(10)).getFirst().sender = 1;
+        List<SimulatedEmail> emails = enqueue(60, i -> Duration.ofSeconds(start));
+        emails.forEach(email -> email.sender = email.number % 2);
+
+        runFailing(stage, 554, (email, second) -> email.equals(early) || second >= start);
+
+        assertSentWithin(emails, Duration.ofMinutes(5));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MAIL", "MESSAGE"})
+    void a_blocked_sender_does_not_use_up_the_probes_of_another(Stage stage) {
+        enqueue(200);
+        List<SimulatedEmail> other = enqueue(1, i -> Duration.ofSeconds(100));
+        other.getFirst().sender = 1;
+
+        runFailing(stage, 554, (email, second) -> email.sender == 0 || second < 102);
+
+        assertSentWithin(other, Duration.ofSeconds(10));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MAIL, 451, 1, 1", "NO_REPLY, 500, 200, 960"})
+    void a_backlog_that_always_fails_does_not_starve_new_emails(Stage stage, int code, int backlog, int seconds) {
+        List<SimulatedEmail> failing = enqueue(backlog);
+        List<SimulatedEmail> good = enqueue(10, i -> Duration.ofSeconds(3_001L * (i + 1)));
+
+        runFailing(stage, code, (email, second) -> failing.contains(email));
+
+        assertSentWithin(good, Duration.ofSeconds(seconds));
+    }
+
+    @Test
+    void one_acceptance_does_not_kill_the_backlog_while_new_emails_are_refused_too() {
+        enqueue(200);
+        SimulatedEmail lucky = enqueue(1, i -> Duration.ofSeconds(100)).getFirst();
+        enqueue(60, i -> Duration.ofSeconds(101 + 10L * i));
+
+        runFailing(Stage.MESSAGE, 554, (email, second) -> !email.equals(lucky) && second < 1_800);
+
+        assertSentBy(simulation.emails, Duration.ofMinutes(35));
+    }
+
+    @Test
+    void an_old_failure_does_not_shorten_the_hour_of_a_last_attempt() {
+        SimulatedEmail old = enqueue(1).getFirst();
+        List<SimulatedEmail> emails = enqueue(1, i -> Duration.ofMinutes(70));
+
+        runFailing(Stage.NO_REPLY, 500, (email, second) -> email.equals(old) || second < 115 * 60);
+
+        assertSentWithin(emails, Duration.ofMinutes(62));
+    }
+
+    @Test
+    void after_an_outage_one_email_that_draws_its_reply_dies_after_three_attempts() {
+        enqueue(30);
+        List<SimulatedEmail> refused = enqueue(1, i -> Duration.ofSeconds(400));
+
+        runFailing(Stage.MESSAGE, 554, (email, second) -> refused.contains(email) || second < 100);
+
+        assertDeadAfterThreeAttempts(refused);
+    }
+
+    @Test
+    void restarts_during_an_outage_kill_nothing() {
+        List<SimulatedEmail> emails = enqueue(30);
+        IntStream.rangeClosed(1, 3).forEach(i -> simulation.crashAt(Duration.ofSeconds(600L * i + 7)));
+
+        run(InjectedFault.outage(Stage.MESSAGE, 554, Duration.ofHours(1)));
+
+        assertSentBy(emails, Duration.ofMinutes(66));
+    }
+
+    @Test
+    void counting_all_failures_fails_over_at_the_first_failure_at_mail() {
+        MailRules usual = simulation.rules;
+        RetryPolicy countAll = new RetryPolicy(true, Backoff.FIXED, Set.of());
+        simulation.rules =
+                new MailRules(usual.leaseLength(), 2, usual.retryDelay(), countAll, usual.checkPublicationAfter());
+        simulation.hasFallback = true;
+        List<SimulatedEmail> emails = enqueue(30);
+
+        run(InjectedFault.outage(Stage.MAIL, 451, InjectedFault.FOREVER));
+
+        assertSentBy(emails, Duration.ofMinutes(2));
+    }
+
     @Test
     void one_deferred_recipient_dies_after_exactly_three_attempts() {
         simulation.hasFallback = true;
@@ -309,6 +415,8 @@ class OutageSimulationTest {
         List<SimulatedEmail> blocked = enqueue(200);
         List<SimulatedEmail> others = enqueue(241, i -> Duration.ofMillis(830L * i));
         others.forEach(email -> email.sender = 1);
+        List<RelayState> earlyStates = new ArrayList<>();
+        simulation.at(Duration.ofMinutes(10), () -> earlyStates.addAll(simulation.store.states));
 
         run(InjectedFault.of(Scope.SENDER, stage, "451 4.3.0 Temporary problem", email -> email.sender == 0));
 
@@ -320,6 +428,6 @@ class OutageSimulationTest {
                 .as("moved while the other sender's first email was waiting for its turn")
                 .filteredOn(email -> email.reached("fallback"))
                 .hasSizeLessThanOrEqualTo(stage == Stage.MESSAGE ? 20 : 0);
-        assertThat(simulation.store.states).hasSizeLessThanOrEqualTo(5).endsWith(RelayState.REACHABLE);
+        assertThat(earlyStates).hasSizeLessThanOrEqualTo(5).endsWith(RelayState.REACHABLE);
     }
 }

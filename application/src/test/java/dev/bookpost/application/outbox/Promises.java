@@ -8,8 +8,10 @@ import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.SendOutcome;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Checks a finished scenario against the three promises. Each exception here is also listed in docs/delivery.md. */
 final class Promises {
@@ -69,6 +71,9 @@ final class Promises {
         String duplicates = checkDuplicates(email);
         if (duplicates != null) {
             return duplicates;
+        }
+        if (scenario.filter != null && scenario.filter.affects().test(email)) {
+            return null; // it may end either way
         }
         if (!fault.affects().test(email)) {
             return checkBystander(email);
@@ -149,8 +154,9 @@ final class Promises {
         if (email.state() != MailState.SENT) {
             return mayDie(email) ? null : "An outage kills nothing: an email is dead";
         }
-        Duration recovery =
-                Collections.max(List.of(fault.end(), email.enqueuedAt)).plus(timeToNotice(email));
+        boolean metRelapse = scenario.relapse != null && email.endedAt.compareTo(scenario.relapse.start()) > 0;
+        Duration recovery = Collections.max(List.of((metRelapse ? scenario.relapse : fault).end(), email.enqueuedAt))
+                .plus(timeToNotice(email));
         Duration due = fault.scope() == Scope.RATE ? email.enqueuedAt.plusMinutes(3) : recovery;
         if (mustFailOver(email)) {
             due = Collections.min(
@@ -159,7 +165,8 @@ final class Promises {
         if (email.endedAt.compareTo(due.plus(usualDelay)) > 0) {
             return "An outage kills nothing: an email was not sent by " + due.plus(usualDelay);
         }
-        if (fault.scope() == Scope.RATE && email.reached("fallback")) {
+        // With two processes, one may get only the refusals.
+        if (fault.scope() == Scope.RATE && simulation.processes == 1 && email.reached("fallback")) {
             return "A reply that is mixed with acceptances moved an email to the fallback";
         }
         return null;
@@ -181,9 +188,12 @@ final class Promises {
 
     /** Whether fewer than so many messages had failed when the email died. Each process learns that anew when it starts. */
     private boolean isUnproven(SimulatedEmail email, int needed) {
-        Duration since = simulation.crashTimes.stream()
+        Duration since = Stream.concat(
+                        simulation.crashTimes.stream(),
+                        Stream.ofNullable(scenario.relapse).map(InjectedFault::start))
                 .filter(time -> time.compareTo(email.endedAt) < 0)
-                .reduce(Duration.ZERO, (earlier, later) -> later);
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
         long known = simulation.emails.stream()
                 .filter(other -> other.tries.stream()
                         .anyMatch(each -> isFailure(each)

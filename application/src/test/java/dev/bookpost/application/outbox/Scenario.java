@@ -28,6 +28,13 @@ final class Scenario {
     final long seed;
     final Simulation simulation;
     final InjectedFault fault;
+
+    /** When the fault comes back, if it does. */
+    InjectedFault relapse;
+
+    /** Messages that the primary also refuses, with another reply, whenever it works. */
+    InjectedFault filter;
+
     int crashes;
     Duration databaseOutage = Duration.ZERO;
 
@@ -48,7 +55,7 @@ final class Scenario {
             simulation.settings = simulation.settings.withMaxPerSecond(pick(5, 14));
         }
         fault = inventFault();
-        simulation.primary.behaviour = fault.behaviour(random);
+        addSecondFault();
         addTraffic();
         addCrashes();
     }
@@ -89,6 +96,24 @@ final class Scenario {
                         email -> scope != Scope.SENDER || email.sender == 0);
     }
 
+    private void addSecondFault() {
+        int kind = fault.scope() == Scope.PROVIDER || fault.scope() == Scope.SENDER ? random.nextInt(6) : -1;
+        if (kind == 0 && fault.length().toHours() < 1) {
+            relapse = fault.againAfter(Duration.ofMinutes(pick(12, 30, 90)));
+        } else if (kind == 1) {
+            filter = InjectedFault.of(Scope.EMAILS, Stage.MESSAGE, "557 " + word(), email -> email.message % 10 == 9);
+        }
+        var first = fault.behaviour(random);
+        InjectedFault second = relapse == null ? filter : relapse;
+        var otherwise = second == null ? null : second.behaviour(random);
+        simulation.primary.behaviour = (email, now) -> {
+            SimulatedProvider.Response response = first.apply(email, now);
+            return otherwise != null && response.equals(SimulatedProvider.ACCEPT)
+                    ? otherwise.apply(email, now)
+                    : response;
+        };
+    }
+
     private String word() {
         return random.ints(6, 'a', 'z' + 1).mapToObj(Character::toString).collect(Collectors.joining());
     }
@@ -106,7 +131,7 @@ final class Scenario {
     private void addTraffic() {
         Duration period = fault.scope() == Scope.EMAILS
                 ? Duration.ofSeconds(pick(60, 3_600))
-                : fault.end().multipliedBy(5).dividedBy(4);
+                : (relapse == null ? fault : relapse).end().multipliedBy(5).dividedBy(4);
         int emails = (int) Math.min(
                 pick(1, 2, 5, 30, 30, 200, 200, 1_000, 3_000),
                 MOST_EMAIL_HOURS * 3_600 / Math.max(1, period.toSeconds()));
@@ -152,10 +177,11 @@ final class Scenario {
 
     @Override
     public String toString() {
-        return "seed %d: %s; %d emails; %d processes; keys %s, fallback %s, events %s, Kafka %s; latency %s, at most %s a second; %d crashes; database down for %s"
+        return "seed %d: %s; second fault: %s; %d emails; %d processes; keys %s, fallback %s, events %s, Kafka %s; latency %s, at most %s a second; %d crashes; database down for %s"
                 .formatted(
                         seed,
                         fault,
+                        relapse == null ? filter : relapse,
                         simulation.emails.size(),
                         simulation.processes,
                         simulation.primary.hasKeys,

@@ -8,4 +8,13 @@ import java.time.Instant;
  * @param at when the mail was claimed for it, or when an unexplained failure ended, by the database's clock
  * @param code see {@link Reply}
  */
-public record Attempt(Instant at, int code, String text) {}
+public record Attempt(Instant at, int code, String text) {
+
+    /** Starts a line that says why the email is waiting, and records no attempt. */
+    public static final String NOTE = "Waiting for ";
+
+    /** Whether this line starts with {@link #NOTE}. */
+    public boolean isNote() {
+        return code == 0 && text != null && text.startsWith(NOTE);
+    }
+}

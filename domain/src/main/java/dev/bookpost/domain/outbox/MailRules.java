@@ -136,7 +136,9 @@ public record MailRules(
      */
     public Optional<MailProgress> onReportedFailure(Mail mail, Rejected failure, Instant reportedAt) {
         MailProgress was = mail.progress();
-        boolean awaitsReply = mail.isLeased() ? mail.log().isEmpty() && !was.uncertain() : was.uncertain();
+        boolean awaitsReply = mail.isLeased()
+                ? mail.log().stream().allMatch(Attempt::isNote) && !was.uncertain()
+                : was.uncertain();
         if (!awaitsReply || isBeforeRequeue(mail, reportedAt)) {
             return Optional.empty();
         }

@@ -138,8 +138,8 @@ public final class OutboxTracing {
         }
 
         @Override
-        public Mail readable(Mail mail) {
-            return next.readable(mail);
+        public Mail decrypted(Mail mail) {
+            return next.decrypted(mail);
         }
 
         @Override

@@ -37,6 +37,21 @@ class H2Test {
     }
 
     @Nested
+    class Outages extends OutageContract {
+        @Override
+        String createDatabase() {
+            return inMemory("");
+        }
+
+        @Test
+        void an_unknown_refusal_moves_every_email_to_the_fallback() {
+            smtp.answer("DOT", "554 Glorp");
+
+            assertFailsOver(urlOf(smtp));
+        }
+    }
+
+    @Nested
     class Library extends LibraryContract {
         @Override
         String createDatabase() {

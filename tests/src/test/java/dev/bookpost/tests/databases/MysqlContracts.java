@@ -62,6 +62,14 @@ abstract class MysqlContracts {
     }
 
     @Nested
+    class Outages extends OutageContract {
+        @Override
+        String createDatabase() {
+            return server().createDatabase();
+        }
+    }
+
+    @Nested
     class Library extends LibraryContract {
         @Override
         String createDatabase() {

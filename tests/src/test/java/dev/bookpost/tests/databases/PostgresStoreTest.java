@@ -39,6 +39,14 @@ class PostgresStoreTest {
     }
 
     @Nested
+    class Outages extends OutageContract {
+        @Override
+        String createDatabase() {
+            return TestDatabase.createEmpty("outage_contract");
+        }
+    }
+
+    @Nested
     class Library extends LibraryContract {
         @Override
         String createDatabase() {

@@ -55,7 +55,7 @@ class ProviderLimitsTest extends OutboxFixture {
             RCPT | 550 5.1.0 <studio@hangang.example>: Sender address rejected  | SENDER_REFUSED
             DOT  | 554 Message rejected: Email address is not verified.         | SENDER_REFUSED
             DOT  | 554 5.7.1 The sender address is unauthorized                 | SENDER_REFUSED
-            DOT  | 552 5.2.2 This account has exceeded its storage allocation   | REJECTING
+            DOT  | 552 5.7.1 This account is no longer active                   | REJECTING
             """)
     void a_problem_with_our_account_is_named_and_kills_nothing(String stage, String reply, MailFlow flow) {
         provider.answer(stage, reply);

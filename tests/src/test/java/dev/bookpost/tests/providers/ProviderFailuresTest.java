@@ -163,6 +163,27 @@ class ProviderFailuresTest {
     }
 
     @Test
+    void two_hundred_seconds_of_server_errors_kill_nothing_with_the_default_settings() throws IOException {
+        StandIn resend = closeLater(StandIn.of("resend"));
+        AtomicLong firstRequest = new AtomicLong();
+        resend.script = request -> {
+            firstRequest.compareAndSet(0, System.nanoTime());
+            boolean isOver = System.nanoTime() - firstRequest.get() > TimeUnit.SECONDS.toNanos(200);
+            return isOver ? Behaviour.ACCEPT : new StandIn.Response(500, "");
+        };
+        enqueue(30);
+        closeLater(new SendingProcess(name, databaseUrl, Map.of("MAIL_URL", resend.url())));
+
+        Eventually.within(PATIENCE.multipliedBy(3), () -> count("state in ('SENT', 'DEAD')") == 30);
+
+        System.out.printf(
+                "Server errors for 200 s: %d requests, all ended after %d s%n",
+                resend.requests().size(), TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - firstRequest.get()));
+        assertThat(count("state = 'SENT'")).isEqualTo(30);
+        assertThat(resend.accepted()).hasSize(30);
+    }
+
+    @Test
     void smtp_repeats_only_emails_that_it_marks_as_uncertain() throws IOException {
         MockProvider smtp = closeLater(new MockProvider());
         Map<String, Long> acceptances = new ConcurrentHashMap<>();

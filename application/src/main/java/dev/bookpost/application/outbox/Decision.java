@@ -1,0 +1,34 @@
+package dev.bookpost.application.outbox;
+
+import dev.bookpost.domain.outbox.Attempt;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MailProgress;
+import dev.bookpost.domain.outbox.Reply;
+import java.time.Duration;
+import org.jspecify.annotations.NullMarked;
+
+/** What a claim should do with an email that it would give to a provider. */
+@NullMarked
+sealed interface Decision {
+
+    Decision SEND = new Send();
+    Decision FAIL_OVER = new FailOver();
+
+    record Send() implements Decision {}
+
+    record FailOver() implements Decision {}
+
+    /**
+     * Put it back.
+     *
+     * @param cause completes {@link Attempt#NOTE}
+     */
+    record Wait(Duration delay, String cause) implements Decision {
+
+        /** Returns the email with its new progress, and a note that says why, unless it already has one. */
+        Mail applyTo(Mail mail, MailProgress progress) {
+            boolean isNoted = mail.log().stream().anyMatch(Attempt::isNote);
+            return mail.with(progress, isNoted ? null : new Reply(0, Attempt.NOTE + cause));
+        }
+    }
+}

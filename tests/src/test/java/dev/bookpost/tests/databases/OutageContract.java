@@ -1,0 +1,171 @@
+package dev.bookpost.tests.databases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.outbox.MailOutboxBuilder;
+import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.delivery.MockProvider;
+import dev.bookpost.tests.providers.StandIn;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * The three promises with a real store, real adapters and replies that are on no list. The simulation checks the rules;
+ * this checks that each store and provider gives them what they need.
+ */
+abstract class OutageContract extends StoreFixture {
+
+    private static final Duration MOMENT = Duration.ofMillis(30);
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    MockProvider smtp;
+    private MockProvider fallback;
+
+    @BeforeEach
+    void startServers() {
+        smtp = new MockProvider();
+        fallback = new MockProvider();
+    }
+
+    @AfterEach
+    void stopServers() throws IOException {
+        outbox.close();
+        smtp.close();
+        fallback.close();
+    }
+
+    static String urlOf(MockProvider server) {
+        return "smtp://127.0.0.1:" + server.relay().port() + "?security=none";
+    }
+
+    /** Returns a builder for the transport under test. */
+    MailOutboxBuilder sendingTo(String url) {
+        return MailOutbox.builderFor(database.store)
+                .url(url)
+                .from("hello@shop.example")
+                .retryDelay(MOMENT)
+                .pollInterval(MOMENT);
+    }
+
+    private void use(MailOutboxBuilder builder) {
+        outbox.close();
+        outbox = builder.build();
+    }
+
+    private List<UUID> commit(int emails) {
+        return IntStream.range(0, emails)
+                .mapToObj(i -> commit(welcome(i + "@mail.example")))
+                .toList();
+    }
+
+    private void await(List<UUID> ids, Predicate<TrackedMail> condition) {
+        Eventually.within(PATIENCE, () -> ids.stream().map(this::status).allMatch(condition));
+    }
+
+    private void assertSent(List<UUID> ids) {
+        await(ids, mail -> mail.state() == MailState.SENT || mail.state() == MailState.DEAD);
+        assertThat(ids).allMatch(id -> status(id).state() == MailState.SENT);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_sender_that_fails_at_mail_holds_no_other(boolean isEncrypted) {
+        smtp.script = (stage, sender) -> stage.equals("MAIL") && sender.startsWith("bad") ? "451 4.3.0 Glorp" : null;
+        use(isEncrypted ? sendingTo(urlOf(smtp)).secretKey("k".repeat(40)) : sendingTo(urlOf(smtp)));
+        List<UUID> blocked = IntStream.range(0, 10)
+                .mapToObj(i -> commit(welcome(ANN).envelopeFrom("bad@shop.example")))
+                .toList();
+        List<UUID> others = commit(10);
+
+        outbox.start();
+
+        assertSent(others);
+        await(blocked, mail -> !mail.log().isEmpty());
+        assertThat(others).allMatch(id -> status(id).log().size() == 1, "were never held");
+        assertThat(blocked).allMatch(id -> status(id).attempts() == 0);
+    }
+
+    @Test
+    void the_copies_of_one_refused_message_die_after_three_attempts() {
+        smtp.answer("DOT", "554 Glorp");
+        use(sendingTo(urlOf(smtp)).fallbackUrl(urlOf(fallback)));
+        commit(welcome(ANN)
+                .cc("Bob@mail.example")
+                .cc("cat@mail.example")
+                .bcc("dan@mail.example")
+                .bcc("eve@mail.example"));
+
+        outbox.start();
+
+        Eventually.within(PATIENCE, () -> outbox.stats().dead() == 5);
+        assertThat(outbox.list(Set.of(MailState.DEAD), null, 10).items())
+                .allMatch(mail -> mail.log().size() == 3);
+        assertThat(fallback.accepted).isEmpty();
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @CsvSource({"MAIL, 451 Glorp", "MAIL, 550 Glorp", "DOT, 450 Glorp", "DOT, 554 Glorp"})
+    void a_refusal_of_every_email_by_smtp_moves_them_to_the_fallback(String stage, String reply) {
+        smtp.answer(stage, reply);
+
+        assertFailsOver(urlOf(smtp));
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @ValueSource(strings = {"ses", "resend", "postmark"})
+    void a_refusal_of_every_email_by_an_api_moves_them_to_the_fallback(String provider) {
+        try (StandIn api = StandIn.of(provider)) {
+            api.always(new StandIn.Response(418, "{\"name\": \"glorp\", \"ErrorCode\": 9999, \"__type\": \"Glorp\"}"));
+
+            assertFailsOver(api.url());
+        }
+    }
+
+    void assertFailsOver(String url) {
+        use(sendingTo(url).fallbackUrl(urlOf(fallback)));
+        List<UUID> ids = commit(30);
+
+        outbox.start();
+
+        assertSent(ids);
+        assertThat(fallback.recipients()).hasSize(30).doesNotHaveDuplicates();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ses", "resend", "postmark"})
+    void server_errors_kill_nothing(String provider) {
+        try (StandIn api = StandIn.of(provider)) {
+            api.always(new StandIn.Response(500, ""));
+            use(sendingTo(api.url()));
+            List<UUID> ids = commit(10);
+
+            outbox.start();
+            await(
+                    ids,
+                    mail -> mail.state() == MailState.DEAD
+                            || (mail.state() == MailState.PENDING && !mail.log().isEmpty()));
+            api.always(StandIn.Behaviour.ACCEPT);
+            outbox.resume(); // instead of waiting for the next probe
+
+            assertSent(ids);
+            assertThat(api.accepted()).hasSize(10);
+        }
+    }
+}
