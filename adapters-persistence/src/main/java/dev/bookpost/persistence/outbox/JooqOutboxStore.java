@@ -73,6 +73,11 @@ public final class JooqOutboxStore implements LibraryStore {
         return dispatcherTransactions.call(db -> work.apply(new JooqOutboxRepository(db, cursor, Set.of())));
     }
 
+    @Override
+    public void requireWritable() {
+        WritePrivileges.require(transactions);
+    }
+
     /** Runs an operator's query or action in a transaction of its own. */
     public <R> R manage(Function<MailDesk, R> work) {
         return transactions.call(db -> work.apply(new JooqMailDesk(db)));

@@ -1,11 +1,15 @@
 package dev.bookpost.tests.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.bootstrap.Inbox;
 import dev.bookpost.db.schema.Migrator;
+import dev.bookpost.outbox.JdbcMailOutbox;
+import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.testkit.FakeGateway;
 import dev.bookpost.tests.Program;
 import dev.bookpost.tests.http.LogRecorder;
 import java.util.List;
@@ -89,6 +93,22 @@ class PrivilegesTest {
         database.execute("create extension btree_gist");
         Cli.on(urlAsRole, "migrate").succeeded();
         assertThat(database.count(role + ".booking")).isZero();
+    }
+
+    @Test
+    void the_library_refuses_to_start_without_a_privilege() {
+        try (HikariDataSource owner = Cli.pool(database.url(), 1);
+                HikariDataSource limited = Cli.pool(urlAsRole, 1)) {
+            MailOutbox.builder(owner).build().close();
+            database.execute("grant usage on schema bookpost to " + role);
+            database.execute("grant select, insert, update on all tables in schema bookpost to " + role);
+            try (JdbcMailOutbox outbox = MailOutbox.builder(limited)
+                    .skipMigrations()
+                    .gateway(new FakeGateway())
+                    .build()) {
+                assertThatThrownBy(outbox::start).hasMessageContaining("DELETE on email_outbox");
+            }
+        }
     }
 
     private void grantByDefault(String schema) {
