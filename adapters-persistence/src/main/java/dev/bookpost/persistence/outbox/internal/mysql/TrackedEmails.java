@@ -110,7 +110,7 @@ record TrackedEmails(DSLContext db) {
     }
 
     boolean requeue(UUID id) {
-        Email later = EMAIL.as("later_email");
+        Email later = EMAIL.as("later");
         Condition isCopy = later.RECIPIENT
                 .ne(EMAIL.RECIPIENT)
                 .and(RowIds.areOfOneMessage(later.ID, EMAIL.ID)
