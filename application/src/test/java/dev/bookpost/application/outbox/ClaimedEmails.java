@@ -1,6 +1,8 @@
 package dev.bookpost.application.outbox;
 
 import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MailProgress;
+import dev.bookpost.domain.outbox.MailState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -15,8 +17,9 @@ final class ClaimedEmails {
     static ClaimedEmail create() {
         UUID id = UUID.randomUUID();
         Instant time = Instant.EPOCH;
+        MailProgress progress = new MailProgress(MailState.SENDING, null, id, Duration.ZERO, 0, null, false);
         Mail mail = new Mail(
-                id, "test", id, "ann@mail.example", Locale.ENGLISH, "{}", time, null, false, time, null, List.of());
+                id, "test", id, "ann@mail.example", Locale.ENGLISH, "{}", time, null, false, time, progress, List.of());
         return new ClaimedEmail(mail, Lease.begin(Duration.ofMinutes(1), System::nanoTime));
     }
 }
