@@ -55,7 +55,6 @@ class ProviderLimitsTest extends OutboxFixture {
             RCPT | 550 5.1.0 <studio@hangang.example>: Sender address rejected  | SENDER_REFUSED
             DOT  | 554 Message rejected: Email address is not verified.         | SENDER_REFUSED
             DOT  | 554 5.7.1 The sender address is unauthorized                 | SENDER_REFUSED
-            DOT  | 552 5.7.1 This account is no longer active                   | REJECTING
             """)
     void a_problem_with_our_account_is_named_and_kills_nothing(String stage, String reply, MailFlow flow) {
         provider.answer(stage, reply);
@@ -64,6 +63,19 @@ class ProviderLimitsTest extends OutboxFixture {
         awaitFlow(flow);
         provider.answer(stage, null);
         awaitSentOnce(30);
+    }
+
+    @Test
+    void a_552_that_is_not_about_the_size_is_an_unknown_reply() {
+        provider.answer("DOT", "552 5.7.1 This account is no longer active");
+        enqueue(30, "mail.example");
+        start();
+        awaitFlow(MailFlow.REJECTING);
+        provider.answer("DOT", null);
+
+        await(30, "state in ('SENT', 'DEAD')");
+        assertThat(count("state = 'SENT'")).isEqualTo(30);
+        assertThat(provider.recipients()).hasSize(30).doesNotHaveDuplicates();
     }
 
     @ParameterizedTest
