@@ -191,7 +191,9 @@ final class Blame {
     }
 
     private static boolean wasHeldFor(Mail mail, Failure failure) {
-        return mail.log().stream().filter(Attempt::isNote).anyMatch(note -> wasRefusedBefore(mail, failure, note.at()));
+        return mail.log().stream()
+                .filter(Attempt::recordsNoAttempt)
+                .anyMatch(note -> wasRefusedBefore(mail, failure, note.at()));
     }
 
     /** Returns the streak that explains the failures of this sender's emails, if they fail. */

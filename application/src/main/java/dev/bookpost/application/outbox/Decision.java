@@ -27,7 +27,7 @@ sealed interface Decision {
 
         /** Returns the email with its new progress, and a note that says why, unless it already has one. */
         Mail applyTo(Mail mail, MailProgress progress) {
-            boolean isNoted = mail.log().stream().anyMatch(Attempt::isNote);
+            boolean isNoted = mail.log().stream().anyMatch(Attempt::recordsNoAttempt);
             return mail.with(progress, isNoted ? null : new Reply(0, Attempt.NOTE + cause));
         }
     }

@@ -130,7 +130,7 @@ record Failure(
     static List<Attempt> attemptsOf(Mail mail) {
         return mail.log().stream()
                 .filter(attempt -> attempt.at() != null && !attempt.at().isBefore(mail.dueAt()))
-                .filter(attempt -> !attempt.isNote())
+                .filter(attempt -> !attempt.recordsNoAttempt())
                 .toList();
     }
 

@@ -121,7 +121,7 @@ final class ProviderAssignments {
     }
 
     private static boolean wasAttempted(Mail mail) {
-        return mail.progress().uncertain() || !mail.log().stream().allMatch(Attempt::isNote);
+        return mail.progress().uncertain() || !mail.log().stream().allMatch(Attempt::recordsNoAttempt);
     }
 
     private Placement place(Mail mail, Route target, Assignment before, boolean hasChoice) {

@@ -13,8 +13,8 @@ public record Attempt(Instant at, int code, String text) {
     /** Starts a line that says why the email is waiting, and records no attempt. */
     public static final String NOTE = "Waiting for ";
 
-    /** Whether this line starts with {@link #NOTE}. */
-    public boolean isNote() {
+    /** Whether this line starts with {@link #NOTE}. It is not named like a getter, which would add a JSON field. */
+    public boolean recordsNoAttempt() {
         return code == 0 && text != null && text.startsWith(NOTE);
     }
 }

@@ -137,7 +137,7 @@ public record MailRules(
     public Optional<MailProgress> onReportedFailure(Mail mail, Rejected failure, Instant reportedAt) {
         MailProgress was = mail.progress();
         boolean awaitsReply = mail.isLeased()
-                ? mail.log().stream().allMatch(Attempt::isNote) && !was.uncertain()
+                ? mail.log().stream().allMatch(Attempt::recordsNoAttempt) && !was.uncertain()
                 : was.uncertain();
         if (!awaitsReply || isBeforeRequeue(mail, reportedAt)) {
             return Optional.empty();
