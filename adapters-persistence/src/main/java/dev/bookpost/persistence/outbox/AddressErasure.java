@@ -1,5 +1,6 @@
 package dev.bookpost.persistence.outbox;
 
+import static dev.bookpost.persistence.generated.Tables.EMAIL_CAPTURE;
 import static dev.bookpost.persistence.generated.tables.Email.EMAIL;
 import static dev.bookpost.persistence.generated.tables.EmailBounce.EMAIL_BOUNCE;
 import static dev.bookpost.persistence.generated.tables.EmailDedup.EMAIL_DEDUP;
@@ -114,6 +115,9 @@ final class AddressErasure {
 
     private void eraseFromSmallTables(DSLContext db) {
         SharedContents.deleteUnused(db);
+        db.deleteFrom(EMAIL_CAPTURE)
+                .where(JooqOutboxStore.CAPTURES.names(address))
+                .execute();
         db.update(OUTBOX_DISPATCHER) // earlier releases stored replies with the recipient in them
                 .setNull(OUTBOX_DISPATCHER.LAST_ERROR)
                 .where(contains(OUTBOX_DISPATCHER.LAST_ERROR))

@@ -1,6 +1,7 @@
 package dev.bookpost.persistence.outbox;
 
 import static dev.bookpost.persistence.generated.Tables.*;
+import static dev.bookpost.persistence.generated.Tables.EMAIL_CAPTURE;
 import static dev.bookpost.persistence.generated.tables.EmailOutbox.EMAIL_OUTBOX;
 import static dev.bookpost.persistence.outbox.JooqOutboxRepository.currentInstant;
 import static org.jooq.Records.mapping;
@@ -390,6 +391,7 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
         db.deleteFrom(OUTBOX_MAILBOX_FAILURE).where(OUTBOX_MAILBOX_FAILURE.EXPIRES_AT.lt(before)).execute();
         SharedContents.deleteUnused(db);
         db.deleteFrom(EMAIL_BOUNCE).where(EMAIL_BOUNCE.RECEIVED_AT.lt(before)).execute();
+        db.deleteFrom(EMAIL_CAPTURE).where(EMAIL_CAPTURE.CAPTURED_AT.lt(before)).execute();
         int deleted = new ExpiredHistory(db, before).delete(limit);
         int discarded = History.receive(
                 db, EMAIL_OUTBOX.ID.in(select(EMAIL_OUTBOX.ID)

@@ -1,6 +1,7 @@
 package dev.bookpost.persistence.outbox;
 
 import static dev.bookpost.persistence.generated.Tables.*;
+import static dev.bookpost.persistence.generated.Tables.EMAIL_CAPTURE;
 import static dev.bookpost.persistence.generated.tables.EmailOutbox.EMAIL_OUTBOX;
 import static org.jooq.impl.DSL.*;
 
@@ -80,7 +81,15 @@ public record JooqOutbox(DSLContext db, AtomicBoolean newMail, PayloadCipher cip
     public void erase(Collection<UUID> references) {
         UUID[] ids = references.toArray(UUID[]::new);
         db.deleteFrom(EMAIL_SUPPRESSION).where(EMAIL_SUPPRESSION.REFERENCE.eq(any(ids))).execute();
-        db.deleteFrom(EMAIL_OUTBOX).where(EMAIL_OUTBOX.REFERENCE.eq(any(ids))).execute();
+        UUID[] queued = db.deleteFrom(EMAIL_OUTBOX)
+                .where(EMAIL_OUTBOX.REFERENCE.eq(any(ids)))
+                .returningResult(EMAIL_OUTBOX.ID)
+                .fetchArray(EMAIL_OUTBOX.ID);
+        db.deleteFrom(EMAIL_CAPTURE)
+                .where(EMAIL_CAPTURE.EMAIL_ID.eq(any(queued)))
+                .or(EMAIL_CAPTURE.EMAIL_ID.in(
+                        db.select(EMAIL_HISTORY.ID).from(EMAIL_HISTORY).where(EMAIL_HISTORY.REFERENCE.eq(any(ids)))))
+                .execute();
         db.update(EMAIL_HISTORY)
                 .set(EMAIL_HISTORY.RECIPIENT, "")
                 .set(EMAIL_HISTORY.LOG, JSONB.valueOf("[]")) // replies repeat the address

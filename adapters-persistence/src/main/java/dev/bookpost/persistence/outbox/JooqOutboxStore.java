@@ -1,10 +1,12 @@
 package dev.bookpost.persistence.outbox;
 
+import static dev.bookpost.persistence.generated.Tables.EMAIL_CAPTURE;
 import static dev.bookpost.persistence.generated.tables.EmailOutbox.EMAIL_OUTBOX;
 
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.BounceRepository;
+import dev.bookpost.domain.outbox.CaptureRepository;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.EncodedEmail;
 import dev.bookpost.domain.outbox.LibraryStore;
@@ -19,6 +21,7 @@ import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.VersionedContents;
 import dev.bookpost.persistence.Json;
 import dev.bookpost.persistence.jdbc.JdbcTransactions;
+import dev.bookpost.persistence.outbox.internal.JooqCaptures;
 import dev.bookpost.persistence.outbox.internal.JooqMailboxStatus;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -47,6 +50,18 @@ public final class JooqOutboxStore implements LibraryStore {
 
     /** Appears as the operator in the console's log of actions. */
     private static final EmailAddress APPLICATION = new EmailAddress("application@localhost.localdomain");
+
+    static final JooqCaptures.Columns CAPTURES = new JooqCaptures.Columns(
+            EMAIL_CAPTURE.EMAIL_ID,
+            EMAIL_CAPTURE.SEQ,
+            EMAIL_CAPTURE.RECIPIENT,
+            EMAIL_CAPTURE.ADDRESSES,
+            EMAIL_CAPTURE.CAPTURED_AT,
+            EMAIL_CAPTURE.BYTES,
+            EMAIL_CAPTURE.SUBJECT,
+            EMAIL_CAPTURE.MESSAGE,
+            EMAIL_OUTBOX.ID,
+            DSL.currentInstant());
 
     private final JdbcTransactions transactions;
     private final JdbcTransactions dispatcherTransactions;
@@ -101,6 +116,11 @@ public final class JooqOutboxStore implements LibraryStore {
     @Override
     public boolean parkLongGroups() {
         return dispatcherTransactions.call(ParkedGroups::park) > 0;
+    }
+
+    @Override
+    public Optional<CaptureRepository> captures() {
+        return Optional.of(new JooqCaptures(transactions::call, CAPTURES));
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.bookpost.domain.outbox;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -37,6 +38,11 @@ public interface OutboxStore extends OutboxTransactions {
     default List<ProviderStatus> providers() {
         return ProviderStatus.combine(call(
                 outbox -> outbox.deliveries().map(DeliveryRepository::reports).orElse(List.of())));
+    }
+
+    /** Returns the storage for captured emails. A store without one supports neither capture nor an allow-list. */
+    default Optional<CaptureRepository> captures() {
+        return Optional.empty();
     }
 
     /** Returns the storage for bounces and complaints. */

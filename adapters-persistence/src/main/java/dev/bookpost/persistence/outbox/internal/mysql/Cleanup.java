@@ -1,5 +1,6 @@
 package dev.bookpost.persistence.outbox.internal.mysql;
 
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.CAPTURE;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.DEDUP;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.DELIVERY;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.DISPATCHER;
@@ -29,6 +30,7 @@ record Cleanup(DSLContext db, Instant before) {
         for (TableField<?, Instant> seenAt : List.of(DISPATCHER.SEEN_AT, MAILBOX_FAILURE.SEEN_AT, PROVIDER.SEEN_AT)) {
             Sql.deleteFew(db, requireNonNull(seenAt.getTable()), seenAt.lt(before));
         }
+        Sql.deleteFew(db, CAPTURE, CAPTURE.CAPTURED_AT.lt(before));
         Sql.delete(db, DELIVERY.EMAIL_ID, orphanedDeliveries(limit));
         List<UUID> dead = findOld(Lane.DEAD, limit);
         List<UUID> discarded = Sql.lockAvailable(db, EMAIL.ID, dead, isOld(Lane.DEAD));

@@ -2,6 +2,7 @@ package dev.bookpost.persistence.outbox.internal.mysql;
 
 import static dev.bookpost.persistence.outbox.internal.AddressMentions.ERASED;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.BOUNCE;
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.CAPTURE;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.DEDUP;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.SUPPRESSION;
@@ -81,6 +82,7 @@ final class Erasure {
         KeyRanges.forEach(transactions, DEDUP.DEDUP_KEY, this::deleteKeysWithoutEmail);
         transactions.run(db -> {
             new Contents(db).deleteUnused();
+            Sql.deleteFew(db, CAPTURE, MysqlOutboxStore.CAPTURES.names(address));
             Sql.delete(db, SUPPRESSION.RECIPIENT, List.of(address));
         });
         KeyRanges.forEach(transactions, SUPPRESSION.RECIPIENT, this::eraseFromReplies);

@@ -1,5 +1,6 @@
 package dev.bookpost.persistence.outbox.internal.mysql;
 
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.CAPTURE;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.CONTROL;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.SUPPRESSION;
@@ -7,6 +8,7 @@ import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.SU
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.BounceRepository;
+import dev.bookpost.domain.outbox.CaptureRepository;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.EncodedEmail;
 import dev.bookpost.domain.outbox.LibraryStore;
@@ -16,6 +18,7 @@ import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.OutboxActivity;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.persistence.outbox.internal.JooqCaptures;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -36,6 +39,18 @@ import org.jspecify.annotations.NullMarked;
 /** The library's outbox in MySQL, MariaDB or H2. {@link Sql} explains how it stays out of the application's way. */
 @NullMarked
 public final class MysqlOutboxStore implements LibraryStore {
+
+    static final JooqCaptures.Columns CAPTURES = new JooqCaptures.Columns(
+            CAPTURE.EMAIL_ID,
+            CAPTURE.SEQ,
+            CAPTURE.RECIPIENT,
+            CAPTURE.ADDRESSES,
+            CAPTURE.CAPTURED_AT,
+            CAPTURE.BYTES,
+            CAPTURE.SUBJECT,
+            CAPTURE.MESSAGE,
+            EMAIL.ID,
+            Sql.NOW);
 
     private static final int SECOND_CONNECTION_SECONDS = 3;
 
@@ -163,6 +178,11 @@ public final class MysqlOutboxStore implements LibraryStore {
     @Override
     public boolean parkLongGroups() {
         return transactions.call(parkedGroups::runPass);
+    }
+
+    @Override
+    public Optional<CaptureRepository> captures() {
+        return Optional.of(new JooqCaptures(transactions::call, CAPTURES));
     }
 
     @Override
