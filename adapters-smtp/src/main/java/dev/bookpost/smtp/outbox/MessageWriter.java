@@ -23,7 +23,16 @@ public final class MessageWriter {
 
     /** @param sender the default sender, or null if every message has its own */
     public MessageWriter(Composer composer, @Nullable EmailAddress sender, SmtpOptions options) {
-        messages = new MessagePipeline(composer, sender, options, true);
+        this(new MessagePipeline(composer, sender, options, true));
+    }
+
+    private MessageWriter(MessagePipeline messages) {
+        this.messages = messages;
+    }
+
+    /** Returns a writer whose messages have a Date header, and so may differ between attempts. */
+    public static MessageWriter withDates(Composer composer, @Nullable EmailAddress sender, SmtpOptions options) {
+        return new MessageWriter(new MessagePipeline(composer, sender, options, false));
     }
 
     /**

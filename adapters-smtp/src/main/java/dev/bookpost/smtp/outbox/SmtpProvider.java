@@ -74,7 +74,7 @@ public final class SmtpProvider {
             }
             // Resend has no tags over SMTP. Its events quote the tracking header.
             case RESEND -> message.setHeader("Resend-Idempotency-Key", request.idempotencyKey());
-            case SMTP -> {}
+            case SMTP, CAPTURE -> {}
         }
     }
 

@@ -6,6 +6,8 @@ import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendReceipt;
 import dev.bookpost.domain.outbox.SendRequest;
+import dev.bookpost.domain.outbox.internal.Captures;
+import dev.bookpost.domain.outbox.internal.Provider;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
@@ -89,6 +91,8 @@ public final class ClaimedEmail {
     Optional<Assignment> finalAssignment() {
         SendReceipt received = receipt;
         return switch (received == null ? null : received.outcome()) {
+            case SendOutcome.Delivered delivered
+            when Captures.isCapture(delivered) -> Optional.of(new Assignment(Provider.CAPTURE.id(), 0, now()));
             case SendOutcome.Delivered delivered -> Optional.empty();
             case SendOutcome.Rejected rejected
             when rejected.uncertain() && !provider().isEmpty() -> Optional.of(choice.assignment());

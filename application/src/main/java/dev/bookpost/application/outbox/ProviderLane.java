@@ -101,6 +101,9 @@ final class ProviderLane implements Route {
 
     @Override
     public Decision admit(Mail mail, boolean hasLiveKey, boolean canFailOver) {
+        if (gateway().captures(mail)) {
+            return Decision.SEND; // it must not take the turn of a probe
+        }
         if (canFailOver && isCutOff() && !Failure.attemptsOf(mail).isEmpty()) {
             return Decision.FAIL_OVER; // on a quiet system, it would otherwise be the probe every time
         }

@@ -94,6 +94,9 @@ public final class SendEmailUseCase {
     SendResult judge(Transmission transmission) {
         ClaimedEmail email = transmission.email();
         SendOutcome outcome = transmission.receipt().outcome();
+        if (gateway.captures(email.mail())) {
+            return judgeCapture(transmission);
+        }
         attempts.incrementAndGet();
         email.noteReceipt(transmission.receipt());
         pacer.holdFor(transmission.receipt().retryAfter());
@@ -118,6 +121,19 @@ public final class SendEmailUseCase {
         Mail decided = mail.with(decide(email, mail, outcome, verdict), outcome.reply());
         return new SendResult(
                 email, outcome instanceof Published published ? decided.publishedAt(published.position()) : decided);
+    }
+
+    /** The provider was not asked, so a capture is no evidence about it and uses none of its rate. */
+    private SendResult judgeCapture(Transmission transmission) {
+        Mail mail = transmission.email().mail();
+        SendOutcome outcome = transmission.receipt().outcome();
+        transmission.email().noteReceipt(transmission.receipt());
+        observer.attempted(outcome);
+        pacer.onFinish(new NotStarted());
+        pacer.giveBack(transmission.turn());
+        MailProgress next =
+                outcome instanceof Unreachable ? excuse(mail, outcome) : rules.onOutcome(mail, outcome, false);
+        return new SendResult(transmission.email(), mail.with(next, outcome.reply()));
     }
 
     private void pace(Transmission transmission, Verdict verdict) {

@@ -27,7 +27,9 @@ public interface RelayCheck {
         /** No mail server is configured. */
         NOT_CONFIGURED,
         /** The server does not send to other domains without a login, or not for this account. */
-        RELAY_DENIED
+        RELAY_DENIED,
+        /** Nothing was sent, because this process captures emails to the recipient. */
+        CAPTURED
     }
 
     record Result(Finding finding, Reply reply) {}

@@ -41,7 +41,7 @@ public final class ApiProviders {
             }
             case RESEND -> new ResendApi(url, emails);
             case POSTMARK -> new PostmarkApi(url, emails);
-            case SMTP -> throw new IllegalArgumentException(url + " has no API");
+            case SMTP, CAPTURE -> throw new IllegalArgumentException(url + " has no API");
         };
         return new ApiGateway(url, api, transport);
     }
@@ -71,7 +71,7 @@ public final class ApiProviders {
                                 new SnsMessages(topic, url.endpoint(), Proxies.fromEnvironment(), clock)));
             case RESEND -> url.webhookSecret().map(secret -> new ResendEvents(secret, clock));
             case POSTMARK -> url.webhookSecret().map(secret -> new PostmarkEvents(secret, PostmarkApi.streamOf(url)));
-            case SMTP -> Optional.empty();
+            case SMTP, CAPTURE -> Optional.empty();
         };
     }
 }

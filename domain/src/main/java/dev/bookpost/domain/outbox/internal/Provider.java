@@ -13,6 +13,8 @@ public enum Provider {
     SES("Amazon SES"),
     RESEND("Resend"),
     POSTMARK("Postmark"),
+    /** Stores emails instead of sending them. */
+    CAPTURE("Capture"),
     /** Any other mail server. */
     SMTP("The mail server");
 

@@ -22,7 +22,7 @@ import org.jspecify.annotations.NullMarked;
 public final class ProviderUrl {
 
     static final String SCHEMES =
-            "The provider URL must start with ses://, resend://, postmark://, smtp:// or smtps://.";
+            "The provider URL must start with ses://, resend://, postmark://, smtp:// or smtps://, or be capture://default.";
 
     private static final String WEBHOOK_SECRET = "webhookSecret";
     private static final String TOPIC_ARN = "topicArn";
@@ -52,6 +52,8 @@ public final class ProviderUrl {
             url.checkSmtp();
         } else if (url.provider == Provider.SES) {
             url.checkSes();
+        } else if (url.isCapture()) {
+            url.checkCapture();
         } else {
             url.checkApiKey();
         }
@@ -64,6 +66,7 @@ public final class ProviderUrl {
         String named = parameters.get(PROVIDER);
         if (named != null) {
             return Provider.withId(named)
+                    .filter(owner -> owner != Provider.CAPTURE)
                     .orElseThrow(() -> new IllegalArgumentException(
                             "The provider URL's provider parameter must be ses, resend, postmark or smtp."));
         }
@@ -102,6 +105,15 @@ public final class ProviderUrl {
                 "The provider URL must look like ses://KEY:SECRET@us-east-1, or ses://us-east-1 for the default credentials."
                         + " Check the region. "
                         + UrlParts.ESCAPES);
+    }
+
+    private void checkCapture() {
+        require(
+                parts.user() == null
+                        && parts.host().equalsIgnoreCase("default")
+                        && parts.port() == 0
+                        && parts.parameters().isEmpty(),
+                "The URL for capturing emails must be capture://default.");
     }
 
     private void checkApiKey() {
@@ -149,7 +161,7 @@ public final class ProviderUrl {
                     case SES -> List.of(CONFIGURATION_SET, TOPIC_ARN, ENDPOINT);
                     case RESEND -> List.of(WEBHOOK_SECRET);
                     case POSTMARK -> List.of(STREAM, WEBHOOK_SECRET);
-                    case SMTP -> List.<String>of();
+                    case SMTP, CAPTURE -> List.<String>of();
                 });
         return allowed;
     }
@@ -174,7 +186,7 @@ public final class ProviderUrl {
         return provider;
     }
 
-    /** Returns {@code ses}, {@code resend}, {@code postmark} or {@code smtp}: the id of the {@link #provider}. */
+    /** Returns {@code ses}, {@code resend}, {@code postmark}, {@code capture} or {@code smtp}: the id of the {@link #provider}. */
     public String name() {
         return provider.id();
     }
@@ -182,6 +194,11 @@ public final class ProviderUrl {
     /** Returns whether emails go over SMTP, not through an API. */
     public boolean isSmtp() {
         return parts.scheme().equals("smtp") || usesImplicitTls();
+    }
+
+    /** Returns whether emails are stored instead of being sent. */
+    public boolean isCapture() {
+        return provider == Provider.CAPTURE;
     }
 
     /** Returns whether the scheme is {@code smtps}. */

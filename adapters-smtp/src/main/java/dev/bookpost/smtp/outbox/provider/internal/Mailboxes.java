@@ -55,7 +55,7 @@ final class Mailboxes {
         return addressesIn(message, "Reply-To").stream().map(Mailboxes::format).toList();
     }
 
-    private static List<InternetAddress> addressesIn(MimeMessage message, String header) throws MessagingException {
+    static List<InternetAddress> addressesIn(MimeMessage message, String header) throws MessagingException {
         return List.of(InternetAddress.parseHeader(requireNonNullElse(message.getHeader(header, ","), ""), false));
     }
 

@@ -93,7 +93,7 @@ final class MimeEmails implements ComposedEmails {
         return new UnsendableException(String.valueOf(logged.getMessage()));
     }
 
-    private static MimeMessage parse(byte[] bytes) throws MessagingException {
+    static MimeMessage parse(byte[] bytes) throws MessagingException {
         return new MimeMessage(SESSION, new SharedByteArrayInputStream(bytes));
     }
 }

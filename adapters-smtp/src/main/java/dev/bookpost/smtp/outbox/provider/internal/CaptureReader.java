@@ -1,0 +1,71 @@
+package dev.bookpost.smtp.outbox.provider.internal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.bookpost.domain.Page;
+import dev.bookpost.domain.outbox.CaptureRepository;
+import dev.bookpost.domain.outbox.CapturedEmail;
+import dev.bookpost.domain.outbox.CapturedEmails;
+import dev.bookpost.domain.outbox.CapturedMessage;
+import dev.bookpost.domain.outbox.PayloadCipher;
+import dev.bookpost.domain.outbox.internal.ComposedEmails.Parts;
+import jakarta.mail.MessagingException;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+
+/** Decrypts and parses what a {@link CaptureGateway} has stored. */
+@NullMarked
+public final class CaptureReader implements CapturedEmails {
+
+    private final CaptureRepository repository;
+    private final CaptureEncoding encoding;
+
+    public CaptureReader(CaptureRepository repository, PayloadCipher cipher) {
+        this.repository = repository;
+        encoding = new CaptureEncoding(cipher);
+    }
+
+    @Override
+    public Page<CapturedEmail> list(Page.Request page) {
+        return repository.list(page).map(this::decoded);
+    }
+
+    @Override
+    public Optional<CapturedMessage> read(UUID id) {
+        return repository.find(id).map(stored -> {
+            byte[] source = encoding.decode(stored.message())
+                    .orElseThrow(() -> new IllegalStateException(
+                            "The captured email was encrypted with a secret key that this process does not have."));
+            CapturedEmail email = decoded(stored.email());
+            return partsOf(email, source)
+                    .map(parts -> new CapturedMessage(email, parts.text(), parts.html(), attachmentsOf(parts), source))
+                    .orElseGet(() -> new CapturedMessage(email, null, null, List.of(), source));
+        });
+    }
+
+    private CapturedEmail decoded(CapturedEmail stored) {
+        String subject = Optional.ofNullable(stored.subject())
+                .flatMap(encoding::decode)
+                .map(bytes -> new String(bytes, UTF_8))
+                .orElse(null);
+        return new CapturedEmail(stored.id(), stored.recipient(), subject, stored.capturedAt(), stored.bytes());
+    }
+
+    private static Optional<Parts> partsOf(CapturedEmail email, byte[] source) {
+        try {
+            return MessageParts.of(MimeEmails.parse(source), email.recipient());
+        } catch (IOException | MessagingException | IllegalArgumentException unparsable) { // or an unknown charset
+            return Optional.empty();
+        }
+    }
+
+    private static List<CapturedMessage.Attachment> attachmentsOf(Parts parts) {
+        return parts.attachments().stream()
+                .map(file -> new CapturedMessage.Attachment(
+                        file.name(), file.contentType(), file.contentId(), file.content()))
+                .toList();
+    }
+}
