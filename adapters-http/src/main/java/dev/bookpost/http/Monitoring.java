@@ -1,5 +1,6 @@
 package dev.bookpost.http;
 
+import dev.bookpost.domain.outbox.CaptureMode;
 import dev.bookpost.http.internal.DispatcherHealth;
 import io.javalin.Javalin;
 import io.javalin.config.JavalinConfig;
@@ -73,6 +74,9 @@ public record Monitoring(BooleanSupplier database, PrometheusMeterRegistry metri
         if (healthy && dispatcher instanceof DispatcherHealth health && health.stalled().getAsBoolean()) {
             parts.put("dispatcher", "stalled");
             healthy = toleratesStall;
+        }
+        if (dispatcher instanceof DispatcherHealth health && health.capture() != CaptureMode.OFF) {
+            parts.put("capture", health.capture().name());
         }
         ctx.status(healthy ? 200 : 503).json(Map.of("status", healthy ? "ok" : "unavailable", "parts", parts));
     }

@@ -24,6 +24,7 @@ import dev.bookpost.persistence.Database;
 import dev.bookpost.persistence.outbox.AesPayloadCipher;
 import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import dev.bookpost.smtp.BookpostComposer;
+import dev.bookpost.wiring.outbox.internal.ProviderWiring;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
@@ -70,12 +71,12 @@ public final class Bookpost implements AutoCloseable {
         AtomicReference<byte[]> logo = new AtomicReference<>();
         BookpostComposer composer = composer(settings, logo::get);
         OutboxStore storage = store == null ? new JooqOutboxStore(pool, database.schema()) : store;
-        OutboxWiring wiring = new OutboxWiring(settings, running);
+        OutboxWiring wiring = new OutboxWiring(settings, gateway, running);
         OutboxRuntime outbox = new OutboxRuntime(wiring.options(), storage, clock);
-        ProviderWiring providers = new ProviderWiring(settings);
+        ProviderWiring providers = wiring.providers(composer, storage);
         MicrometerMetrics metrics = new MicrometerMetrics(registry, outbox, storage.bounces(), clock);
         RecordBounceUseCase bounces = BounceCommands.useCase(database, storage.bounces(), clock);
-        OutboxAdapters adapters = wiring.adapters(providers.open(composer, gateway, running), metrics, bounces, clock);
+        OutboxAdapters adapters = wiring.adapters(providers, metrics, bounces, clock);
         WebhookRoutes webhooks =
                 new WebhookRoutes(outbox.events(providers.eventParsers(clock), bounces, metrics, delivered -> {}));
         running.add(outbox);
@@ -94,7 +95,7 @@ public final class Bookpost implements AutoCloseable {
         Monitoring monitoring = new Monitoring(
                 () -> outbox.stats().isPresent() && writable.get(database), registry,
                 new DispatcherHealth(outbox::isStuck, outbox::isStalled, outbox::hasUnwrittenResults,
-                        settings.roles.contains(ProcessRole.HTTP)));
+                        settings.roles.contains(ProcessRole.HTTP), wiring.captureMode()));
         answer(settings, bookings, monitoring, inbox, webhooks);
         outbox.start(adapters);
     }

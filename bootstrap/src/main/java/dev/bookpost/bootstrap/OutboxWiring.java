@@ -1,8 +1,6 @@
 package dev.bookpost.bootstrap;
 
-import dev.bookpost.application.outbox.DecryptingGateway;
 import dev.bookpost.application.outbox.DispatchObserver;
-import dev.bookpost.application.outbox.Providers;
 import dev.bookpost.application.outbox.RecordBounceUseCase;
 import dev.bookpost.application.outbox.internal.OutboxAdapters;
 import dev.bookpost.application.outbox.internal.OutboxAdapters.Role;
@@ -10,22 +8,24 @@ import dev.bookpost.application.outbox.internal.OutboxOptions;
 import dev.bookpost.application.outbox.internal.Running;
 import dev.bookpost.bootstrap.Settings.ProcessRole;
 import dev.bookpost.domain.outbox.AlertChannel;
+import dev.bookpost.domain.outbox.CaptureMode;
+import dev.bookpost.domain.outbox.MailGateway;
+import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.PayloadCipher;
 import dev.bookpost.http.outbox.WebhookAlertChannel;
-import dev.bookpost.kafka.outbox.KafkaMailConsumer;
-import dev.bookpost.kafka.outbox.KafkaMailPublisher;
-import dev.bookpost.kafka.outbox.Topic;
 import dev.bookpost.persistence.outbox.AesPayloadCipher;
+import dev.bookpost.smtp.outbox.Composer;
 import dev.bookpost.smtp.outbox.ImapBounceSource;
-import dev.bookpost.smtp.outbox.SmtpOptions;
+import dev.bookpost.wiring.outbox.internal.ProviderChoice;
+import dev.bookpost.wiring.outbox.internal.ProviderWiring;
 import java.net.URI;
 import java.time.Clock;
-import java.time.Duration;
-import java.util.EnumMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Translates the service's settings into the options and adapters of the outbox runtime. */
 @NullMarked
@@ -33,15 +33,29 @@ final class OutboxWiring {
 
     private final Settings settings;
     private final Running running;
-    private final SmtpOptions smtpOptions;
+    private final ProviderChoice choice;
     private final OutboxOptions options;
 
-    /** Adapters that need closing are added to {@code running}. */
-    OutboxWiring(Settings settings, Running running) {
+    /**
+     * Adapters that need closing are added to {@code running}.
+     *
+     * @param replacement takes the primary provider's place, unless it is null
+     */
+    OutboxWiring(Settings settings, @Nullable MailGateway replacement, Running running) {
         this.settings = settings;
         this.running = running;
-        smtpOptions = settings.delivery.smtpOptions(settings);
+        choice = settings.providers.choice(settings, replacement);
         options = options(settings);
+    }
+
+    CaptureMode captureMode() {
+        return choice.captureMode();
+    }
+
+    ProviderWiring providers(Composer composer, OutboxStore store) {
+        PayloadCipher cipher = new AesPayloadCipher(settings.secretKey);
+        return new ProviderWiring(
+                choice, options, composer, settings.mailFrom, cipher, store, UnaryOperator.identity());
     }
 
     OutboxOptions options() {
@@ -58,8 +72,9 @@ final class OutboxWiring {
                 .sendDeadline(settings.outboxSendDeadline)
                 .maxAttempts(settings.outboxMaxAttempts)
                 .retryDelay(settings.outboxRetryDelay)
-                .retryPolicy(
-                        delivery.outboxCountAllFailures, delivery.outboxBackoff, settings.legacy.outboxHoldUncertain)
+                .countAllFailures(delivery.outboxCountAllFailures)
+                .backoff(delivery.outboxBackoff)
+                .holdUncertain(settings.legacy.outboxHoldUncertain)
                 .retention(settings.historyRetention)
                 .bouncePoll(delivery.bouncePoll);
         Optional.ofNullable(delivery.smtpMaxPerSecond).ifPresent(options::maxPerSecond);
@@ -69,10 +84,11 @@ final class OutboxWiring {
     }
 
     OutboxAdapters adapters(
-            Providers providers, DispatchObserver metrics, RecordBounceUseCase recordBounce, Clock clock) {
+            ProviderWiring providers, DispatchObserver metrics, RecordBounceUseCase recordBounce, Clock clock) {
         OutboxAdapters.Mailbox mailbox = settings.delivery
                 .bounceServer()
-                .map(server -> new ImapBounceSource(server, settings.delivery.bounceImapFolder, smtpOptions, clock))
+                .map(server ->
+                        new ImapBounceSource(server, settings.delivery.bounceImapFolder, choice.options(), clock))
                 .map(source -> new OutboxAdapters.Mailbox(source, recordBounce))
                 .orElse(null);
         String webhook = settings.delivery.alertWebhookUrl;
@@ -80,26 +96,11 @@ final class OutboxWiring {
                 webhook == null ? null : new WebhookAlertChannel(URI.create(webhook), settings.publicUrl + "/console");
         // A console alone leaves retention to the application, whose period may be longer than ours.
         boolean isConsoleOnly = settings.outboxSchema != null && settings.roles.equals(Set.of(ProcessRole.HTTP));
-        return new OutboxAdapters(byRole(providers), metrics, mailbox, alerts, !isConsoleOnly);
-    }
-
-    private Map<Role, Providers> byRole(Providers providers) {
-        PayloadCipher cipher = new AesPayloadCipher(settings.secretKey);
-        Providers senders = providers.wrapAll(next -> new DecryptingGateway(next, cipher, settings.outboxRetryDelay));
-        Map<Role, Providers> byRole = new EnumMap<>(Role.class);
-        if (settings.roles.contains(ProcessRole.DISPATCHER)) {
-            byRole.put(Role.DISPATCHER, senders);
-        }
-        if (settings.useKafka()) {
-            Topic topic = running.add(settings.topic());
-            if (settings.roles.contains(ProcessRole.PUBLISHER)) {
-                Duration checkAfter = options.rules().checkPublicationAfter();
-                byRole.put(Role.PUBLISHER, Providers.unnamed(running.add(new KafkaMailPublisher(topic, checkAfter))));
-            }
-            if (settings.roles.contains(ProcessRole.CONSUMER)) {
-                byRole.put(Role.CONSUMER, senders.wrapPrimary(next -> running.add(new KafkaMailConsumer(topic, next))));
-            }
-        }
-        return byRole;
+        Set<Role> roles = settings.roles.stream()
+                .filter(role -> role != ProcessRole.HTTP)
+                .map(role -> Role.valueOf(role.name()))
+                .collect(Collectors.toSet());
+        return new OutboxAdapters(
+                providers.open(roles, settings::topic, running), metrics, mailbox, alerts, !isConsoleOnly);
     }
 }

@@ -210,7 +210,7 @@ public final class Settings extends DatabaseSettings {
     }
 
     RelayCheck relayCheck() {
-        return new ProviderWiring(this);
+        return new ProviderChecks(this);
     }
 
     boolean hasProvider() {

@@ -43,10 +43,13 @@ final class SettingsSource implements IDefaultValueProvider {
             List<String> names = Secrets.isSecret(name) ? List.of(name, name + FILE_SUFFIX) : List.of(name);
             known.addAll(names);
             try {
-                String value = valueIn(names.stream().anyMatch(environment::containsKey) ? environment : inFile, name);
+                Map<String, String> source = names.stream().anyMatch(environment::containsKey) ? environment : inFile;
+                String value = valueIn(source, name);
                 // Kubernetes defines BOOKPOST_HTTP_PORT=tcp://... for a service named bookpost-http.
                 boolean ofKubernetes = name.endsWith("_PORT") && value.startsWith("tcp://");
-                if (!value.isBlank() && !ofKubernetes) {
+                // If an empty allow-list counted as unset, everyone would get emails.
+                boolean keepsBlank = name.equals(ProviderSettings.ALLOWED_RECIPIENTS) && source.containsKey(name);
+                if ((!value.isBlank() || keepsBlank) && !ofKubernetes) {
                     values.put(name, normalize(option, value));
                 }
             } catch (IOException e) {

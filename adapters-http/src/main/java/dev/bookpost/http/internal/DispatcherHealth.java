@@ -1,5 +1,6 @@
 package dev.bookpost.http.internal;
 
+import dev.bookpost.domain.outbox.CaptureMode;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -10,10 +11,15 @@ import org.jspecify.annotations.NullMarked;
  * @param stalled whether one has made no progress for a minute although emails are waiting
  * @param hasUnwrittenResults whether a restart would repeat emails, in which case a stall must not cause one
  * @param servesRequests whether this process also serves pages and the API, which a stall must not take offline
+ * @param capture which emails it stores instead of sending them
  */
 @NullMarked
 public record DispatcherHealth(
-        BooleanSupplier stuck, BooleanSupplier stalled, BooleanSupplier hasUnwrittenResults, boolean servesRequests)
+        BooleanSupplier stuck,
+        BooleanSupplier stalled,
+        BooleanSupplier hasUnwrittenResults,
+        boolean servesRequests,
+        CaptureMode capture)
         implements BooleanSupplier {
 
     @Override

@@ -2,6 +2,7 @@ package dev.bookpost.outbox;
 
 import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.BounceRepository;
+import dev.bookpost.domain.outbox.CaptureRepository;
 import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.MailboxStatus;
 import java.lang.reflect.InvocationHandler;
@@ -11,6 +12,7 @@ import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
@@ -42,6 +44,11 @@ final class DeferredPort<T> implements InvocationHandler {
         return proxy(LibraryStore.class, (proxy, method, arguments) -> switch (method.getName()) {
             case "bounces" -> part(BounceRepository.class, whole, LibraryStore::bounces);
             case "mailboxStatus" -> part(MailboxStatus.class, whole, LibraryStore::mailboxStatus);
+            case "captures" ->
+                Optional.of(part(
+                        CaptureRepository.class,
+                        whole,
+                        store -> store.captures().orElseThrow()));
             case "alerts" -> part(AlertRepository.class, whole, LibraryStore::alerts);
             case "requireWritable" -> null; // starting must not wait for the database
             default -> whole.invoke(proxy, method, arguments);

@@ -63,7 +63,7 @@ record EmailEncoder(Sending sending, @Nullable AesPayloadCipher cipher) {
         }
         return new MessageContent(
                 from.value(),
-                sending.senders().fromName(),
+                sending.fromName(),
                 content.replyTo(),
                 content.subject(),
                 content.text(),

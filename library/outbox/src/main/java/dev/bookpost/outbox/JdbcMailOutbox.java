@@ -13,6 +13,10 @@ import dev.bookpost.application.outbox.internal.Running;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.BounceReport;
 import dev.bookpost.domain.outbox.BounceType;
+import dev.bookpost.domain.outbox.CaptureMode;
+import dev.bookpost.domain.outbox.CapturedEmail;
+import dev.bookpost.domain.outbox.CapturedEmails;
+import dev.bookpost.domain.outbox.CapturedMessage;
 import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.EncodedEmail;
 import dev.bookpost.domain.outbox.LibraryStore;
@@ -22,6 +26,8 @@ import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.References;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.smtp.outbox.BounceParser;
+import dev.bookpost.smtp.outbox.provider.internal.CaptureReader;
+import dev.bookpost.wiring.outbox.internal.ProviderWiring;
 import java.io.IOException;
 import java.io.InputStream;
 import java.sql.Connection;
@@ -53,6 +59,7 @@ public abstract class JdbcMailOutbox implements MailOutbox {
     private final OutboxOptions options;
     private final LibraryStore store;
     private final LibraryWiring wiring;
+    private final ProviderWiring providers;
     private final OutboxRuntime runtime;
     private final RecordBounceUseCase recordBounce;
     private final DispatchObserver observer;
@@ -65,6 +72,7 @@ public abstract class JdbcMailOutbox implements MailOutbox {
         this.options = options;
         this.store = store;
         this.wiring = wiring;
+        providers = wiring.providers(options, store);
         runtime = new OutboxRuntime(options, store, clock);
         encoder = new EmailEncoder(wiring.sending(), wiring.cipher());
         listeners = new Listeners(wiring.listeners(), store);
@@ -77,7 +85,7 @@ public abstract class JdbcMailOutbox implements MailOutbox {
         observer = listeners.observing(
                 metrics == null ? new DispatchObserver() {} : metrics.observe(runtime, store, clock));
         events = runtime.events(
-                wiring.sending().eventParsers(clock.withZone(ZoneOffset.UTC)),
+                providers.eventParsers(clock.withZone(ZoneOffset.UTC)),
                 recordBounce,
                 observer,
                 id -> listeners.publish(OutboxEvent.Type.DELIVERED, id));
@@ -91,7 +99,7 @@ public abstract class JdbcMailOutbox implements MailOutbox {
         running.close();
         store.requireWritable();
         try {
-            OutboxAdapters adapters = wiring.open(options, observer, recordBounce, clock, running);
+            OutboxAdapters adapters = wiring.open(providers, options, observer, recordBounce, clock, running);
             running.add(runtime).start(adapters);
         } catch (RuntimeException | Error e) {
             running.close();
@@ -228,6 +236,36 @@ public abstract class JdbcMailOutbox implements MailOutbox {
                 outbox -> outbox.deliveries().map(stored -> stored.find(ids)).orElse(Map.of())));
     }
 
+    /** Returns which emails this process stores instead of sending them. */
+    public CaptureMode captureMode() {
+        return wiring.sending().providers().captureMode();
+    }
+
+    /**
+     * Returns the emails that any process has captured, newest first, without their contents.
+     *
+     * @param after the {@code next} of the previous page, or null for the first
+     * @param limit from 1 to 200
+     */
+    public Page<CapturedEmail> listCaptured(@Nullable String after, int limit) {
+        require(limit >= 1 && limit <= MAX_PAGE, "limit must be from 1 to " + MAX_PAGE);
+        return translating(() -> captured().map(emails -> emails.list(new Page.Request(after, limit))))
+                .orElseGet(() -> new Page<>(List.of(), null));
+    }
+
+    /**
+     * Returns the text, HTML, attachments and source of an email, or nothing if it was not captured or is no longer kept.
+     *
+     * @throws IllegalStateException if it is encrypted with a key that this process does not have
+     */
+    public Optional<CapturedMessage> readCaptured(UUID id) {
+        return translating(() -> captured().flatMap(emails -> emails.read(id)));
+    }
+
+    private Optional<CapturedEmails> captured() {
+        return store.captures().map(stored -> new CaptureReader(stored, wiring.key()));
+    }
+
     /** Returns the state of the primary provider and then of the fallback, or nothing while no process sends. */
     public List<ProviderStatus> providers() {
         return translating(() -> store.providers());
@@ -261,7 +299,7 @@ public abstract class JdbcMailOutbox implements MailOutbox {
     @Override
     public int sendDue() {
         try (Running once = new Running()) {
-            return translating(() -> runtime.sendDue(wiring.providers(options, once), observer));
+            return translating(() -> runtime.sendDue(providers.open(once), observer));
         }
     }
 

@@ -1,17 +1,15 @@
 package dev.bookpost.outbox;
 
 import dev.bookpost.application.outbox.Providers;
-import dev.bookpost.application.outbox.internal.OutboxAdapters;
+import dev.bookpost.application.outbox.internal.OutboxAdapters.Role;
 import dev.bookpost.application.outbox.internal.OutboxOptions;
 import dev.bookpost.application.outbox.internal.Running;
-import dev.bookpost.kafka.outbox.KafkaMailConsumer;
-import dev.bookpost.kafka.outbox.KafkaMailPublisher;
 import dev.bookpost.kafka.outbox.Topic;
-import java.util.EnumMap;
+import dev.bookpost.kafka.outbox.TopicLayout;
+import dev.bookpost.wiring.outbox.internal.ProviderWiring;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /** Passes emails through a Kafka topic on their way from the outbox to the mail server. */
@@ -28,30 +26,34 @@ public final class KafkaTransport {
     private final String topicName;
     private final Properties clientConfig = new Properties();
     private final Mode mode;
+    private final TopicLayout layout;
 
     /** Takes settings for Kafka's clients, which must include {@code bootstrap.servers} and {@code group.id}. */
     public KafkaTransport(String topic, Map<String, String> clientConfig, Mode mode) {
+        this(topic, clientConfig, mode, TopicLayout.DEFAULT);
+    }
+
+    /** Also takes the partitions, replication and retention with which a missing topic is created. */
+    public KafkaTransport(String topic, Map<String, String> clientConfig, Mode mode, TopicLayout layout) {
         EmailLimits.require(
                 clientConfig.keySet().containsAll(Set.of("bootstrap.servers", "group.id")),
                 "The Kafka settings need bootstrap.servers and group.id");
         this.topicName = topic;
         this.clientConfig.putAll(clientConfig);
         this.mode = mode;
+        this.layout = layout;
     }
 
     /** Returns what each role of this mode sends through. Gateways that need closing are added to {@code running}. */
-    Map<OutboxAdapters.Role, Providers> providers(Supplier<Providers> sender, OutboxOptions options, Running running) {
-        Topic topic = running.add(
-                new Topic(topicName, clientConfig, options.dispatching().sendDeadline()));
-        Map<OutboxAdapters.Role, Providers> byRole = new EnumMap<>(OutboxAdapters.Role.class);
-        if (mode != Mode.CONSUME) {
-            byRole.put(OutboxAdapters.Role.PUBLISHER, Providers.unnamed(running.add(new KafkaMailPublisher(topic))));
-        }
-        if (mode != Mode.PUBLISH) {
-            byRole.put(
-                    OutboxAdapters.Role.CONSUMER,
-                    sender.get().wrapPrimary(next -> running.add(new KafkaMailConsumer(topic, next))));
-        }
-        return byRole;
+    Map<Role, Providers> open(ProviderWiring providers, OutboxOptions options, Running running) {
+        Set<Role> roles = switch (mode) {
+            case PUBLISH -> Set.of(Role.PUBLISHER);
+            case CONSUME -> Set.of(Role.CONSUMER);
+            case BOTH -> Set.of(Role.PUBLISHER, Role.CONSUMER);
+        };
+        return providers.open(
+                roles,
+                () -> new Topic(topicName, clientConfig, options.dispatching().sendDeadline(), layout),
+                running);
     }
 }

@@ -1,6 +1,5 @@
 package dev.bookpost.outbox;
 
-import dev.bookpost.application.outbox.DecryptingGateway;
 import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.application.outbox.Providers;
 import dev.bookpost.application.outbox.RecordBounceUseCase;
@@ -8,14 +7,19 @@ import dev.bookpost.application.outbox.internal.OutboxAdapters;
 import dev.bookpost.application.outbox.internal.OutboxOptions;
 import dev.bookpost.application.outbox.internal.Running;
 import dev.bookpost.domain.outbox.AlertChannel;
+import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.PayloadCipher;
 import dev.bookpost.persistence.outbox.AesPayloadCipher;
 import dev.bookpost.smtp.outbox.ImapBounceSource;
+import dev.bookpost.smtp.outbox.MessageComposer;
+import dev.bookpost.smtp.outbox.Relay;
+import dev.bookpost.smtp.outbox.SmtpOptions;
+import dev.bookpost.wiring.outbox.internal.ProviderWiring;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 record LibraryWiring(
         Sending sending,
         @Nullable KafkaTransport kafka,
-        @Nullable MailServer bounceMailbox,
+        @Nullable BounceMailbox bounceMailbox,
         Consumer<String> onComplaint,
         @Nullable OutboxMetrics metrics,
         @Nullable AlertChannel alerts,
@@ -32,30 +36,40 @@ record LibraryWiring(
         List<OutboxListener> listeners,
         @Nullable AesPayloadCipher cipher) {
 
-    /** Returns the providers that send stored emails. Gateways that need closing are added to {@code running}. */
-    Providers providers(OutboxOptions options, Running running) {
-        PayloadCipher key = cipher == null ? new AesPayloadCipher(null) : cipher;
-        Providers decrypting = sending.open(options, running)
-                .wrapAll(
-                        next -> new DecryptingGateway(next, key, options.rules().retryDelay()));
-        return tracing == null ? decrypting : decrypting.wrapAll(tracing::traced);
+    /** An IMAP account, and the folder to read. */
+    record BounceMailbox(Relay server, String folder, SmtpOptions options) {}
+
+    PayloadCipher key() {
+        return cipher == null ? new AesPayloadCipher(null) : cipher;
+    }
+
+    ProviderWiring providers(OutboxOptions options, OutboxStore store) {
+        return new ProviderWiring(
+                sending.providers(),
+                options,
+                new MessageComposer(sending.defaultFrom(), sending.fromName()),
+                sending.from(),
+                key(),
+                store,
+                tracing == null ? UnaryOperator.identity() : tracing::traced);
     }
 
     /** Creates the adapters for one run. Those that need closing are added to {@code running}. */
     OutboxAdapters open(
+            ProviderWiring providers,
             OutboxOptions options,
             DispatchObserver observer,
             RecordBounceUseCase recordBounce,
             InstantSource clock,
             Running running) {
-        Supplier<Providers> sender = () -> providers(options, running);
         Map<OutboxAdapters.Role, Providers> byRole = kafka == null
-                ? Map.of(OutboxAdapters.Role.DISPATCHER, sender.get())
-                : kafka.providers(sender, options, running);
+                ? Map.of(OutboxAdapters.Role.DISPATCHER, providers.open(running))
+                : kafka.open(providers, options, running);
         OutboxAdapters.Mailbox mailbox = bounceMailbox == null
                 ? null
                 : new OutboxAdapters.Mailbox(
-                        new ImapBounceSource(bounceMailbox.relay(), "INBOX", bounceMailbox.options(), clock),
+                        new ImapBounceSource(
+                                bounceMailbox.server(), bounceMailbox.folder(), bounceMailbox.options(), clock),
                         recordBounce);
         return new OutboxAdapters(byRole, observer, mailbox, alerts, true);
     }

@@ -4,6 +4,7 @@ import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.application.outbox.internal.WrittenEmails;
 import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.internal.Captures;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -59,6 +60,11 @@ final class Listeners {
             case EXPIRED -> OutboxEvent.Type.EXPIRED;
             case PENDING, SENDING, PUBLISHED, WITHDRAWN -> null;
         };
+        if (Captures.wasCaptured(mail)) {
+            OutboxEvent captured =
+                    new OutboxEvent(OutboxEvent.Type.CAPTURED, mail.id(), mail.kind(), mail.recipient(), null);
+            submit(() -> tell(captured));
+        }
         if (type != null) {
             OutboxEvent event = new OutboxEvent(
                     type,

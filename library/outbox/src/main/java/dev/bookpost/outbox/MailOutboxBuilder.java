@@ -4,19 +4,29 @@ import static dev.bookpost.outbox.EmailLimits.require;
 
 import dev.bookpost.application.outbox.internal.OutboxOptions;
 import dev.bookpost.domain.outbox.AlertChannel;
+import dev.bookpost.domain.outbox.Backoff;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.MailGateway;
+import dev.bookpost.domain.outbox.internal.AllowedRecipients;
 import dev.bookpost.domain.outbox.internal.ProviderUrl;
 import dev.bookpost.http.outbox.WebhookAlertChannel;
 import dev.bookpost.persistence.outbox.AesPayloadCipher;
+import dev.bookpost.smtp.outbox.DkimKey;
 import dev.bookpost.smtp.outbox.MessageComposer;
+import dev.bookpost.smtp.outbox.SmtpOptions;
+import dev.bookpost.smtp.outbox.TrustedCertificates;
+import dev.bookpost.wiring.outbox.internal.ProviderChoice;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLContext;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -36,11 +46,18 @@ public final class MailOutboxBuilder {
     private @Nullable EmailAddress from;
     private @Nullable String fromName;
     private @Nullable EmailAddress envelopeFrom;
+    private @Nullable EmailAddress replyTo;
+    private final List<DkimKey> dkimKeys = new ArrayList<>();
+    private Duration finalReplyTimeout = SmtpOptions.DEFAULT.finalReplyTimeout();
+    private @Nullable Path authority;
+    private @Nullable SSLContext trusted;
+    private @Nullable AllowedRecipients allowed;
     private @Nullable MailServer smtp;
     private @Nullable ProviderUrl url;
     private @Nullable ProviderUrl fallbackUrl;
     private @Nullable MailGateway gateway;
     private @Nullable MailServer bounceMailbox;
+    private String bounceFolder = "INBOX";
     private @Nullable KafkaTransport kafka;
     private @Nullable OutboxMetrics metrics;
     private @Nullable AlertChannel alerts;
@@ -69,6 +86,7 @@ public final class MailOutboxBuilder {
     /**
      * Selects the provider by its URL, instead of {@link #smtp}: {@code ses://}, {@code resend://}, {@code postmark://},
      * {@code smtp://} or {@code smtps://}. Amazon SES needs the dependency {@code software.amazon.awssdk:sesv2}.
+     * {@code capture://default} stores emails instead of sending them; see {@link JdbcMailOutbox#listCaptured}.
      *
      * @throws IllegalArgumentException if the URL is invalid; the message does not quote it
      */
@@ -80,6 +98,17 @@ public final class MailOutboxBuilder {
     /** Sets a provider to use while the primary one is unreachable, refuses the login or has no quota. Null removes it. */
     public MailOutboxBuilder fallbackUrl(@Nullable String providerUrl) {
         fallbackUrl = providerUrl == null ? null : ProviderUrl.parse(providerUrl);
+        return this;
+    }
+
+    /**
+     * Sends only to these recipients, and captures every other email, including those that are already queued. An entry is
+     * a whole address, or a whole domain without its subdomains, such as {@code *@shop.example}. Case is ignored.
+     *
+     * @throws IllegalArgumentException if an entry is invalid, or there is none
+     */
+    public MailOutboxBuilder allowedRecipients(String... entries) {
+        allowed = AllowedRecipients.of(List.of(entries));
         return this;
     }
 
@@ -120,6 +149,43 @@ public final class MailOutboxBuilder {
     /** Sets where bounces go. The default is the default sender, or else the sender of each email. */
     public MailOutboxBuilder envelopeFrom(String address) {
         envelopeFrom = EmailLimits.address("envelopeFrom", address);
+        return this;
+    }
+
+    /** Sets the Reply-To of emails that have none. If there is a default sender, it applies only to emails from it. */
+    public MailOutboxBuilder replyTo(String address) {
+        replyTo = EmailLimits.address("replyTo", address);
+        return this;
+    }
+
+    /**
+     * Signs every email with DKIM, except over the APIs of Resend and Postmark. Call it once for each key.
+     *
+     * @param key a PEM file with an unencrypted RSA or Ed25519 private key in PKCS #8 format
+     * @throws IllegalArgumentException if the key cannot be read, or the domain or selector is invalid
+     */
+    public MailOutboxBuilder dkim(String domain, String selector, Path key) {
+        try {
+            dkimKeys.add(DkimKey.read(domain, selector, key));
+        } catch (IOException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+        return this;
+    }
+
+    /**
+     * Trusts only the certificates in this PEM file for SMTP and IMAP, unless a {@link MailServer} has its own. The fallback
+     * trusts them as well as the JVM's.
+     *
+     * @throws IllegalArgumentException if the file cannot be read
+     */
+    public MailOutboxBuilder trustedCertificates(Path file) {
+        try {
+            trusted = TrustedCertificates.read(file);
+        } catch (IOException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+        authority = file;
         return this;
     }
 
@@ -171,6 +237,51 @@ public final class MailOutboxBuilder {
         return this;
     }
 
+    /** Sets how the delay changes from one attempt to the next. The default is {@link Backoff#FIXED}. */
+    public MailOutboxBuilder backoff(Backoff backoff) {
+        options.backoff(Objects.requireNonNull(backoff, "backoff"));
+        return this;
+    }
+
+    /** Sets whether outages and rate limits count as failed attempts, so that they can make emails dead. The default is false. */
+    public MailOutboxBuilder countAllFailures(boolean countAll) {
+        options.countAllFailures(countAll);
+        return this;
+    }
+
+    /** Sets the kinds of email that become dead instead of being retried when they may have been delivered. */
+    public MailOutboxBuilder holdUncertain(String... kinds) {
+        options.holdUncertain(Set.copyOf(List.of(kinds)));
+        return this;
+    }
+
+    /**
+     * Sets how long sending one email may take, up to the end of the message. The default is a third of the lease. The lease
+     * must be more than 10 seconds longer than a deadline that you set.
+     */
+    public MailOutboxBuilder sendDeadline(Duration deadline) {
+        options.sendDeadline(deadline);
+        return this;
+    }
+
+    /**
+     * Sets how long to wait for the reply to a complete message. The default and maximum is 10 minutes. With zero, the send
+     * deadline includes this wait, and a slow mail server can cause duplicates.
+     */
+    public MailOutboxBuilder finalReplyTimeout(Duration timeout) {
+        require(
+                !timeout.isNegative() && timeout.compareTo(SmtpOptions.DEFAULT.finalReplyTimeout()) <= 0,
+                "finalReplyTimeout must be from zero to 10 minutes");
+        finalReplyTimeout = timeout;
+        return this;
+    }
+
+    /** Sets how many emails are claimed at once. The default is 20. */
+    public MailOutboxBuilder batch(int emails) {
+        options.batch(emails);
+        return this;
+    }
+
     /** Sets how soon another process takes over after a crash. The default is one minute, and the minimum 5 s. */
     public MailOutboxBuilder lease(Duration lease) {
         options.lease(lease);
@@ -190,10 +301,22 @@ public final class MailOutboxBuilder {
         return this;
     }
 
-    /** Reads bounces from the inbox of this IMAP account every minute, without changing any message. */
+    /** Reads bounces from the inbox of this IMAP account, without changing any message. */
     public MailOutboxBuilder bounceMailbox(MailServer imap) {
         require(imap.relay().user() != null, "The bounce mailbox needs login(...) or oauth(...)");
         bounceMailbox = imap;
+        return this;
+    }
+
+    /** Sets the folder of the bounce mailbox to read. The default is {@code INBOX}. */
+    public MailOutboxBuilder bounceFolder(String folder) {
+        bounceFolder = EmailLimits.line("folder", folder, EmailLimits.MAX_KEY);
+        return this;
+    }
+
+    /** Sets how often to read the bounce mailbox. The default is one minute. */
+    public MailOutboxBuilder bouncePollInterval(Duration interval) {
+        options.bouncePoll(interval);
         return this;
     }
 
@@ -206,6 +329,18 @@ public final class MailOutboxBuilder {
     /** Passes emails through Kafka. This needs {@code kafka-clients}. */
     public MailOutboxBuilder kafka(KafkaTransport kafka) {
         this.kafka = kafka;
+        return this;
+    }
+
+    /** Sets when to check whether the Kafka record of an unsent email was lost and must be published again. */
+    public MailOutboxBuilder kafkaRepublishAfter(Duration time) {
+        options.checkPublicationAfter(time);
+        return this;
+    }
+
+    /** Sets how many Kafka records are written at once. The default is the number of connections. */
+    public MailOutboxBuilder kafkaInFlight(int records) {
+        options.publishers(records);
         return this;
     }
 
@@ -274,8 +409,7 @@ public final class MailOutboxBuilder {
     /** Creates or upgrades the schema, but does not send until {@link JdbcMailOutbox#start} is called. */
     public PostgresMailOutbox build() {
         OutboxOptions checked = options.build();
-        Sending sending = new Sending(
-                gateway, smtp, url, fallbackUrl, new Sending.Senders(from, fromName, fallbackFrom, envelopeFrom));
+        Sending sending = new Sending(providers(), from, fromName, fallbackFrom);
         sending.warnAboutUnencryptedLogins();
         return new PostgresMailOutbox(
                 checked,
@@ -283,12 +417,34 @@ public final class MailOutboxBuilder {
                 new LibraryWiring(
                         sending,
                         kafka,
-                        bounceMailbox,
+                        bounceMailbox == null
+                                ? null
+                                : new LibraryWiring.BounceMailbox(
+                                        bounceMailbox.relay(), bounceFolder, optionsFor(bounceMailbox)),
                         onComplaint,
                         metrics,
                         alerts,
                         tracing,
                         List.copyOf(listeners),
                         cipher));
+    }
+
+    private ProviderChoice providers() {
+        if (smtp != null && url != null) {
+            throw new IllegalStateException("Call either smtp(...) or url(...) on the builder, not both.");
+        }
+        return new ProviderChoice(
+                gateway, url, smtp == null ? null : smtp.relay(), fallbackUrl, optionsFor(smtp), authority, allowed);
+    }
+
+    private SmtpOptions optionsFor(@Nullable MailServer server) {
+        SmtpOptions own = server == null ? SmtpOptions.DEFAULT : server.options();
+        return new SmtpOptions(
+                finalReplyTimeout,
+                envelopeFrom,
+                replyTo,
+                own.tls() == null ? trusted : own.tls(),
+                own.oauth(),
+                List.copyOf(dkimKeys));
     }
 }

@@ -35,6 +35,8 @@ public record OutboxEvent(
         /** Its recipient reported it as spam. */
         COMPLAINED,
         /** The provider reported that the recipient's server accepted it. This can come before {@link #SENT}. */
-        DELIVERED
+        DELIVERED,
+        /** It was stored instead of being sent. {@link #SENT} follows, as it does for any email that ends in that state. */
+        CAPTURED
     }
 }

@@ -42,11 +42,14 @@ final class MailServerSetup {
                 .ifPresent(builder::envelopeFrom);
     }
 
-    /** With both, it would be unclear which of them sends. A sender that the outbox does not replace is no conflict. */
+    /**
+     * With both, it would be unclear which of them sends. A sender that the outbox does not replace is no conflict, and
+     * neither is a profile that turns on capture.
+     */
     void refuseServerBesideUrl(OutboxProperties outbox) {
         boolean hasServer = StringUtils.hasText(properties.host())
                 || (outbox.mailSender() && settings.host().isPresent());
-        if (hasServer && StringUtils.hasText(outbox.url())) {
+        if (hasServer && StringUtils.hasText(outbox.url()) && !outbox.capturesAll()) {
             throw new OutboxSetupException(
                     "bookpost.outbox.url is set, and so is a mail server, in spring.mail.host or a mail sender bean.",
                     "Remove one of them. To keep the mail server as the fallback, put it in bookpost.outbox.fallback-url.");

@@ -1,8 +1,10 @@
 package dev.bookpost.spring;
 
+import dev.bookpost.domain.outbox.CaptureMode;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
+import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -23,6 +25,16 @@ record OutboxHealth(String status, Map<String, Object> details) {
         if (!(outbox instanceof JdbcMailOutbox jdbc)) {
             return new OutboxHealth("UNKNOWN", Map.of());
         }
+        OutboxHealth health = ofSending(jdbc);
+        if (jdbc.captureMode() == CaptureMode.OFF) {
+            return health;
+        }
+        Map<String, Object> details = new HashMap<>(health.details());
+        details.put("capture", jdbc.captureMode());
+        return new OutboxHealth(health.status(), details);
+    }
+
+    private static OutboxHealth ofSending(JdbcMailOutbox jdbc) {
         if (jdbc.isStuck()) {
             return new OutboxHealth("DOWN", Map.of("dispatcher", "stuck"));
         }

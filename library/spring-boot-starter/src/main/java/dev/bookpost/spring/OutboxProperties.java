@@ -3,6 +3,8 @@ package dev.bookpost.spring;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
@@ -26,6 +28,7 @@ record OutboxProperties(
         @Nullable String from,
         @Nullable String url,
         @Nullable String fallbackUrl,
+        @Nullable List<String> allowedRecipients,
         @Nullable String secretKey,
         @Nullable URI alertWebhookUrl,
         @DefaultValue("true") boolean migrate,
@@ -37,6 +40,11 @@ record OutboxProperties(
 
     static OutboxProperties of(Environment environment) {
         return Binder.get(environment).bindOrCreate("bookpost.outbox", OutboxProperties.class);
+    }
+
+    /** Whether the provider is {@code capture://default}. */
+    boolean capturesAll() {
+        return url != null && url.strip().toLowerCase(Locale.ROOT).startsWith("capture:");
     }
 
     void applyTo(MailOutboxBuilder builder) {
@@ -53,6 +61,9 @@ record OutboxProperties(
         Optional.ofNullable(alertWebhookUrl).ifPresent(builder::alertWebhook);
         setUrl("url", url, builder::url);
         setUrl("fallback-url", fallbackUrl, builder::fallbackUrl);
+        if (allowedRecipients != null) {
+            set("allowed-recipients", () -> builder.allowedRecipients(allowedRecipients.toArray(String[]::new)));
+        }
         if (!migrate) {
             builder.skipMigrations();
         }
@@ -60,10 +71,15 @@ record OutboxProperties(
 
     /** An empty value is no URL, so that a profile can unset one. */
     private static void setUrl(String name, @Nullable String value, Consumer<String> setter) {
+        if (StringUtils.hasText(value)) {
+            set(name, () -> setter.accept(value));
+        }
+    }
+
+    /** Runs a call to the builder, and names the property if its value is refused. */
+    static void set(String name, Runnable call) {
         try {
-            if (StringUtils.hasText(value)) {
-                setter.accept(value);
-            }
+            call.run();
         } catch (IllegalArgumentException e) {
             throw new OutboxSetupException("bookpost.outbox." + name + " is invalid.", String.valueOf(e.getMessage()));
         }

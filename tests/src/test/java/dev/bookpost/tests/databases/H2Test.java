@@ -52,6 +52,14 @@ class H2Test {
     }
 
     @Nested
+    class Capture extends CaptureContract {
+        @Override
+        String createDatabase() {
+            return inMemory("");
+        }
+    }
+
+    @Nested
     class Library extends LibraryContract {
         @Override
         String createDatabase() {

@@ -70,6 +70,14 @@ abstract class MysqlContracts {
     }
 
     @Nested
+    class Capture extends CaptureContract {
+        @Override
+        String createDatabase() {
+            return server().createDatabase();
+        }
+    }
+
+    @Nested
     class Library extends LibraryContract {
         @Override
         String createDatabase() {

@@ -47,6 +47,14 @@ class PostgresStoreTest {
     }
 
     @Nested
+    class Capture extends CaptureContract {
+        @Override
+        String createDatabase() {
+            return TestDatabase.createEmpty("capture_contract");
+        }
+    }
+
+    @Nested
     class Library extends LibraryContract {
         @Override
         String createDatabase() {

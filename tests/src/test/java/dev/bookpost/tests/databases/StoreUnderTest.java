@@ -128,6 +128,7 @@ final class StoreUnderTest implements AutoCloseable {
                         ".email_dedup",
                         ".email_suppression",
                         ".email_bounce",
+                        ".email_capture",
                         ".outbox_dispatcher",
                         ".outbox_alert")
                 : List.of(
@@ -136,6 +137,7 @@ final class StoreUnderTest implements AutoCloseable {
                         "_dedup",
                         "_suppression",
                         "_bounce",
+                        "_capture",
                         "_dispatcher",
                         "_alert",
                         "_delivery",
@@ -187,6 +189,10 @@ final class StoreUnderTest implements AutoCloseable {
         return Jdbc.query(pool, "select recipient from " + table).stream()
                 .filter(recipient::equals)
                 .count();
+    }
+
+    String captureTable() {
+        return isPostgres ? "bookpost.email_capture" : "bookpost_capture";
     }
 
     /** Counts the copies of contents that are stored apart from their emails. */

@@ -1,5 +1,6 @@
 package dev.bookpost.tests.http;
 
+import dev.bookpost.domain.outbox.CaptureMode;
 import dev.bookpost.http.Monitoring;
 import dev.bookpost.http.internal.DispatcherHealth;
 import dev.bookpost.tests.Client;
@@ -21,7 +22,7 @@ class LivenessTest {
         AutoCloseable server = new Monitoring(
                         () -> true,
                         new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
-                        new DispatcherHealth(() -> false, () -> true, hasUnwrittenResults::get, false))
+                        new DispatcherHealth(() -> false, () -> true, hasUnwrittenResults::get, false, CaptureMode.OFF))
                 .serve("127.0.0.1", port);
         try (server) {
             Client probe = new Client("http://127.0.0.1:" + port, null);

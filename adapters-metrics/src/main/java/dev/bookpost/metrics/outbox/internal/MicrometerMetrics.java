@@ -10,6 +10,7 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.SendOutcome;
+import dev.bookpost.domain.outbox.internal.Captures;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -36,6 +37,7 @@ public final class MicrometerMetrics implements DispatchObserver {
     private final AtomicLong lastPoll = new AtomicLong();
     private final Timer commitToSent;
     private final Counter uncertain;
+    private final Counter captured;
     private final Counter unmatchedEvents;
 
     /** Registers the meters. Bounces are counted in the store, because any process may record them. */
@@ -50,6 +52,7 @@ public final class MicrometerMetrics implements DispatchObserver {
                 .maximumExpectedValue(Duration.ofHours(1))
                 .register(registry);
         uncertain = registry.counter("bookpost.mails.uncertain"); // from 0 on, or the first one would raise no alert
+        captured = registry.counter("bookpost.mails.captured");
         unmatchedEvents = registry.counter("bookpost.events.unmatched");
         Gauge.builder("bookpost.last.poll.timestamp.seconds", lastPoll::get).register(registry);
         Gauge.builder("bookpost.dispatcher.stalled", () -> runtime.isStalled() ? 1 : 0)
@@ -104,7 +107,9 @@ public final class MicrometerMetrics implements DispatchObserver {
 
     @Override
     public void attempted(SendOutcome outcome) {
-        String name = outcome.getClass().getSimpleName().toLowerCase(Locale.ROOT);
+        String name = Captures.isCapture(outcome)
+                ? "captured"
+                : outcome.getClass().getSimpleName().toLowerCase(Locale.ROOT);
         registry.counter("bookpost.mail.attempts", "outcome", name).increment();
     }
 
@@ -129,6 +134,9 @@ public final class MicrometerMetrics implements DispatchObserver {
         if (state == MailState.SENT) {
             Duration delay = Duration.between(mail.dueAt(), clock.instant());
             commitToSent.record(delay.isNegative() ? Duration.ZERO : delay); // the database has its own clock
+        }
+        if (Captures.wasCaptured(mail)) {
+            captured.increment();
         }
         if (state == MailState.DEAD) {
             String reason = mail.progress().reason().name();

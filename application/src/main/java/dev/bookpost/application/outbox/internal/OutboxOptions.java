@@ -38,7 +38,9 @@ public record OutboxOptions(
         private @Nullable Duration sendDeadline;
         private int maxAttempts = 3;
         private Duration retryDelay = Duration.ofMinutes(1);
-        private RetryPolicy retryPolicy = RetryPolicy.DEFAULT;
+        private boolean countAllFailures = RetryPolicy.DEFAULT.countAllFailures();
+        private Backoff backoff = RetryPolicy.DEFAULT.backoff();
+        private Set<String> holdUncertain = RetryPolicy.DEFAULT.holdUncertain();
         private Duration checkPublicationAfter = MailRules.CHECK_PUBLICATION_AFTER;
         private @Nullable Integer publishers;
         private Duration retention = Duration.ofDays(30);
@@ -86,8 +88,18 @@ public record OutboxOptions(
             return this;
         }
 
-        public Builder retryPolicy(boolean countAllFailures, Backoff backoff, Set<String> holdUncertain) {
-            retryPolicy = new RetryPolicy(countAllFailures, backoff, Set.copyOf(holdUncertain));
+        public Builder countAllFailures(boolean value) {
+            countAllFailures = value;
+            return this;
+        }
+
+        public Builder backoff(Backoff value) {
+            backoff = value;
+            return this;
+        }
+
+        public Builder holdUncertain(Set<String> kinds) {
+            holdUncertain = Set.copyOf(kinds);
             return this;
         }
 
@@ -125,7 +137,12 @@ public record OutboxOptions(
                     .withMaxPerSecond(maxPerSecond);
             dispatching.requireShorterThan(lease);
             return new OutboxOptions(
-                    new MailRules(lease, maxAttempts, retryDelay, retryPolicy, checkPublicationAfter),
+                    new MailRules(
+                            lease,
+                            maxAttempts,
+                            retryDelay,
+                            new RetryPolicy(countAllFailures, backoff, holdUncertain),
+                            checkPublicationAfter),
                     dispatching,
                     requireNonNullElse(publishers, connections),
                     retention,

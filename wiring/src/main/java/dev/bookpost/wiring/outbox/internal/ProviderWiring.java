@@ -1,0 +1,191 @@
+package dev.bookpost.wiring.outbox.internal;
+
+import dev.bookpost.application.outbox.DecryptingGateway;
+import dev.bookpost.application.outbox.Providers;
+import dev.bookpost.application.outbox.Providers.NamedGateway;
+import dev.bookpost.application.outbox.internal.AllowListGateway;
+import dev.bookpost.application.outbox.internal.OutboxAdapters.Role;
+import dev.bookpost.application.outbox.internal.OutboxOptions;
+import dev.bookpost.application.outbox.internal.Running;
+import dev.bookpost.domain.outbox.CaptureMode;
+import dev.bookpost.domain.outbox.CaptureRepository;
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.MailGateway;
+import dev.bookpost.domain.outbox.OutboxStore;
+import dev.bookpost.domain.outbox.PayloadCipher;
+import dev.bookpost.domain.outbox.internal.EventParser;
+import dev.bookpost.domain.outbox.internal.Provider;
+import dev.bookpost.domain.outbox.internal.ProviderUrl;
+import dev.bookpost.kafka.outbox.KafkaMailConsumer;
+import dev.bookpost.kafka.outbox.KafkaMailPublisher;
+import dev.bookpost.kafka.outbox.Topic;
+import dev.bookpost.providers.outbox.internal.ApiProviders;
+import dev.bookpost.smtp.outbox.Composer;
+import dev.bookpost.smtp.outbox.MessageWriter;
+import dev.bookpost.smtp.outbox.Relay;
+import dev.bookpost.smtp.outbox.SmtpMailGateway;
+import dev.bookpost.smtp.outbox.SmtpOptions;
+import dev.bookpost.smtp.outbox.provider.internal.CaptureGateway;
+import dev.bookpost.smtp.outbox.provider.internal.SmtpProviders;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Assembles the gateways of both the service and the library. Those that need closing are added to a {@link Running}. */
+@NullMarked
+public final class ProviderWiring {
+
+    private static final Logger log = LoggerFactory.getLogger(ProviderWiring.class);
+
+    private final ProviderChoice choice;
+    private final OutboxOptions options;
+    private final Composer composer;
+    private final @Nullable EmailAddress sender;
+    private final PayloadCipher cipher;
+    private final UnaryOperator<MailGateway> tracing;
+    private final @Nullable CaptureRepository captures;
+
+    /**
+     * Logs a warning if any emails will be captured.
+     *
+     * @param sender the default sender, or null if every email has its own
+     * @param tracing wraps each gateway that sends or captures
+     */
+    public ProviderWiring(
+            ProviderChoice choice,
+            OutboxOptions options,
+            Composer composer,
+            @Nullable EmailAddress sender,
+            PayloadCipher cipher,
+            OutboxStore store,
+            UnaryOperator<MailGateway> tracing) {
+        this.choice = choice;
+        this.options = options;
+        this.composer = composer;
+        this.sender = sender;
+        this.cipher = cipher;
+        this.tracing = tracing;
+        captures = choice.captureMode() == CaptureMode.OFF
+                ? null
+                : store.captures()
+                        .orElseThrow(
+                                () -> new IllegalStateException(
+                                        "This store cannot capture emails. Implement OutboxStore.captures(), or use neither capture://default nor an allow-list."));
+        switch (choice.captureMode()) {
+            case ALL ->
+                log.warn(
+                        "No emails will be sent. The provider is capture://default, which stores them in the database");
+            case ALLOW_LIST ->
+                log.warn(
+                        "Emails will be sent only to the allowed recipients. All others will be captured in the database");
+            case OFF -> {}
+        }
+    }
+
+    /** Returns a parser for each provider whose URL sets up a webhook. */
+    public List<EventParser> eventParsers(Clock clock) {
+        return choice.urls()
+                .flatMap(url -> ApiProviders.events(url, clock).stream())
+                .toList();
+    }
+
+    /** Opens the providers for sending without Kafka. */
+    public Providers open(Running running) {
+        return openSenders(running).wrapAll(allowList());
+    }
+
+    /**
+     * Opens what each role sends through. A publisher captures too, because the consumer may be a process without the
+     * allow-list.
+     *
+     * @param topic is opened only for a publisher or a consumer
+     */
+    public Map<Role, Providers> open(Set<Role> roles, Supplier<Topic> topic, Running running) {
+        Map<Role, Providers> byRole = new EnumMap<>(Role.class);
+        Topic opened =
+                roles.contains(Role.PUBLISHER) || roles.contains(Role.CONSUMER) ? running.add(topic.get()) : null;
+        if (roles.contains(Role.PUBLISHER)) {
+            Duration checkAfter = options.rules().checkPublicationAfter();
+            byRole.put(Role.PUBLISHER, Providers.unnamed(running.add(new KafkaMailPublisher(opened, checkAfter))));
+        }
+        if (roles.contains(Role.DISPATCHER) || roles.contains(Role.CONSUMER)) {
+            Providers senders = openSenders(running);
+            if (roles.contains(Role.DISPATCHER)) {
+                byRole.put(Role.DISPATCHER, senders);
+            }
+            if (roles.contains(Role.CONSUMER)) {
+                byRole.put(
+                        Role.CONSUMER, senders.wrapPrimary(next -> running.add(new KafkaMailConsumer(opened, next))));
+            }
+        }
+        UnaryOperator<MailGateway> allowList = allowList();
+        byRole.replaceAll((role, providers) -> providers.wrapAll(allowList));
+        return byRole;
+    }
+
+    private UnaryOperator<MailGateway> allowList() {
+        if (captures == null) {
+            return UnaryOperator.identity();
+        }
+        MailGateway capture = forStoredEmails(openCapture());
+        return next -> new AllowListGateway(choice::allows, next, capture);
+    }
+
+    private Providers openSenders(Running running) {
+        ProviderUrl fallback = choice.fallbackUrl();
+        return new Providers(
+                        openPrimary(running),
+                        fallback == null ? null : openUrl(fallback, choice.fallbackOptions(), running))
+                .wrapAll(this::forStoredEmails);
+    }
+
+    private MailGateway forStoredEmails(MailGateway gateway) {
+        return tracing.apply(
+                new DecryptingGateway(gateway, cipher, options.rules().retryDelay()));
+    }
+
+    private NamedGateway openPrimary(Running running) {
+        if (choice.gateway() != null) {
+            return new NamedGateway("custom", choice.gateway());
+        }
+        if (choice.url() != null) {
+            return openUrl(choice.url(), choice.options(), running);
+        }
+        Relay server = choice.server();
+        if (server == null) {
+            throw new IllegalStateException("No mail server is configured. Call smtp(...) or url(...) on the builder,"
+                    + " or set spring.mail.host or bookpost.outbox.url.");
+        }
+        return new NamedGateway(
+                Provider.ofSmtpServer(server.host(), server.user()).id(),
+                running.add(new SmtpMailGateway(
+                        server, sender, composer, options.dispatching().sendDeadline(), choice.options())));
+    }
+
+    private NamedGateway openUrl(ProviderUrl url, SmtpOptions smtp, Running running) {
+        if (url.isCapture()) {
+            return new NamedGateway(url.name(), openCapture());
+        }
+        Duration deadline = options.dispatching().sendDeadline();
+        MailGateway gateway = url.isSmtp()
+                ? running.add(SmtpProviders.gateway(url, sender, composer, deadline, smtp))
+                : running.add(ApiProviders.gateway(
+                        url, SmtpProviders.emails(composer, sender, smtp), deadline, smtp.finalReplyTimeout()));
+        return new NamedGateway(url.name(), gateway);
+    }
+
+    private MailGateway openCapture() {
+        return new CaptureGateway(
+                MessageWriter.withDates(composer, sender, choice.options()), Objects.requireNonNull(captures), cipher);
+    }
+}
