@@ -149,7 +149,6 @@ class HostFailuresTest extends HostApplication {
 
     @Test
     void closing_does_not_wait_for_an_alert_channel_that_never_returns() {
-        db.execute("delete from bookpost.outbox_alert");
         provider.answer("RCPT", "550 5.1.1 Unknown");
         commit(welcome(ANN));
         outbox.sendDue();
