@@ -4,12 +4,10 @@ import static dev.bookpost.persistence.generated.tables.Email.EMAIL;
 import static dev.bookpost.persistence.generated.tables.EmailBounce.EMAIL_BOUNCE;
 import static dev.bookpost.persistence.generated.tables.EmailHistory.EMAIL_HISTORY;
 import static dev.bookpost.persistence.generated.tables.EmailOutbox.EMAIL_OUTBOX;
-import static dev.bookpost.persistence.generated.tables.EmailSuppression.EMAIL_SUPPRESSION;
 import static org.jooq.Records.mapping;
 import static org.jooq.impl.DSL.field;
 import static org.jooq.impl.DSL.multiset;
 import static org.jooq.impl.DSL.select;
-import static org.jooq.impl.DSL.val;
 
 import dev.bookpost.domain.outbox.Bounce;
 import dev.bookpost.domain.outbox.BounceRepository;
@@ -91,18 +89,10 @@ public final class JooqBounceRepository implements BounceRepository {
             if (added > 0 && type == BounceType.HARD) {
                 waitForErasure(db, emailId);
                 String reply = StoreConventions.hardBounceReply(status);
-                db.insertInto(EMAIL_SUPPRESSION)
-                        .columns(
-                                EMAIL_SUPPRESSION.RECIPIENT,
-                                EMAIL_SUPPRESSION.REFERENCE,
-                                EMAIL_SUPPRESSION.REPLY,
-                                EMAIL_SUPPRESSION.EMAIL_ID)
-                        .select(select(EMAIL.RECIPIENT, EMAIL.REFERENCE, val(reply), EMAIL.ID)
-                                .from(EMAIL)
-                                .where(EMAIL.ID.eq(emailId))
-                                .and(EMAIL.RECIPIENT.ne("")))
-                        .onConflictDoNothing()
-                        .execute();
+                db.select(EMAIL.RECIPIENT, EMAIL.REFERENCE)
+                        .from(EMAIL)
+                        .where(EMAIL.ID.eq(emailId), EMAIL.RECIPIENT.ne(""))
+                        .forEach(email -> new Suppressions(db).add(email.value1(), emailId, email.value2(), reply, false));
             }
             return added > 0;
         });

@@ -9,6 +9,7 @@ import dev.bookpost.domain.outbox.ClaimLimits;
 import dev.bookpost.domain.outbox.DeliveryRepository;
 import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayState;
@@ -123,16 +124,18 @@ public record JooqOutboxRepository(DSLContext db, ClaimCursor cursor, Set<String
     public void save(Collection<Mail> mails) {
         mails.stream().collect(groupingBy(Mail::progress)).forEach((progress, alike) -> {
             ProgressWriter.write(db, progress, alike);
+            Suppressions suppressions = new Suppressions(db);
             if (progress.reason() == Reason.NO_SUCH_ADDRESS) {
-                alike.forEach(mail -> db.insertInto(EMAIL_SUPPRESSION)
-                        .set(EMAIL_SUPPRESSION.RECIPIENT, mail.recipient())
-                        .set(EMAIL_SUPPRESSION.EMAIL_ID, mail.id())
-                        .set(EMAIL_SUPPRESSION.REFERENCE, mail.reference())
-                        .set(EMAIL_SUPPRESSION.REPLY, mail.log().getLast().text())
-                        .onConflictDoNothing()
-                        .execute());
+                alike.forEach(suppressions::addRecipientOf);
+            } else if (progress.state() == MailState.SENT) {
+                alike.stream().filter(Mail::suppressed).map(Mail::recipient).forEach(suppressions::liftRefusal);
             }
         });
+    }
+
+    @Override
+    public boolean isOnlyRefused(String recipient) {
+        return new Suppressions(db).isOnlyRefused(recipient);
     }
 
     @Override

@@ -117,6 +117,11 @@ record LimitedClaims(JooqOutboxRepository repository, ClaimLimits limits) implem
     }
 
     @Override
+    public boolean isOnlyRefused(String recipient) {
+        return repository.isOnlyRefused(recipient);
+    }
+
+    @Override
     public Optional<DeliveryRepository> deliveries() {
         return repository.deliveries();
     }

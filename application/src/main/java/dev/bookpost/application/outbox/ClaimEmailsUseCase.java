@@ -163,7 +163,7 @@ public final class ClaimEmailsUseCase {
                 locked.forEach(mail -> reached.accept(mail.id()));
                 List<Mail> decided = providers.assign(
                         outbox,
-                        locked.stream().map(mail -> decide(mail, lease, limits)).toList());
+                        locked.stream().map(mail -> decide(outbox, mail, lease, limits)).toList());
                 outbox.save(decided);
                 return decided;
             });
@@ -182,8 +182,9 @@ public final class ClaimEmailsUseCase {
         }
     }
 
-    private Mail decide(Mail mail, Lease lease, ClaimReservations limits) {
-        Mail decided = mail.with(rules.onClaim(mail, lease.id()));
+    private Mail decide(OutboxRepository outbox, Mail mail, Lease lease, ClaimReservations limits) {
+        boolean ignoresSuppression = mail.suppressed() && Origin.retriesRefusedAddress(mail) && outbox.isOnlyRefused(mail.recipient());
+        Mail decided = mail.with(rules.onClaim(mail, lease.id(), ignoresSuppression));
         return decided.isLeased() && limits.isTooLarge(mail.id())
                 ? decided.with(MailRules.onUnusable(decided), TOO_LARGE)
                 : decided;

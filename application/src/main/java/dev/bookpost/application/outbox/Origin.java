@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
-/** Reads from an email's decrypted contents what it has in common with other emails. */
+/** Reads the few facts that the dispatcher needs from an email's decrypted contents, without parsing the message. */
 @NullMarked
 final class Origin {
 
@@ -14,6 +14,7 @@ final class Origin {
     // first.
     private static final Pattern FROM = Pattern.compile("\\{\"message\": ?\\{\"from\": ?\"([^\"]*)");
     private static final Pattern ENVELOPE_SENDER = Pattern.compile("\"sender\": ?\"([^\"]*)");
+    private static final Pattern RETRIES_REFUSED = Pattern.compile("\"retriesRefused\": ?true");
     private static final Pattern NAMES_RECIPIENTS = Pattern.compile("\"name\": ?\"To\"|\"mime\": ?\"");
 
     /** What makes an envelope sender differ for each recipient, as in bounce+ann=mail.example@shop.example. */
@@ -44,6 +45,11 @@ final class Origin {
         }
         int end = mail.contents().lastIndexOf('}', endOfMessage(mail) - 2); // the message's own closing brace
         return Long.toString(mail.contents().chars().limit(end).asLongStream().reduce(0, (hash, c) -> 257 * hash + c));
+    }
+
+    /** See {@link dev.bookpost.domain.outbox.internal.Envelope#retriesRefused}. The envelope is never encrypted. */
+    static boolean retriesRefusedAddress(Mail mail) {
+        return RETRIES_REFUSED.matcher(mail.contents()).find(endOfMessage(mail));
     }
 
     private static int endOfMessage(Mail mail) {

@@ -39,13 +39,18 @@ public record MailRules(
 
     /** What becomes of a due mail that was just locked. */
     public MailProgress onClaim(Mail mail, UUID lease) {
+        return onClaim(mail, lease, false);
+    }
+
+    /** Like {@link #onClaim(Mail, UUID)}, for an email that may be allowed to try a suppressed address. */
+    public MailProgress onClaim(Mail mail, UUID lease, boolean ignoresSuppression) {
         // The lease of a lost mail ran out: its sender vanished, perhaps after the relay had accepted the mail.
         boolean lost = mail.isLeased();
         MailProgress progress = lost ? mail.progress().markedUncertain() : mail.progress();
         if (mail.isExpired()) {
             return progress.ended(MailState.EXPIRED, null);
         }
-        if (mail.suppressed()) {
+        if (mail.suppressed() && !ignoresSuppression) {
             return progress.ended(MailState.DISCARDED, Reason.SUPPRESSED);
         }
         if (lost) {

@@ -79,6 +79,14 @@ public interface OutboxRepository {
         return false;
     }
 
+    /**
+     * Whether the address is suppressed only because a mail server refused it, and not after a bounce or by a provider's
+     * list. A store that can tell must lift such a suppression when it saves a {@link Mail#suppressed} email as sent.
+     */
+    default boolean isOnlyRefused(String recipient) {
+        return false;
+    }
+
     /** Returns the providers' records in this transaction. A store without them supports no events and no fallback. */
     default Optional<DeliveryRepository> deliveries() {
         return Optional.empty();

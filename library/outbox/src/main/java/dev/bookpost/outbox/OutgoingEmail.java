@@ -48,6 +48,7 @@ public final class OutgoingEmail {
     private @Nullable Instant dueAt;
     private @Nullable Instant expiresAt;
     private boolean bulk;
+    private boolean retriesRefused;
 
     private OutgoingEmail(Mailbox recipient) {
         this.recipient = recipient;
@@ -236,6 +237,15 @@ public final class OutgoingEmail {
         return this;
     }
 
+    /**
+     * Tries the address even if it is suppressed because a mail server once said that it does not exist. Acceptance then
+     * lifts the suppression. An address that has bounced or is on a provider's suppression list is still not tried.
+     */
+    public OutgoingEmail retryRefusedAddress() {
+        retriesRefused = true;
+        return this;
+    }
+
     private void requireEditable() {
         require(complete == null, "The content of a complete message cannot be changed");
     }
@@ -280,7 +290,7 @@ public final class OutgoingEmail {
                 : dedupKey + "\n" + mailbox.address().value();
         return new Submission(
                 new NewMessage(mailbox.address(), content, kind, reference, group, dueAt, expiresAt, key, bulk),
-                new Envelope(mailbox.ownSpelling(), envelopeFrom, complete != null && complete.hasOwnId(), Map.of()),
+                new Envelope(mailbox.ownSpelling(), envelopeFrom, complete != null && complete.hasOwnId(), retriesRefused, Map.of()),
                 contentKey);
     }
 }

@@ -56,6 +56,7 @@ final class OutboxMailSender extends JavaMailSenderImpl {
             for (MimeMessage message : messages) {
                 emails.addAll(copiesOf(message));
             }
+            emails.forEach(OutgoingEmail::retryRefusedAddress); // as without the outbox
             outbox.get().enqueueInCurrentOrNewTransaction(emails);
         } catch (IOException | MessagingException | IllegalArgumentException e) {
             throw new MailParseException("Could not enqueue the message: " + e.getMessage(), e);

@@ -19,6 +19,7 @@ import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.OutboxActivity;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.TrackingCode;
 import dev.bookpost.outbox.JdbcMailOutbox;
@@ -302,6 +303,40 @@ abstract class LibraryContract extends ErasureContract implements RequeueContrac
         assertThat(outbox.liftSuppression("gone@mail.example")).isFalse();
         assertThat(outbox.requeue(suppressed)).isTrue();
         assertThat(outbox.sendDue()).isEqualTo(1);
+    }
+
+    @Test
+    void an_address_that_was_only_refused_is_tried_when_asked_and_acceptance_lifts_its_suppression() {
+        dead(welcome(ANN), Reason.NO_SUCH_ADDRESS, "550 5.1.1 Unknown");
+        UUID usual = commit(welcome(ANN).text("\"envelope\": {\"retriesRefused\": true}"));
+        assertThat(outbox.sendDue()).isZero();
+        assertThat(status(usual).reason()).isEqualTo(Reason.SUPPRESSED);
+        dead(welcome(ANN).retryRefusedAddress(), Reason.NO_SUCH_ADDRESS, "550 5.1.1 Still unknown");
+
+        commit(welcome(ANN).retryRefusedAddress());
+        assertThat(outbox.sendDue()).isOne();
+
+        commit(welcome(ANN));
+        assertThat(outbox.sendDue()).isOne();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"bounce", "provider's list"})
+    void stronger_evidence_suppresses_an_address_whatever_was_refused_before_or_after(String evidence) {
+        UUID first = dead(welcome(ANN), Reason.NO_SUCH_ADDRESS, "550 5.1.1 Unknown");
+        if (evidence.equals("bounce")) {
+            database.store.bounces().add(first, BounceType.HARD, "5.1.1");
+        } else {
+            dead(welcome(ANN), Reason.NO_SUCH_ADDRESS, new Reply(422, "Inactive recipient"));
+        }
+        dead(welcome(ANN), Reason.NO_SUCH_ADDRESS, "550 5.1.1 Unknown");
+        UUID inFlight = commit(welcome(ANN).retryRefusedAddress());
+        end(inFlight, OutboxContract.ended(MailState.SENT, null), new Reply(250, "OK"));
+
+        UUID asked = commit(welcome(ANN).retryRefusedAddress());
+
+        assertThat(outbox.sendDue()).isZero();
+        assertThat(status(asked).reason()).isEqualTo(Reason.SUPPRESSED);
     }
 
     @Test

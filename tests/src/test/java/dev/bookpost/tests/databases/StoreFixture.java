@@ -2,6 +2,7 @@ package dev.bookpost.tests.databases;
 
 import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.Reason;
@@ -105,14 +106,20 @@ abstract class StoreFixture {
 
     /** Enqueues an email that the mail server then refuses for good. */
     UUID dead(OutgoingEmail email, Reason reason, String reply) {
-        UUID id = commit(email);
-        database.store.call(tx -> {
+        return dead(email, reason, new Reply(550, reply));
+    }
+
+    UUID dead(OutgoingEmail email, Reason reason, Reply reply) {
+        return end(commit(email), OutboxContract.ended(MailState.DEAD, reason), reply);
+    }
+
+    UUID end(UUID id, MailProgress progress, Reply reply) {
+        return database.store.call(tx -> {
             tx.save(tx.lockDue(100).stream()
                     .filter(mail -> mail.id().equals(id))
-                    .map(mail -> mail.with(OutboxContract.ended(MailState.DEAD, reason), new Reply(550, reply)))
+                    .map(mail -> mail.with(progress, reply))
                     .toList());
             return id;
         });
-        return id;
     }
 }

@@ -65,6 +65,20 @@ class SpringOperationsTest extends SpringHost {
         Eventually.until(() -> webhook.requests.toString().contains("Dead emails: 1"));
     }
 
+    @Test
+    void an_address_that_was_refused_gets_the_next_email_once_its_mailbox_exists() {
+        provider.answer("RCPT", "550 5.1.1 Unknown");
+        JavaMailSender sender = start("bookpost.outbox.dispatch=false");
+        sender.send(message(ANN));
+        assertThat(outbox.sendDue()).isZero();
+        provider.script = (stage, recipient) -> null;
+
+        sender.send(message(ANN));
+
+        assertThat(outbox.sendDue()).isOne();
+        assertThat(outbox.liftSuppression(ANN)).isFalse();
+    }
+
     /** Calls the operation that has these parameters, as Actuator does. */
     private String call(String operation, Map<String, Object> arguments) {
         return String.valueOf(new JmxEndpointDiscoverer(

@@ -2,6 +2,7 @@ package dev.bookpost.persistence.outbox.internal;
 
 import dev.bookpost.domain.outbox.ClaimLimits;
 import dev.bookpost.domain.outbox.InvalidCursorException;
+import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.RelayState;
 import java.nio.charset.StandardCharsets;
@@ -49,6 +50,14 @@ public final class StoreConventions {
         } catch (NumberFormatException e) {
             throw new InvalidCursorException(e);
         }
+    }
+
+    /**
+     * Takes an email whose address was reported not to exist. A mail server says that at RCPT, with a 5xx. A provider
+     * reports its suppression list with an HTTP 4xx or an event, which has no code.
+     */
+    public static boolean wasRefusedAtRcpt(Mail mail) {
+        return mail.log().getLast().code() >= 500;
     }
 
     /** Returns the reason that is stored with the suppression after a hard bounce. */

@@ -12,13 +12,14 @@ import org.jspecify.annotations.Nullable;
  * @param recipient the address as the application spelled it; null if that is its canonical form
  * @param sender where bounces go, or {@link #NO_SENDER}; null for the usual address
  * @param keepsMessageId whether the application chose the Message-ID of its complete message
+ * @param retriesRefused whether an earlier refusal of the address is ignored. Releases before 0.5 ignore this instead
  * @param trace the headers that continue a trace
  */
 @NullMarked
 public record Envelope(
-        @Nullable String recipient, @Nullable String sender, boolean keepsMessageId, Map<String, String> trace) {
+        @Nullable String recipient, @Nullable String sender, boolean keepsMessageId, boolean retriesRefused, Map<String, String> trace) {
 
-    public static final Envelope EMPTY = new Envelope(null, null, false, Map.of());
+    public static final Envelope EMPTY = new Envelope(null, null, false, false, Map.of());
 
     /** The sender of an email that must not cause a bounce. */
     public static final String NO_SENDER = "<>";
@@ -30,7 +31,7 @@ public record Envelope(
 
     /** Returns this envelope with another trace. */
     public Envelope withTrace(Map<String, String> headers) {
-        return new Envelope(recipient, sender, keepsMessageId, headers);
+        return new Envelope(recipient, sender, keepsMessageId, retriesRefused, headers);
     }
 
     /** Returns the address to send to. The stored spelling is ignored if the email has been given another recipient. */

@@ -3,7 +3,6 @@ package dev.bookpost.persistence.outbox.internal.mysql;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.BOUNCE;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.DELIVERY;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
-import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.SUPPRESSION;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.domain.outbox.Mail;
@@ -61,9 +60,11 @@ record EmailWrites(DSLContext db) {
                 .where(EMAIL.ID.in(ids))
                 .execute();
         new Contents(db).deleteIfUnused(contents);
+        Suppressions suppressions = new Suppressions(db);
         if (progress.reason() == Reason.NO_SUCH_ADDRESS) {
-            mails.forEach(mail ->
-                    suppress(mail.recipient(), mail.id(), mail.log().getLast().text()));
+            mails.forEach(suppressions::addRecipientOf);
+        } else if (progress.state() == MailState.SENT) {
+            mails.stream().filter(Mail::suppressed).map(Mail::recipient).forEach(suppressions::liftRefusal);
         }
     }
 
@@ -131,17 +132,6 @@ record EmailWrites(DSLContext db) {
                 .from(Sql.byKey(db, EMAIL))
                 .where(EMAIL.ID.in(ids), EMAIL.CONTENT_ID.isNotNull())
                 .fetch(EMAIL.CONTENT_ID);
-    }
-
-    /** Keeps the first reason if the address is already suppressed. */
-    void suppress(String recipient, UUID emailId, String reply) {
-        Sql.insertIfAbsent(
-                db.insertInto(SUPPRESSION)
-                        .set(SUPPRESSION.RECIPIENT, recipient)
-                        .set(SUPPRESSION.EMAIL_ID, emailId)
-                        .set(SUPPRESSION.REPLY, Sql.text(reply, SUPPRESSION.REPLY))
-                        .set(SUPPRESSION.SUPPRESSED_AT, Sql.NOW),
-                SUPPRESSION.RECIPIENT);
     }
 
     /** Returns an expression that gives each email its own value. */

@@ -56,7 +56,7 @@ record MysqlBounceRepository(OwnTransactions transactions) implements BounceRepo
                     .set(BOUNCE.RECEIVED_AT, Sql.NOW)
                     .execute();
             if (type == BounceType.HARD) {
-                new EmailWrites(db).suppress(recipient, emailId, StoreConventions.hardBounceReply(status));
+                new Suppressions(db).add(recipient, emailId, StoreConventions.hardBounceReply(status), false);
             }
             return true;
         });

@@ -107,6 +107,11 @@ record MysqlOutboxRepository(DSLContext db, Claims claims) implements OutboxRepo
     }
 
     @Override
+    public boolean isOnlyRefused(String recipient) {
+        return new Suppressions(db).isOnlyRefused(recipient);
+    }
+
+    @Override
     public Optional<DeliveryRepository> deliveries() {
         return Optional.of(new MysqlDeliveries(db));
     }
