@@ -8,6 +8,7 @@ import dev.bookpost.domain.outbox.Publication;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendOutcome.Published;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
+import dev.bookpost.domain.outbox.internal.EmailNames;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -118,7 +119,7 @@ public final class KafkaMailPublisher implements MailGateway, AutoCloseable {
         }
         boolean overdue = publication.isOverdue(mail.readAt());
         if (overdue) {
-            log.warn("Publishing email {} again, because its Kafka offset is unknown", mail.id());
+            log.warn("Publishing email {} again, because its Kafka offset is unknown", EmailNames.of(mail));
         }
         return !overdue;
     }

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MessageContent;
+import dev.bookpost.domain.outbox.internal.EmailNames;
 import dev.bookpost.domain.outbox.internal.Envelope;
 import dev.bookpost.smtp.outbox.internal.Payloads;
 import jakarta.mail.MessagingException;
@@ -85,7 +86,7 @@ final class MessagePipeline implements AutoCloseable {
                 log.atWarn()
                         .addKeyValue("mail", mail.id())
                         .setCause(cause)
-                        .log("Could not compose email {}", mail.id());
+                        .log("Could not compose email {}", EmailNames.of(mail));
                 return Optional.empty();
             } finally {
                 current.remove();

@@ -12,6 +12,7 @@ import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
 import dev.bookpost.domain.outbox.SendReceipt;
 import dev.bookpost.domain.outbox.SendRequest;
+import dev.bookpost.domain.outbox.internal.EmailNames;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +60,7 @@ public final class DecryptingGateway implements MailGateway {
             return next.submit(request.withContents(contents.get()));
         }
         if (!isKeyMissing()) {
-            log.error("Email {} stays queued. {}", mail.id(), MISSING_KEY.text());
+            log.error("Email {} stays queued. {}", EmailNames.of(mail), MISSING_KEY.text());
         }
         reportUntil = System.nanoTime() + reportFor.toNanos();
         return new SendReceipt(Rejected.because(RejectionCause.MISSING_KEY, MISSING_KEY));

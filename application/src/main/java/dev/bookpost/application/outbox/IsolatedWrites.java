@@ -7,6 +7,7 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.Reply;
+import dev.bookpost.domain.outbox.internal.EmailNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -138,7 +139,7 @@ final class IsolatedWrites {
         if (form == Form.WITHOUT_DELIVERY) {
             log.atWarn()
                     .addKeyValue("mail", mail.id())
-                    .log("Email {} was written without its provider's record: {}", mail.id(), cause);
+                    .log("Email {} was written without its provider's record: {}", EmailNames.of(mail), cause);
         }
         if (HARMLESS.contains(form)) {
             return;
@@ -149,7 +150,7 @@ final class IsolatedWrites {
                         isFinished(mail)
                                 ? "Email {} ended as {}, but has no history, because the database rejected it: {}"
                                 : "Email {} is now {}, because the database rejected its update: {}",
-                        mail.id(),
+                        EmailNames.of(mail),
                         mail.progress().state(),
                         cause);
     }

@@ -21,6 +21,7 @@ import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
 import dev.bookpost.domain.outbox.SendReceipt;
 import dev.bookpost.domain.outbox.SendRequest;
+import dev.bookpost.domain.outbox.internal.EmailNames;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -273,7 +274,7 @@ public final class SendEmailUseCase {
             }
             return receipt;
         } catch (Throwable e) { // also an Error: without a result, the email would stay in flight
-            log.atError().addKeyValue("mail", mail.id()).setCause(e).log("The gateway failed on email {}", mail.id());
+            log.atError().addKeyValue("mail", mail.id()).setCause(e).log("The gateway failed on email {}", EmailNames.of(mail));
             return new SendReceipt(
                     new Rejected(new Reply(0, "The sender failed. See the log for the cause."), null, false, true));
         }

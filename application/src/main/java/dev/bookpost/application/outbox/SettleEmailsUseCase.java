@@ -6,6 +6,7 @@ import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
+import dev.bookpost.domain.outbox.internal.EmailNames;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -173,7 +174,7 @@ public final class SettleEmailsUseCase {
             rejectedRows.remove(id);
             log.atError()
                     .addKeyValue("mail", id)
-                    .log("Could not write the result of email {}. It may be sent again", id);
+                    .log("Could not write the result of email {}. It may be sent again", EmailNames.of(result.mail()));
             return true;
         }
 
@@ -197,7 +198,7 @@ public final class SettleEmailsUseCase {
                 if (rejectedRows.add(id)) {
                     log.atWarn()
                             .addKeyValue("mail", id)
-                            .log("The database rejects the result of email {}: {}", id, e.reason());
+                            .log("The database rejects the result of email {}: {}", EmailNames.of(result.mail()), e.reason());
                 }
                 if (e.isTimeout()) { // most of the time must be left for the other emails
                     hasTimedOut = true;
@@ -249,7 +250,7 @@ public final class SettleEmailsUseCase {
         for (SendResult result : unwritten) {
             UUID id = result.mail().id();
             if (!result.claim().lease().lastsAnother(Duration.ZERO)) {
-                log.atWarn().addKeyValue("mail", id).log("The lease on email {} expired. It may be sent again", id);
+                log.atWarn().addKeyValue("mail", id).log("The lease on email {} expired. It may be sent again", EmailNames.of(result.mail()));
             } else if (!revoked.contains(id)) {
                 pending.add(result);
             }

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.Attempt;
@@ -54,6 +57,7 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 /** What the library does in the same way on every database. */
@@ -337,6 +341,27 @@ abstract class LibraryContract extends ErasureContract implements RequeueContrac
 
         assertThat(outbox.sendDue()).isZero();
         assertThat(status(asked).reason()).isEqualTo(Reason.SUPPRESSED);
+    }
+
+    @Test
+    void the_log_names_the_kind_and_reference_of_an_email_that_is_given_up() {
+        Logger logger = (Logger) LoggerFactory.getLogger("dev.bookpost.application");
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        log.start();
+        UUID code = commit(welcome(ANN).kind("code").reference("user:42").expiresAt(Instant.EPOCH));
+        UUID plain = commit(welcome(ANN).expiresAt(Instant.EPOCH));
+        logger.addAppender(log);
+        try {
+            outbox.sendDue();
+        } finally {
+            logger.detachAppender(log);
+        }
+
+        assertThat(log.list)
+                .extracting(ILoggingEvent::getFormattedMessage)
+                .contains(
+                        "Email " + code + " about user:42 expired before it could be sent (kind: code)",
+                        "Email " + plain + " expired before it could be sent (kind: email)");
     }
 
     @Test

@@ -1,37 +1,61 @@
 package dev.bookpost.application.outbox.internal;
 
 import dev.bookpost.application.outbox.DispatchObserver;
+import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.OutboxStore;
+import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.EmailNames;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Logs every email that ends without being sent. */
 @NullMarked
-final class GivenUpLog {
+record GivenUpLog(OutboxStore store) {
 
     private static final Logger log = LoggerFactory.getLogger(GivenUpLog.class);
-
-    private GivenUpLog() {}
+    private static final String SUPPRESSION_ADVICE =
+            ". Its address was reported not to exist. To send to it again, lift its suppression";
 
     /** Returns an observer that logs, and passes everything on to the given one. */
-    static DispatchObserver before(DispatchObserver next) {
-        return new WrittenEmails(GivenUpLog::logIfGivenUp, next);
+    DispatchObserver before(DispatchObserver next) {
+        return new WrittenEmails(this::logIfGivenUp, next);
     }
 
-    private static void logIfGivenUp(Mail mail) {
+    private void logIfGivenUp(Mail mail) {
+        Reason reason = mail.progress().reason();
         switch (mail.progress().state()) {
-            case DEAD -> warn(mail, "is dead: " + mail.progress().reason());
-            case DISCARDED -> warn(mail, "was discarded: " + mail.progress().reason());
+            case DEAD -> warn(mail, "is dead: " + reason);
+            case DISCARDED -> warn(mail, "was discarded: " + reason);
             case EXPIRED -> warn(mail, "expired before it could be sent");
             default -> {}
         }
     }
 
-    private static void warn(Mail mail, String what) {
+    private void warn(Mail mail, String what) {
         log.atWarn()
                 .addKeyValue("mail", mail.id())
                 .addKeyValue("reference", mail.reference())
-                .log("Email {} about {} {}", mail.id(), mail.reference(), what);
+                .log(
+                        "Email {} {} {}{}",
+                        EmailNames.idAndReference(mail, referenceText(mail)),
+                        what,
+                        EmailNames.kindOf(mail),
+                        mail.progress().reason() == Reason.SUPPRESSED ? SUPPRESSION_ADVICE : "");
+    }
+
+    /** A claimed email has only the UUID under which its reference is indexed. */
+    private @Nullable String referenceText(Mail mail) {
+        try {
+            return store instanceof LibraryStore library && EmailNames.hasReference(mail)
+                    ? library.find(mail.id()).map(TrackedMail::referenceText).orElse(null)
+                    : null;
+        } catch (RuntimeException e) {
+            log.debug("Could not read the reference of email {}", mail.id(), e);
+            return null;
+        }
     }
 }

@@ -73,7 +73,7 @@ public final class OutboxRuntime implements AutoCloseable {
     /** Starts the background work. Call it after everything else that can fail, so that a failed start claims nothing. */
     public synchronized void start(OutboxAdapters adapters) {
         Set<Role> roles = adapters.providers().keySet();
-        DispatchObserver observer = GivenUpLog.before(adapters.metrics());
+        DispatchObserver observer = new GivenUpLog(store).before(adapters.metrics());
         dispatchers = roles.stream()
                 .sorted()
                 .map(role -> running.add(new Dispatcher(
@@ -131,7 +131,7 @@ public final class OutboxRuntime implements AutoCloseable {
     /** Sends what is due on the calling thread, and returns how many emails were sent. It is meant for tests. */
     public int sendDue(Providers providers, DispatchObserver metrics) {
         MailGateway gateway = providers.primary().gateway();
-        return new SendDueUseCase(store, gateway, options.rules(), options.dispatching(), GivenUpLog.before(metrics))
+        return new SendDueUseCase(store, gateway, options.rules(), options.dispatching(), new GivenUpLog(store).before(metrics))
                 .run(providers);
     }
 
