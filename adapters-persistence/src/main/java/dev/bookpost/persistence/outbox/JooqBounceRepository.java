@@ -92,7 +92,8 @@ public final class JooqBounceRepository implements BounceRepository {
                 db.select(EMAIL.RECIPIENT, EMAIL.REFERENCE)
                         .from(EMAIL)
                         .where(EMAIL.ID.eq(emailId), EMAIL.RECIPIENT.ne(""))
-                        .forEach(email -> new Suppressions(db).add(email.value1(), emailId, email.value2(), reply, false));
+                        .forEach(email ->
+                                new Suppressions(db).add(email.value1(), emailId, email.value2(), reply, false));
             }
             return added > 0;
         });

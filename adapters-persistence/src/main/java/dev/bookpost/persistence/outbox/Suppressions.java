@@ -16,7 +16,12 @@ record Suppressions(DSLContext db) {
 
     /** Suppresses the recipient of an email whose last reply said that the address does not exist. */
     void addRecipientOf(Mail mail) {
-        add(mail.recipient(), mail.id(), mail.reference(), mail.log().getLast().text(), StoreConventions.wasRefusedAtRcpt(mail));
+        add(
+                mail.recipient(),
+                mail.id(),
+                mail.reference(),
+                mail.log().getLast().text(),
+                StoreConventions.wasRefusedAtRcpt(mail));
     }
 
     /** Keeps the first reason, except that a bounce or a provider's list replaces a refusal. */
@@ -27,9 +32,15 @@ record Suppressions(DSLContext db) {
         record.setReference(reference);
         record.setReply(reply);
         record.setOnlyRefused(isRefusal);
-        int added = db.insertInto(EMAIL_SUPPRESSION).set(record).onConflictDoNothing().execute();
+        int added = db.insertInto(EMAIL_SUPPRESSION)
+                .set(record)
+                .onConflictDoNothing()
+                .execute();
         if (added == 0 && !isRefusal) {
-            db.update(EMAIL_SUPPRESSION).set(record).where(isRefusalOf(recipient)).execute();
+            db.update(EMAIL_SUPPRESSION)
+                    .set(record)
+                    .where(isRefusalOf(recipient))
+                    .execute();
         }
     }
 

@@ -10,9 +10,6 @@ import ch.qos.logback.core.read.ListAppender;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.Attempt;
-import dev.bookpost.domain.outbox.BounceRepository;
-import dev.bookpost.domain.outbox.BounceType;
-import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.InvalidCursorException;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailDesk;
@@ -22,7 +19,6 @@ import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.OutboxActivity;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayState;
-import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.TrackingCode;
 import dev.bookpost.outbox.JdbcMailOutbox;
@@ -61,7 +57,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 /** What the library does in the same way on every database. */
-abstract class LibraryContract extends ErasureContract implements RequeueContract {
+abstract class LibraryContract extends SuppressionContract implements RequeueContract {
 
     private static final Duration MONTH = Duration.ofDays(30);
     private static final String TEXT = "예약이 확정됐어요 🎉 'a' \"b\" \\ é";
@@ -310,40 +306,6 @@ abstract class LibraryContract extends ErasureContract implements RequeueContrac
     }
 
     @Test
-    void an_address_that_was_only_refused_is_tried_when_asked_and_acceptance_lifts_its_suppression() {
-        dead(welcome(ANN), Reason.NO_SUCH_ADDRESS, "550 5.1.1 Unknown");
-        UUID usual = commit(welcome(ANN).text("\"envelope\": {\"retriesRefused\": true}"));
-        assertThat(outbox.sendDue()).isZero();
-        assertThat(status(usual).reason()).isEqualTo(Reason.SUPPRESSED);
-        dead(welcome(ANN).retryRefusedAddress(), Reason.NO_SUCH_ADDRESS, "550 5.1.1 Still unknown");
-
-        commit(welcome(ANN).retryRefusedAddress());
-        assertThat(outbox.sendDue()).isOne();
-
-        commit(welcome(ANN));
-        assertThat(outbox.sendDue()).isOne();
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"bounce", "provider's list"})
-    void stronger_evidence_suppresses_an_address_whatever_was_refused_before_or_after(String evidence) {
-        UUID first = dead(welcome(ANN), Reason.NO_SUCH_ADDRESS, "550 5.1.1 Unknown");
-        if (evidence.equals("bounce")) {
-            database.store.bounces().add(first, BounceType.HARD, "5.1.1");
-        } else {
-            dead(welcome(ANN), Reason.NO_SUCH_ADDRESS, new Reply(422, "Inactive recipient"));
-        }
-        dead(welcome(ANN), Reason.NO_SUCH_ADDRESS, "550 5.1.1 Unknown");
-        UUID inFlight = commit(welcome(ANN).retryRefusedAddress());
-        end(inFlight, OutboxContract.ended(MailState.SENT, null), new Reply(250, "OK"));
-
-        UUID asked = commit(welcome(ANN).retryRefusedAddress());
-
-        assertThat(outbox.sendDue()).isZero();
-        assertThat(status(asked).reason()).isEqualTo(Reason.SUPPRESSED);
-    }
-
-    @Test
     void the_log_names_the_kind_and_reference_of_an_email_that_is_given_up() {
         Logger logger = (Logger) LoggerFactory.getLogger("dev.bookpost.application");
         ListAppender<ILoggingEvent> log = new ListAppender<>();
@@ -360,8 +322,8 @@ abstract class LibraryContract extends ErasureContract implements RequeueContrac
         assertThat(log.list)
                 .extracting(ILoggingEvent::getFormattedMessage)
                 .contains(
-                        "Email " + code + " about user:42 expired before it could be sent (kind: code)",
-                        "Email " + plain + " expired before it could be sent (kind: email)");
+                        "Email " + code + " (code) about user:42 expired before it could be sent",
+                        "Email " + plain + " (email) expired before it could be sent");
     }
 
     @Test
@@ -432,29 +394,6 @@ abstract class LibraryContract extends ErasureContract implements RequeueContrac
         alerts.confirm("stalled", true);
         assertThat(alerts.reserve("stalled", true)).isFalse();
         assertThat(alerts.reserve("stalled", false)).isTrue();
-    }
-
-    @Test
-    void a_hard_bounce_is_recorded_once_and_suppresses_the_address() {
-        UUID id = commit(welcome(ANN));
-        outbox.sendDue();
-        TrackingCode code = new TrackingCode(id, gateway.given().getFirst().trackingId());
-        BounceRepository bounces = database.store.bounces();
-        EmailAddress ann = new EmailAddress(ANN);
-
-        assertThat(bounces.matches(new TrackingCode(id, UUID.randomUUID()), ann))
-                .isFalse();
-        assertThat(bounces.awaits(code, ann, BounceType.HARD)).isTrue();
-        assertThat(bounces.add(id, BounceType.HARD, "5.1.1")).isTrue();
-        assertThat(bounces.add(id, BounceType.HARD, "5.1.1")).isFalse();
-        assertThat(bounces.add(id, BounceType.SOFT, null)).isTrue();
-
-        assertThat(bounces.awaits(code, ann, BounceType.HARD)).isFalse();
-        assertThat(bounces.count(BounceType.HARD)).isEqualTo(1);
-        assertThat(status(id).bounce().status()).isEqualTo("5.1.1");
-        UUID next = commit(welcome(ANN));
-        outbox.sendDue();
-        assertThat(status(next).reason()).isEqualTo(Reason.SUPPRESSED);
     }
 
     @Test

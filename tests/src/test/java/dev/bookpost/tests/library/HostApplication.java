@@ -48,7 +48,13 @@ abstract class HostApplication {
 
     @BeforeEach
     void open() {
-        Stream.of("email_outbox", "email_history", "email_suppression", "email_dedup", "outbox_dispatcher", "outbox_alert")
+        Stream.of(
+                        "email_outbox",
+                        "email_history",
+                        "email_suppression",
+                        "email_dedup",
+                        "outbox_dispatcher",
+                        "outbox_alert")
                 .forEach(table -> db.execute("delete from bookpost." + table));
         provider = new MockProvider();
         outbox = builder().build();

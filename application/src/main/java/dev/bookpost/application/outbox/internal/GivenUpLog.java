@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
 record GivenUpLog(OutboxStore store) {
 
     private static final Logger log = LoggerFactory.getLogger(GivenUpLog.class);
-    private static final String SUPPRESSION_ADVICE =
-            ". Its address was reported not to exist. To send to it again, lift its suppression";
+    private static final String SUPPRESSION =
+            "has a recipient that was reported not to exist, and stays suppressed until that is lifted. It ";
 
     /** Returns an observer that logs, and passes everything on to the given one. */
     DispatchObserver before(DispatchObserver next) {
@@ -29,7 +29,7 @@ record GivenUpLog(OutboxStore store) {
         Reason reason = mail.progress().reason();
         switch (mail.progress().state()) {
             case DEAD -> warn(mail, "is dead: " + reason);
-            case DISCARDED -> warn(mail, "was discarded: " + reason);
+            case DISCARDED -> warn(mail, (reason == Reason.SUPPRESSED ? SUPPRESSION : "") + "was discarded: " + reason);
             case EXPIRED -> warn(mail, "expired before it could be sent");
             default -> {}
         }
@@ -39,12 +39,7 @@ record GivenUpLog(OutboxStore store) {
         log.atWarn()
                 .addKeyValue("mail", mail.id())
                 .addKeyValue("reference", mail.reference())
-                .log(
-                        "Email {} {} {}{}",
-                        EmailNames.idAndReference(mail, referenceText(mail)),
-                        what,
-                        EmailNames.kindOf(mail),
-                        mail.progress().reason() == Reason.SUPPRESSED ? SUPPRESSION_ADVICE : "");
+                .log("Email {} {}", EmailNames.of(mail, referenceText(mail)), what);
     }
 
     /** A claimed email has only the UUID under which its reference is indexed. */

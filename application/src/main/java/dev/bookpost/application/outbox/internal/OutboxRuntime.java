@@ -131,7 +131,8 @@ public final class OutboxRuntime implements AutoCloseable {
     /** Sends what is due on the calling thread, and returns how many emails were sent. It is meant for tests. */
     public int sendDue(Providers providers, DispatchObserver metrics) {
         MailGateway gateway = providers.primary().gateway();
-        return new SendDueUseCase(store, gateway, options.rules(), options.dispatching(), new GivenUpLog(store).before(metrics))
+        return new SendDueUseCase(
+                        store, gateway, options.rules(), options.dispatching(), new GivenUpLog(store).before(metrics))
                 .run(providers);
     }
 

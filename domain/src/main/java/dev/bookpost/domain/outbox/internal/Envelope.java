@@ -17,7 +17,11 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public record Envelope(
-        @Nullable String recipient, @Nullable String sender, boolean keepsMessageId, boolean retriesRefused, Map<String, String> trace) {
+        @Nullable String recipient,
+        @Nullable String sender,
+        boolean keepsMessageId,
+        boolean retriesRefused,
+        Map<String, String> trace) {
 
     public static final Envelope EMPTY = new Envelope(null, null, false, false, Map.of());
 

@@ -7,8 +7,10 @@ import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.util.UUID;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
+import org.jspecify.annotations.NullMarked;
 
 /** Records why addresses are suppressed, inside an open transaction. */
+@NullMarked
 record Suppressions(DSLContext db) {
 
     /** Suppresses the recipient of an email whose last reply said that the address does not exist. */
