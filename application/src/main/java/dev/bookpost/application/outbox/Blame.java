@@ -235,7 +235,7 @@ final class Blame {
         return !attempts.isEmpty() && !attempts.getLast().at().isAfter(provider.acceptedAt());
     }
 
-    synchronized boolean refusesAllRecipients() {
+    boolean refusesAllRecipients() {
         return recipients.areMany();
     }
 

@@ -163,7 +163,9 @@ public final class ClaimEmailsUseCase {
                 locked.forEach(mail -> reached.accept(mail.id()));
                 List<Mail> decided = providers.assign(
                         outbox,
-                        locked.stream().map(mail -> decide(outbox, mail, lease, limits)).toList());
+                        locked.stream()
+                                .map(mail -> decide(outbox, mail, lease, limits))
+                                .toList());
                 outbox.save(decided);
                 return decided;
             });
@@ -183,7 +185,8 @@ public final class ClaimEmailsUseCase {
     }
 
     private Mail decide(OutboxRepository outbox, Mail mail, Lease lease, ClaimReservations limits) {
-        boolean ignoresSuppression = mail.suppressed() && Origin.retriesRefusedAddress(mail) && outbox.isOnlyRefused(mail.recipient());
+        boolean ignoresSuppression =
+                mail.suppressed() && Origin.retriesRefusedAddress(mail) && outbox.isOnlyRefused(mail.recipient());
         Mail decided = mail.with(rules.onClaim(mail, lease.id(), ignoresSuppression));
         return decided.isLeased() && limits.isTooLarge(mail.id())
                 ? decided.with(MailRules.onUnusable(decided), TOO_LARGE)
@@ -253,11 +256,11 @@ public final class ClaimEmailsUseCase {
         List<ClaimedEmail> renewed = RefusedWrite.attempt(transactions, clock, (outbox, reached) -> {
             Map<UUID, UUID> leases = outbox.lockLeased(
                     emails.stream().map(email -> email.mail().id()).toList());
-            List<ClaimedEmail> held =
-                    emails.stream().filter(email -> email.isHeld(leases)).toList();
+            List<ClaimedEmail> leased =
+                    emails.stream().filter(email -> email.hasLease(leases)).toList();
             leases.keySet().forEach(reached);
-            outbox.save(held.stream().map(ClaimedEmail::mail).toList()); // saving a claim again restarts its lease
-            return held;
+            outbox.save(leased.stream().map(ClaimedEmail::mail).toList()); // saving a claim again restarts its lease
+            return leased;
         });
         renewed.forEach(email -> email.renew(new Lease(email.lease().id(), newEnd, clock)));
     }

@@ -117,7 +117,7 @@ public final class ClaimedEmail {
     }
 
     /** Whether the stored lease, looked up by email id, is still the one from this claim. */
-    boolean isHeld(Map<UUID, UUID> storedLeases) {
+    boolean hasLease(Map<UUID, UUID> storedLeases) {
         return lease.id().equals(storedLeases.get(mail.id()));
     }
 }

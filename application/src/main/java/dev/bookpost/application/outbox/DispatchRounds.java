@@ -109,7 +109,7 @@ final class DispatchRounds {
 
     /** Returns how many nanoseconds to wait for the next round, unless something happens sooner. */
     long nextWait() {
-        return schedule.nextWait(holdsEmails(), !results.isEmpty());
+        return schedule.nextWait(hasUnsettled(), !results.isEmpty());
     }
 
     /** Takes a result from a sender's thread. */
@@ -133,8 +133,8 @@ final class DispatchRounds {
     }
 
     /** Whether any claimed email is not settled yet. */
-    boolean holdsEmails() {
-        return lanes.all().stream().anyMatch(lane -> !lane.held().isEmpty());
+    boolean hasUnsettled() {
+        return lanes.all().stream().anyMatch(lane -> !lane.unsettled().isEmpty());
     }
 
     /** From now on, rounds only settle and give back emails. Any thread may call it. */
@@ -176,7 +176,7 @@ final class DispatchRounds {
             return false;
         }
         ClaimEmailsUseCase.Batch batch = claim.claimDue(wanted, queue.busyDomains(), assignTo(demand.lane()));
-        hold(batch).forEach((lane, emails) -> lane.queue().add(emails));
+        assignToLanes(batch).forEach((lane, emails) -> lane.queue().add(emails));
         if (queue.isEmpty()) {
             schedule.onProgress(); // there is nothing to send
         }
@@ -193,10 +193,10 @@ final class DispatchRounds {
     }
 
     /** An uncertain email can belong to another provider than the rest of its batch. */
-    private Map<ProviderLane, List<ClaimedEmail>> hold(ClaimEmailsUseCase.Batch batch) {
+    private Map<ProviderLane, List<ClaimedEmail>> assignToLanes(ClaimEmailsUseCase.Batch batch) {
         Map<ProviderLane, List<ClaimedEmail>> byLane =
                 batch.leased().stream().collect(Collectors.groupingBy(lanes::of));
-        byLane.forEach((lane, emails) -> lane.held().addAll(emails));
+        byLane.forEach((lane, emails) -> lane.unsettled().addAll(emails));
         return byLane;
     }
 
@@ -246,10 +246,10 @@ final class DispatchRounds {
             return;
         }
         boolean seesAll = budget.maxBytes() == Integer.MAX_VALUE;
-        Set<UUID> own = held().stream().map(email -> email.mail().id()).collect(Collectors.toSet());
+        Set<UUID> own = unsettled().stream().map(email -> email.mail().id()).collect(Collectors.toSet());
         ClaimEmailsUseCase.Batch batch = claim.claimAbandoned(own, assignTo(lanes.target()));
         lastAbandoned = batch.leased();
-        hold(batch).forEach((lane, emails) -> emails.forEach(lane.queue()::addFirst));
+        assignToLanes(batch).forEach((lane, emails) -> emails.forEach(lane.queue()::addFirst));
         if (batch.found() == 0 && seesAll) {
             schedule.postponeAbandoned();
         }
@@ -260,8 +260,8 @@ final class DispatchRounds {
         return !lastAbandoned.isEmpty() && results.stream().anyMatch(result -> lastAbandoned.contains(result.claim()));
     }
 
-    private List<ClaimedEmail> held() {
-        return lanes.all().stream().flatMap(lane -> lane.held().stream()).toList();
+    private List<ClaimedEmail> unsettled() {
+        return lanes.all().stream().flatMap(lane -> lane.unsettled().stream()).toList();
     }
 
     private Stream<ClaimedEmail> inFlight() {
@@ -273,7 +273,7 @@ final class DispatchRounds {
      * leases have run out, so they are claimed again as abandoned.
      */
     private void forgetLost() {
-        Set<ClaimedEmail> lost = held().stream()
+        Set<ClaimedEmail> lost = unsettled().stream()
                 .filter(email -> !email.lease().lastsAnother(Duration.ZERO))
                 .collect(Collectors.toCollection(HashSet::new));
         if (!lost.isEmpty()) { // in the order in which an email passes through them
@@ -282,14 +282,14 @@ final class DispatchRounds {
             settlements.unsettled().forEach(lost::remove);
             lost.forEach(this::forget);
         }
-        if (!holdsEmails()) {
+        if (!hasUnsettled()) {
             budget.clear();
             lastAbandoned = List.of();
         }
     }
 
     private void forget(ClaimedEmail email) {
-        if (lanes.of(email).held().remove(email)) {
+        if (lanes.of(email).unsettled().remove(email)) {
             budget.release(email.reservedBytes());
         }
         if (lastAbandoned.contains(email)) {

@@ -85,9 +85,9 @@ final class DispatchSchedule {
     }
 
     /** Returns how many nanoseconds to wait for the next round. It varies, so that processes do not poll in step. */
-    long nextWait(boolean holdsEmails, boolean hasResults) {
+    long nextWait(boolean hasUnsettled, boolean hasResults) {
         long poll = settings.poll().toNanos();
-        if (holdsEmails) { // leases need renewing, however rarely the outbox is polled
+        if (hasUnsettled) { // leases need renewing, however rarely the outbox is polled
             poll = Math.min(poll, BUSY_POLL);
         }
         if (hasResults) {

@@ -4,11 +4,11 @@ import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
+import dev.bookpost.domain.outbox.internal.ThreadLoop;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,7 +22,6 @@ public final class Dispatcher implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(Dispatcher.class);
     private static final Duration TIME_TO_SETTLE = Duration.ofSeconds(3);
-    private static final long WAIT_AFTER_ERROR = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final DispatcherSettings settings;
     private final DispatchRounds rounds;
@@ -127,25 +126,11 @@ public final class Dispatcher implements AutoCloseable {
     }
 
     private boolean isDone() {
-        return closed && (!rounds.holdsEmails() || thread.isInterrupted());
+        return closed && (!rounds.hasUnsettled() || thread.isInterrupted());
     }
 
-    /** Runs the step until it returns false. No error ends that: the host may have run out of memory for a moment. */
     private static void repeat(Callable<Boolean> step) {
-        while (true) {
-            try {
-                if (!step.call()) {
-                    return;
-                }
-            } catch (Throwable e) {
-                try {
-                    log.error("A thread of the outbox failed, and continues", e);
-                } catch (Throwable again) {
-                    // Logging needs memory too.
-                }
-                LockSupport.parkNanos(WAIT_AFTER_ERROR);
-            }
-        }
+        ThreadLoop.repeat(step, error -> log.error("A thread of the outbox failed, and continues", error));
     }
 
     /** In a burst, waits briefly after a partial batch, so that the next claim serves many commits at once. */

@@ -229,6 +229,12 @@ final class Holds {
         }
     }
 
+    boolean refusesAllRecipients() {
+        synchronized (blame) {
+            return blame.refusesAllRecipients();
+        }
+    }
+
     /** Whether an email has lately failed or been held. */
     boolean isRecent() {
         synchronized (blame) {

@@ -114,21 +114,7 @@ final class IsolatedWrites {
         List<Attempt> log = mail.log().stream()
                 .map(attempt -> new Attempt(attempt.at(), attempt.code(), inAscii(String.valueOf(attempt.text()))))
                 .toList();
-        return new Mail(
-                mail.id(),
-                mail.kind(),
-                mail.reference(),
-                mail.recipient(),
-                mail.locale(),
-                mail.contents(),
-                mail.dueAt(),
-                mail.expiresAt(),
-                mail.suppressed(),
-                mail.readAt(),
-                mail.progress(),
-                log,
-                mail.trackingId(),
-                mail.publication());
+        return mail.withLog(log);
     }
 
     static String inAscii(String text) {

@@ -33,9 +33,9 @@ final class Pacer {
     private static final long CONNECTION_PAUSE = SECOND / 10;
 
     /** Limits what a provider can ask for, so that one wrong header does not stop sending for a day. */
-    private static final Duration MAX_HOLD = Duration.ofMinutes(15);
-    /** Claimed emails wait in memory through a shorter hold. */
-    private static final long LONG_HOLD = 2 * SECOND;
+    private static final Duration MAX_WAIT = Duration.ofMinutes(15);
+    /** Claimed emails wait in memory through a shorter wait. */
+    private static final long LONG_WAIT = 2 * SECOND;
 
     private final double maxRate;
     private final LongSupplier clock;
@@ -50,7 +50,7 @@ final class Pacer {
     private int connectionLimit = Integer.MAX_VALUE;
     private long connectionsLoweredAt;
     private long throttledAt;
-    private long heldUntil;
+    private long waitEnds;
 
     /** Takes the configured limit in emails per second, which may be infinite, and a monotonic clock in nanoseconds. */
     Pacer(double maxRate, LongSupplier clock) {
@@ -63,7 +63,7 @@ final class Pacer {
         rateLoweredAt = longAgo;
         connectionsLoweredAt = longAgo;
         throttledAt = longAgo;
-        heldUntil = longAgo;
+        waitEnds = longAgo;
     }
 
     /** Takes the next turn to send and returns 0, or returns how many nanoseconds remain until that turn. */
@@ -81,30 +81,30 @@ final class Pacer {
     }
 
     /** Whether the next turn to send is still in the future. */
-    synchronized boolean isHoldingBack() {
+    synchronized boolean isTurnPending() {
         return nextTurn() - clock.getAsLong() > 0;
     }
 
     private long nextTurn() {
         long regular = lastStart + interval();
-        return heldUntil - regular > 0 ? heldUntil : regular;
+        return waitEnds - regular > 0 ? waitEnds : regular;
     }
 
     /** Gives no turn for this long, as the provider has asked with Retry-After. */
-    synchronized void holdFor(Duration time) {
+    synchronized void waitFor(Duration time) {
         if (time.isPositive()) {
             long now = clock.getAsLong();
-            long nanos = (time.compareTo(MAX_HOLD) > 0 ? MAX_HOLD : time).toNanos();
-            heldUntil = now + Math.max(nanos, heldUntil - now);
+            long nanos = (time.compareTo(MAX_WAIT) > 0 ? MAX_WAIT : time).toNanos();
+            waitEnds = now + Math.max(nanos, waitEnds - now);
         }
     }
 
-    synchronized boolean isOnLongHold() {
-        return heldUntil - clock.getAsLong() > LONG_HOLD;
+    synchronized boolean isInLongWait() {
+        return waitEnds - clock.getAsLong() > LONG_WAIT;
     }
 
-    synchronized void endHold() {
-        heldUntil = clock.getAsLong();
+    synchronized void endWait() {
+        waitEnds = clock.getAsLong();
     }
 
     /**
@@ -204,7 +204,7 @@ final class Pacer {
     }
 
     synchronized boolean isThrottled() {
-        return clock.getAsLong() - throttledAt < FORGET_AFTER || isOnLongHold();
+        return clock.getAsLong() - throttledAt < FORGET_AFTER || isInLongWait();
     }
 
     synchronized double acceptedPerSecond() {

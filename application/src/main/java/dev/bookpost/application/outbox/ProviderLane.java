@@ -4,29 +4,22 @@ import dev.bookpost.application.outbox.Route.Availability;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailRules;
-import dev.bookpost.domain.outbox.ProviderStatus;
-import dev.bookpost.domain.outbox.RelayState;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.HashSet;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One provider within a dispatcher, with its own health, pacer and queue. Only the dispatcher's thread may call the
- * methods that concern held emails.
+ * methods that concern unsettled emails.
  */
 @NullMarked
 final class ProviderLane implements Route {
     private final Providers.NamedGateway provider;
     private final SendEmailUseCase send;
     private final SendQueue queue;
-    private final Set<ClaimedEmail> held = new HashSet<>();
-    private @Nullable ProviderStatus lastStatus;
+    private final Set<ClaimedEmail> unsettled = new HashSet<>();
+    private final ProviderReport report;
 
     ProviderLane(
             Providers.NamedGateway provider,
@@ -37,6 +30,7 @@ final class ProviderLane implements Route {
         this.provider = provider;
         send = new SendEmailUseCase(provider.gateway(), rules, settings, observer, clock);
         queue = new SendQueue(settings, send.pacer(), clock);
+        report = new ProviderReport(provider.name(), send);
     }
 
     @Override
@@ -57,8 +51,8 @@ final class ProviderLane implements Route {
     }
 
     /** Returns the emails that were claimed for this provider and are not settled yet. */
-    Set<ClaimedEmail> held() {
-        return held;
+    Set<ClaimedEmail> unsettled() {
+        return unsettled;
     }
 
     /** Returns how many due emails to claim for this provider. */
@@ -67,7 +61,7 @@ final class ProviderLane implements Route {
             return 0;
         }
         if (send.isProbing()) {
-            return held.size() <= queue.slowSends() ? 1 : 0; // a ten-minute wait must not hold up the probe
+            return unsettled.size() <= queue.slowSends() ? 1 : 0; // a ten-minute wait must not hold up the probe
         }
         return queue.room();
     }
@@ -87,7 +81,7 @@ final class ProviderLane implements Route {
 
     @Override
     public Availability availability() {
-        boolean isProbed = send.health().outage() != null && !held.isEmpty();
+        boolean isProbed = send.health().outage() != null && !unsettled.isEmpty();
         if (isProbed || send.health().isPaused() || send.isPaused()) {
             return Availability.FAILING;
         }
@@ -112,36 +106,10 @@ final class ProviderLane implements Route {
 
     /** Whether a send in flight, a pause or the pace explains why nothing has finished. */
     boolean isWaitingForProvider() {
-        return !queue.inFlight().isEmpty() || send.isPaused() || send.pacer().isHoldingBack();
+        return !queue.inFlight().isEmpty() || send.isPaused() || send.pacer().isTurnPending();
     }
 
-    /** Returns its state, in which an outage is forgotten after two minutes without an attempt. */
-    RelayState recentState() {
-        return send.report(0, Optional.empty()).state();
-    }
-
-    /** Returns its state when it was last used, however long ago that was. */
-    RelayState lastState() {
-        Failure shared = send.holds().trouble();
-        return Objects.requireNonNullElseGet(
-                send.health().outage(), () -> shared == null ? recentState() : shared.state());
-    }
-
-    ProviderStatus status(boolean isFallback, RelayState state, boolean isActive) {
-        ProviderStatus last = lastStatus;
-        Instant since = last != null && last.state() == state && last.active() == isActive
-                ? last.since()
-                : InstantSource.system().instant();
-        String error = send.lastError();
-        lastStatus = new ProviderStatus(
-                name(),
-                isFallback,
-                state,
-                isActive,
-                since,
-                error == null || state.isUp() || state == RelayState.UNKNOWN
-                        ? null
-                        : IsolatedWrites.inAscii(error)); // which any database can store
-        return lastStatus;
+    ProviderReport report() {
+        return report;
     }
 }

@@ -71,8 +71,8 @@ final class ProviderLanes {
     /** Returns the state of the provider in use, unless a gateway knows of something worse. */
     DispatcherReport report() {
         int slowSends = all.stream().mapToInt(lane -> lane.queue().slowSends()).sum();
-        return active().send()
-                .report(
+        return active().report()
+                .forDispatcher(
                         slowSends,
                         all.stream()
                                 .flatMap(lane -> lane.gateway().problem().stream())
@@ -82,14 +82,20 @@ final class ProviderLanes {
     /** Returns nothing for an unnamed gateway. Call it at each round, because it follows the use of the fallback. */
     List<ProviderStatus> statuses() {
         if (fallback == null) {
-            return primary.name().isEmpty() ? List.of() : List.of(primary.status(false, primary.lastState(), true));
+            return primary.name().isEmpty()
+                    ? List.of()
+                    : List.of(primary.report().status(false, primary.report().lastState(), true));
         }
         fallbackUse.update(primary.isDown(), fallback.send().attempts());
         // An outage that no other email has met, such as one lost reply on an idle system, is soon forgotten.
-        RelayState first = fallbackUse.isUsedInThisOutage() ? primary.lastState() : primary.recentState();
-        RelayState second = fallbackUse.isRecent() ? fallback.lastState() : RelayState.UNKNOWN;
+        RelayState first = fallbackUse.isUsedInThisOutage()
+                ? primary.report().lastState()
+                : primary.report().recentState();
+        RelayState second = fallbackUse.isRecent() ? fallback.report().lastState() : RelayState.UNKNOWN;
         boolean isReplaced = active().equals(fallback) && !first.isUp();
-        return List.of(primary.status(false, first, !isReplaced), fallback.status(true, second, isReplaced));
+        return List.of(
+                primary.report().status(false, first, !isReplaced),
+                fallback.report().status(true, second, isReplaced));
     }
 
     /** Whether any provider is being left alone for now. */

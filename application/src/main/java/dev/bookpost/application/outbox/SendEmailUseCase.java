@@ -3,7 +3,6 @@ package dev.bookpost.application.outbox;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
-import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailProgress;
@@ -25,13 +24,11 @@ import dev.bookpost.domain.outbox.internal.EmailNames;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -87,8 +84,8 @@ public final class SendEmailUseCase {
     }
 
     Transmission transmit(ClaimedEmail email) {
-        String sender =
-                Origin.senderOf(decrypted(email.mail())); // first, because an error now cannot lose an acceptance
+        // This comes first, because an error after the attempt could lose an acceptance.
+        String sender = Origin.senderOf(decrypted(email.mail()));
         return new Transmission(email, sender, email.now(), pacer.onStart(), attempt(email));
     }
 
@@ -100,7 +97,7 @@ public final class SendEmailUseCase {
         }
         attempts.incrementAndGet();
         email.noteReceipt(transmission.receipt());
-        pacer.holdFor(transmission.receipt().retryAfter());
+        pacer.waitFor(transmission.receipt().retryAfter());
         observer.attempted(outcome);
 
         Instant now = email.now();
@@ -109,8 +106,8 @@ public final class SendEmailUseCase {
         Verdict found = blame.judge(judged, transmission.sender(), outcome, transmission.startedAt(), now);
         Verdict verdict = rules.policy().countAllFailures() ? new Verdict.AsReported() : found;
         if (rules.policy().countAllFailures() && isEvidence && Failure.stateOf(outcome) == RelayState.UNREACHABLE) {
-            health.pause(
-                    RelayState.UNREACHABLE, outcome.reply()); // there are no attempts to spare for finding out more
+            // There are no attempts to spare for finding out more.
+            health.pause(RelayState.UNREACHABLE, outcome.reply());
         } else {
             health.learn(outcome, verdict);
         }
@@ -118,7 +115,8 @@ public final class SendEmailUseCase {
         if (isEvidence) {
             holds.onFailure();
         }
-        Mail mail = isEvidence ? asReadAt(email.mail(), now) : email.mail();
+        // A failure is logged with the time of its reply instead of its claim, to show its order among acceptances.
+        Mail mail = isEvidence ? email.mail().asReadAt(now.truncatedTo(ChronoUnit.MICROS)) : email.mail();
         Mail decided = mail.with(decide(email, mail, outcome, verdict), outcome.reply());
         return new SendResult(
                 email, outcome instanceof Published published ? decided.publishedAt(published.position()) : decided);
@@ -195,25 +193,6 @@ public final class SendEmailUseCase {
         return outcome instanceof Rejected rejected && rejected.uncertain();
     }
 
-    /** Logs a failure with the time of its reply instead of its claim, so that its order among acceptances is known. */
-    private static Mail asReadAt(Mail mail, Instant time) {
-        return new Mail(
-                mail.id(),
-                mail.kind(),
-                mail.reference(),
-                mail.recipient(),
-                mail.locale(),
-                mail.contents(),
-                mail.dueAt(),
-                mail.expiresAt(),
-                mail.suppressed(),
-                time.truncatedTo(ChronoUnit.MICROS),
-                mail.progress(),
-                mail.log(),
-                mail.trackingId(),
-                mail.publication());
-    }
-
     /** Only an application's own message can name a sender. */
     private Mail decrypted(Mail mail) {
         return MessageContent.isPayloadOf(mail) ? gateway.decrypted(mail) : mail;
@@ -234,13 +213,13 @@ public final class SendEmailUseCase {
 
     /** Whether nothing should be claimed or sent, because the provider has just failed or has asked for a pause. */
     boolean isPaused() {
-        return (rules.policy().countAllFailures() ? health.isPauseFixed() : health.isPaused()) || pacer.isOnLongHold();
+        return (rules.policy().countAllFailures() ? health.isPauseFixed() : health.isPaused()) || pacer.isInLongWait();
     }
 
     /** Lets the next email try the provider at once. */
     void endPause() {
         health.endPause();
-        pacer.endHold();
+        pacer.endWait();
         holds.endWait();
     }
 
@@ -274,7 +253,10 @@ public final class SendEmailUseCase {
             }
             return receipt;
         } catch (Throwable e) { // also an Error: without a result, the email would stay in flight
-            log.atError().addKeyValue("mail", mail.id()).setCause(e).log("The gateway failed on email {}", EmailNames.of(mail));
+            log.atError()
+                    .addKeyValue("mail", mail.id())
+                    .setCause(e)
+                    .log("The gateway failed on email {}", EmailNames.of(mail));
             return new SendReceipt(
                     new Rejected(new Reply(0, "The sender failed. See the log for the cause."), null, false, true));
         }
@@ -299,34 +281,5 @@ public final class SendEmailUseCase {
 
     Pacer pacer() {
         return pacer;
-    }
-
-    private RelayState state() {
-        Failure shared = holds.trouble();
-        RelayState named = health.trouble();
-        boolean isShown = shared != null && (holds.isRecent() || shared.kind() == Failure.Kind.REFUSED);
-        if (shared != null && isShown && (named == null || health.outage() == null)) {
-            return shared.state();
-        }
-        return requireNonNullElse(named, blame.refusesAllRecipients() ? RelayState.REJECTING : RelayState.REACHABLE);
-    }
-
-    @Nullable
-    String lastError() {
-        Failure shared = holds.trouble();
-        return shared != null && health.outage() == null ? shared.reply().text() : health.lastError();
-    }
-
-    /** Takes what a gateway knows of without having sent anything. */
-    DispatcherReport report(int slowSends, Optional<Unreachable> problem) {
-        RelayState state = state();
-        String error = lastError();
-        if (problem.isPresent() && problem.get().why().severity() >= state.severity()) {
-            state = problem.get().why();
-            error = problem.get().reply().text();
-        } else if (state == RelayState.REACHABLE && pacer.isThrottled()) {
-            state = RelayState.THROTTLED;
-        }
-        return new DispatcherReport(state, error, pacer.acceptedPerSecond(), slowSends);
     }
 }

@@ -80,7 +80,7 @@ public final class SettleEmailsUseCase {
             suspects.addAll(fresh);
         }
         pass.writeSeparately(suspects);
-        pass.pending.addAll(stillPending(pass.notHeld));
+        pass.pending.addAll(stillPending(pass.withoutLease));
         return pass.pending;
     }
 
@@ -103,7 +103,7 @@ public final class SettleEmailsUseCase {
 
         private final Set<MailState> writtenStates = EnumSet.noneOf(MailState.class);
         private final List<SendResult> pending = new ArrayList<>();
-        private final List<SendResult> notHeld = new ArrayList<>();
+        private final List<SendResult> withoutLease = new ArrayList<>();
         private boolean hasTimedOut;
         private @Nullable RuntimeException outage;
 
@@ -116,13 +116,13 @@ public final class SettleEmailsUseCase {
                 Map<UUID, UUID> stored = outbox.lockLeased(
                         results.stream().map(result -> result.mail().id()).toList());
                 stored.keySet().forEach(reached);
-                List<SendResult> held = held(results, stored);
-                outbox.save(held.stream().map(SendResult::mail).toList());
-                saveDeliveries(outbox, held);
+                List<SendResult> leased = leased(results, stored);
+                outbox.save(leased.stream().map(SendResult::mail).toList());
+                saveDeliveries(outbox, leased);
                 return stored;
             });
-            onWritten(held(results, leases).stream().map(SendResult::mail).toList(), start);
-            results.stream().filter(result -> !result.claim().isHeld(leases)).forEach(notHeld::add);
+            onWritten(leased(results, leases).stream().map(SendResult::mail).toList(), start);
+            results.stream().filter(result -> !result.claim().hasLease(leases)).forEach(withoutLease::add);
         }
 
         /** Writes what it can without harm. Then it gives up what it must of the results whose rows are at fault. */
@@ -187,18 +187,21 @@ public final class SettleEmailsUseCase {
                         .write(
                                 forms,
                                 "",
-                                outbox -> held(alone, outbox.lockLeased(List.of(id))).stream()
+                                outbox -> leased(alone, outbox.lockLeased(List.of(id))).stream()
                                         .map(SendResult::mail)
                                         .findFirst(),
                                 outbox -> saveDeliveries(outbox, alone))
-                        .ifPresentOrElse(mail -> onWritten(List.of(mail), start), () -> notHeld.add(result));
+                        .ifPresentOrElse(mail -> onWritten(List.of(mail), start), () -> withoutLease.add(result));
                 rejectedRows.remove(id);
                 return Optional.empty();
             } catch (RefusedWrite e) {
                 if (rejectedRows.add(id)) {
                     log.atWarn()
                             .addKeyValue("mail", id)
-                            .log("The database rejects the result of email {}: {}", EmailNames.of(result.mail()), e.reason());
+                            .log(
+                                    "The database rejects the result of email {}: {}",
+                                    EmailNames.of(result.mail()),
+                                    e.reason());
                 }
                 if (e.isTimeout()) { // most of the time must be left for the other emails
                     hasTimedOut = true;
@@ -214,10 +217,10 @@ public final class SettleEmailsUseCase {
         }
     }
 
-    private static void saveDeliveries(OutboxRepository outbox, List<SendResult> held) {
+    private static void saveDeliveries(OutboxRepository outbox, List<SendResult> leased) {
         Map<UUID, DeliveryRepository.Assignment> assignments = new HashMap<>();
         Map<UUID, Delivery> accepted = new HashMap<>();
-        for (SendResult result : held) {
+        for (SendResult result : leased) {
             UUID id = result.mail().id();
             result.claim().finalAssignment().ifPresent(assignment -> assignments.put(id, assignment));
             result.claim().delivery().ifPresent(delivery -> accepted.put(id, delivery));
@@ -230,12 +233,14 @@ public final class SettleEmailsUseCase {
         }
     }
 
-    private static List<SendResult> held(List<SendResult> results, Map<UUID, UUID> leases) {
-        return results.stream().filter(result -> result.claim().isHeld(leases)).toList();
+    private static List<SendResult> leased(List<SendResult> results, Map<UUID, UUID> leases) {
+        return results.stream()
+                .filter(result -> result.claim().hasLease(leases))
+                .toList();
     }
 
-    private List<SendResult> stillPending(List<SendResult> notHeld) {
-        List<SendResult> unwritten = notHeld.stream()
+    private List<SendResult> stillPending(List<SendResult> withoutLease) {
+        List<SendResult> unwritten = withoutLease.stream()
                 // A consumer can take a published email before its publisher settles. That is not an error.
                 .filter(result -> result.mail().progress().state() != MailState.PUBLISHED)
                 .toList();
@@ -250,7 +255,9 @@ public final class SettleEmailsUseCase {
         for (SendResult result : unwritten) {
             UUID id = result.mail().id();
             if (!result.claim().lease().lastsAnother(Duration.ZERO)) {
-                log.atWarn().addKeyValue("mail", id).log("The lease on email {} expired. It may be sent again", EmailNames.of(result.mail()));
+                log.atWarn()
+                        .addKeyValue("mail", id)
+                        .log("The lease on email {} expired. It may be sent again", EmailNames.of(result.mail()));
             } else if (!revoked.contains(id)) {
                 pending.add(result);
             }

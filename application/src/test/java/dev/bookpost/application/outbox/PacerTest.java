@@ -114,14 +114,14 @@ class PacerTest {
     @Test
     void retry_after_delays_the_next_turn_by_at_most_a_quarter_of_an_hour() {
         Pacer pacer = new Pacer(Double.POSITIVE_INFINITY, () -> now);
-        pacer.holdFor(Duration.ofSeconds(2));
-        pacer.holdFor(Duration.ofSeconds(1));
+        pacer.waitFor(Duration.ofSeconds(2));
+        pacer.waitFor(Duration.ofSeconds(1));
         assertThat(pacer.tryAcquire()).isEqualTo(2 * SECOND);
-        assertThat(pacer.isOnLongHold()).isFalse();
+        assertThat(pacer.isInLongWait()).isFalse();
 
-        pacer.holdFor(Duration.ofSeconds(Long.MAX_VALUE));
+        pacer.waitFor(Duration.ofSeconds(Long.MAX_VALUE));
         assertThat(pacer.tryAcquire()).isEqualTo(900 * SECOND);
-        assertThat(pacer.isOnLongHold()).isTrue();
+        assertThat(pacer.isInLongWait()).isTrue();
         now += 900 * SECOND;
         assertThat(pacer.tryAcquire()).isZero();
     }

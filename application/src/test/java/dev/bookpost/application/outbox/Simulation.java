@@ -198,7 +198,7 @@ final class Simulation {
             boolean moreMayBeDue = rounds.run();
             startSends();
             Duration poll = Duration.ofNanos(rounds.nextWait());
-            if (moreMayBeDue || rounds.holdsEmails()) {
+            if (moreMayBeDue || rounds.hasUnsettled()) {
                 wakeIn(moreMayBeDue ? Duration.ZERO : poll);
             }
             // Polls that could find nothing are skipped, and so are most during a long pause.

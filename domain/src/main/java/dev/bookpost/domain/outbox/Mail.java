@@ -80,6 +80,18 @@ public record Mail(
         return with(next, longer);
     }
 
+    /** Returns it with its whole log replaced. */
+    public Mail withLog(List<Attempt> newLog) {
+        return with(progress, newLog);
+    }
+
+    /** Returns it as if it had been read at another time, by the database's clock. */
+    public Mail asReadAt(Instant time) {
+        return new Mail(
+                id, kind, reference, recipient, locale, contents, dueAt, expiresAt, suppressed, time, progress, log,
+                trackingId, publication);
+    }
+
     private Mail with(MailProgress next, List<Attempt> newLog) {
         return new Mail(
                 id, kind, reference, recipient, locale, contents, dueAt, expiresAt, suppressed, readAt, next, newLog,

@@ -290,7 +290,12 @@ public final class OutgoingEmail {
                 : dedupKey + "\n" + mailbox.address().value();
         return new Submission(
                 new NewMessage(mailbox.address(), content, kind, reference, group, dueAt, expiresAt, key, bulk),
-                new Envelope(mailbox.ownSpelling(), envelopeFrom, complete != null && complete.hasOwnId(), retriesRefused, Map.of()),
+                new Envelope(
+                        mailbox.ownSpelling(),
+                        envelopeFrom,
+                        complete != null && complete.hasOwnId(),
+                        retriesRefused,
+                        Map.of()),
                 contentKey);
     }
 }

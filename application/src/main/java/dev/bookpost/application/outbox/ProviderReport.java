@@ -1,0 +1,83 @@
+package dev.bookpost.application.outbox;
+
+import static java.util.Objects.requireNonNullElse;
+import static java.util.Objects.requireNonNullElseGet;
+
+import dev.bookpost.domain.outbox.DispatcherReport;
+import dev.bookpost.domain.outbox.ProviderStatus;
+import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** What operators see of one provider. No decision about an email depends on it. */
+@NullMarked
+final class ProviderReport {
+
+    private final String name;
+    private final ProviderHealth health;
+    private final Holds holds;
+    private final Pacer pacer;
+    private @Nullable ProviderStatus lastStatus;
+
+    ProviderReport(String name, SendEmailUseCase send) {
+        this.name = name;
+        health = send.health();
+        holds = send.holds();
+        pacer = send.pacer();
+    }
+
+    /** Returns its state, in which an outage is forgotten after two minutes without an attempt. */
+    RelayState recentState() {
+        return forDispatcher(0, Optional.empty()).state();
+    }
+
+    /** Returns its state when it was last used, however long ago that was. */
+    RelayState lastState() {
+        Failure shared = holds.trouble();
+        return requireNonNullElseGet(health.outage(), () -> shared == null ? recentState() : shared.state());
+    }
+
+    /** Takes what a gateway knows of without having sent anything. */
+    DispatcherReport forDispatcher(int slowSends, Optional<Unreachable> problem) {
+        RelayState state = stateAfterAttempts();
+        String error = lastError();
+        if (problem.isPresent() && problem.get().why().severity() >= state.severity()) {
+            state = problem.get().why();
+            error = problem.get().reply().text();
+        } else if (state == RelayState.REACHABLE && pacer.isThrottled()) {
+            state = RelayState.THROTTLED;
+        }
+        return new DispatcherReport(state, error, pacer.acceptedPerSecond(), slowSends);
+    }
+
+    ProviderStatus status(boolean isFallback, RelayState state, boolean isActive) {
+        ProviderStatus last = lastStatus;
+        Instant since = last != null && last.state() == state && last.active() == isActive
+                ? last.since()
+                : InstantSource.system().instant();
+        String error = state.isUp() || state == RelayState.UNKNOWN ? null : lastError();
+        String storable = error == null ? null : IsolatedWrites.inAscii(error);
+        lastStatus = new ProviderStatus(name, isFallback, state, isActive, since, storable);
+        return lastStatus;
+    }
+
+    private RelayState stateAfterAttempts() {
+        Failure shared = holds.trouble();
+        RelayState named = health.trouble();
+        if (shared != null
+                && (holds.isRecent() || shared.kind() == Failure.Kind.REFUSED)
+                && (named == null || health.outage() == null)) {
+            return shared.state();
+        }
+        return requireNonNullElse(named, holds.refusesAllRecipients() ? RelayState.REJECTING : RelayState.REACHABLE);
+    }
+
+    private @Nullable String lastError() {
+        Failure shared = holds.trouble();
+        return shared != null && health.outage() == null ? shared.reply().text() : health.lastError();
+    }
+}
