@@ -5,6 +5,7 @@ import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.Reply;
 import java.time.Duration;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /** What a claim should do with an email that it would give to a provider. */
@@ -23,12 +24,12 @@ sealed interface Decision {
      *
      * @param cause completes {@link Attempt#NOTE}
      */
-    record Wait(Duration delay, String cause) implements Decision {
+    record Wait(Duration delay, Supplier<String> cause) implements Decision {
 
         /** Returns the email with its new progress, and a note that says why, unless it already has one. */
         Mail applyTo(Mail mail, MailProgress progress) {
             boolean isNoted = mail.log().stream().anyMatch(Attempt::recordsNoAttempt);
-            return mail.with(progress, isNoted ? null : new Reply(0, Attempt.NOTE + cause));
+            return mail.with(progress, isNoted ? null : new Reply(0, Attempt.NOTE + cause.get()));
         }
     }
 }

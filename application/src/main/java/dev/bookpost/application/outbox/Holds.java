@@ -190,7 +190,9 @@ final class Holds {
         String cause = "the provider to accept emails again";
         return new Decision.Wait(
                 delay,
-                failure == null ? cause + "." : cause + ": " + failure.reply().withoutAddresses());
+                () -> failure == null
+                        ? cause + "."
+                        : cause + ": " + failure.reply().withoutAddresses());
     }
 
     private void keepShowingFor(Duration delay) {

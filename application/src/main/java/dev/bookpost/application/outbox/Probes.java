@@ -3,8 +3,6 @@ package dev.bookpost.application.outbox;
 import dev.bookpost.domain.outbox.Mail;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
-import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -35,7 +33,7 @@ final class Probes {
 
     /** Returns the time between free attempts: it doubles up to a minute, and is a tenth of a longer failure. */
     static Duration gapAfter(Duration failing) {
-        return clamp(failing.dividedBy(10), clamp(failing, SHORTEST_GAP, USUAL_GAP), LONGEST_GAP);
+        return clamp(Duration.ofMillis(failing.toMillis() / 10), clamp(failing, SHORTEST_GAP, USUAL_GAP), LONGEST_GAP);
     }
 
     Instant firstFailureAt() {
@@ -90,7 +88,7 @@ final class Probes {
         if (!isCostly) {
             return probedAt.plus(gapAfter(length));
         }
-        Duration gap = clamp(length.dividedBy(2), SHORTEST_COSTLY_GAP, LONGEST_COSTLY_GAP);
+        Duration gap = clamp(Duration.ofMillis(length.toMillis() / 2), SHORTEST_COSTLY_GAP, LONGEST_COSTLY_GAP);
         return probedAt.plus(gap)
                 .plus(clamp(gap, Duration.ZERO, GAP_PER_ATTEMPT).multipliedBy(attempts));
     }
@@ -108,6 +106,7 @@ final class Probes {
     }
 
     private static Duration clamp(Duration value, Duration least, Duration most) {
-        return Collections.min(List.of(Collections.max(List.of(value, least)), most));
+        Duration atLeast = value.compareTo(least) < 0 ? least : value;
+        return atLeast.compareTo(most) > 0 ? most : atLeast;
     }
 }

@@ -156,7 +156,7 @@ final class ProviderAssignments {
                 ? wait.delay()
                 : Holds.lookAgainAfter(mail);
         return new Placement(
-                own, new Decision.Wait(delay, own.name() + ", which may already have accepted this email."));
+                own, new Decision.Wait(delay, () -> own.name() + ", which may already have accepted this email."));
     }
 
     /** If both providers are failing, the email may probe whichever has its turn. */

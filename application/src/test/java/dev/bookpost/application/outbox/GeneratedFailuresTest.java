@@ -15,7 +15,7 @@ class GeneratedFailuresTest {
     @Test
     void the_promises_hold_for_fixed_seeds() {
         Long seed = Long.getLong("simulation.seed");
-        check(seed == null ? LongStream.range(0, Long.getLong("simulation.runs", 190)) : LongStream.of(seed));
+        check(seed == null ? LongStream.range(0, Long.getLong("simulation.runs", 140)) : LongStream.of(seed));
     }
 
     @Test

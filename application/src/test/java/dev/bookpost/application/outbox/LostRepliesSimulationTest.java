@@ -1,0 +1,104 @@
+package dev.bookpost.application.outbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bookpost.application.outbox.InjectedFault.Stage;
+import dev.bookpost.domain.outbox.Reason;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Outages in which the provider does not say whether it accepted an email. */
+class LostRepliesSimulationTest extends SimulationFixture {
+
+    @ParameterizedTest
+    @CsvSource({"true, 1, 51", "true, 30, 51", "true, 3000, 51", "false, 1, 62", "false, 30, 66", "false, 3000, 66"})
+    void server_errors_for_45_minutes_kill_nothing(boolean hasKeys, int count, int sentByMinute) {
+        simulation.primary.hasKeys = hasKeys;
+        List<SimulatedEmail> emails = enqueue(count);
+
+        run(InjectedFault.outage(Stage.NO_REPLY, 500, Duration.ofMinutes(45)));
+
+        assertSentBy(emails, Duration.ofMinutes(sentByMinute));
+        assertThat(emails).allMatch(email -> hasKeys ? email.copiesDelivered() == 1 : email.tries.size() <= 3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false, 30", "false, false, 30", "true, true, 10", "false, true, 10", "false, true, 3"})
+    void emails_are_sent_soon_after_server_errors_end(boolean hasKeys, boolean hasFallback, int count) {
+        simulation.primary.hasKeys = hasKeys;
+        simulation.hasFallback = hasFallback;
+        List<SimulatedEmail> emails = enqueue(count);
+
+        run(InjectedFault.outage(Stage.NO_REPLY, 503, Duration.ofSeconds(200)));
+
+        assertSentBy(emails, Duration.ofSeconds(270));
+    }
+
+    @Test
+    void probes_without_a_key_slow_down_from_fifteen_seconds_to_fifteen_minutes() {
+        List<SimulatedEmail> emails = enqueue(100);
+
+        run(InjectedFault.outage(Stage.NO_REPLY, 500, Duration.ofHours(5)));
+
+        List<Long> probes = emails.stream()
+                .flatMap(email -> email.tries.stream())
+                .map(attempt -> attempt.at().toSeconds())
+                .filter(second -> second < Duration.ofHours(5).toSeconds())
+                .sorted()
+                .distinct()
+                .toList();
+        assertThat(probes.get(1)).isBetween(15L, 17L);
+        assertThat(probes.getLast() - probes.get(probes.size() - 2)).isBetween(900L, 905L);
+        assertSentBy(emails, Duration.ofHours(5).plusMinutes(21));
+    }
+
+    @Test
+    void a_refused_connection_makes_probing_free_again() {
+        List<SimulatedEmail> emails = enqueue(100);
+        var silent = InjectedFault.outage(Stage.NO_REPLY, 500, Duration.ofMinutes(30))
+                .behaviour(new Random(1));
+        var closed =
+                InjectedFault.outage(Stage.CONNECT, 0, Duration.ofMinutes(50)).behaviour(new Random(1));
+        simulation.primary.behaviour = (email, now) -> (now.toMinutes() < 30 ? silent : closed).apply(email, now);
+
+        simulation.run(Duration.ofDays(1));
+
+        assertSentBy(emails, Duration.ofMinutes(52));
+    }
+
+    @Test
+    void a_held_last_attempt_survives_a_restart_and_is_made_when_an_operator_asks() {
+        List<SimulatedEmail> emails = enqueue(1);
+        simulation.crashAt(Duration.ofMinutes(3));
+        simulation.askToRetryAt(Duration.ofMinutes(20));
+
+        run(InjectedFault.outage(Stage.NO_REPLY, 500, Duration.ofMinutes(10)));
+
+        assertSentBy(emails, Duration.ofMinutes(22));
+    }
+
+    @Test
+    void a_key_is_trusted_for_23_hours() {
+        simulation.primary.hasKeys = true;
+        SimulatedEmail email = enqueue(1).getFirst();
+
+        run(InjectedFault.outage(Stage.NO_REPLY, 500, Duration.ofDays(2)));
+
+        assertThat(email.stored.progress().reason()).isEqualTo(Reason.ATTEMPTS);
+        assertThat(email.endedAt).isBetween(Duration.ofHours(23), Duration.ofHours(24));
+    }
+
+    @Test
+    void an_old_failure_does_not_shorten_the_hour_of_a_last_attempt() {
+        SimulatedEmail old = enqueue(1).getFirst();
+        List<SimulatedEmail> emails = enqueue(1, i -> Duration.ofMinutes(70));
+
+        runFailing(Stage.NO_REPLY, 500, (email, second) -> email.equals(old) || second < 115 * 60);
+
+        assertSentWithin(emails, Duration.ofMinutes(62));
+    }
+}
