@@ -234,6 +234,7 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
         boolean before = db.fetchExists(OUTBOX_CONTROL, OUTBOX_CONTROL.PAUSED_SINCE.isNotNull());
         Act.Kind kind = paused ? Act.Kind.PAUSED : before ? Act.Kind.RESUMED : Act.Kind.RETRIED;
         db.executeInsert(new OutboxActRecord(UUID.randomUUID(), null, operator.value(), kind.name(), 0));
+        db.insertInto(OUTBOX_CONTROL).defaultValues().onConflictDoNothing().execute(); // a test cleaner may have removed it
         db.update(OUTBOX_CONTROL)
                 .set(OUTBOX_CONTROL.PAUSED_SINCE, paused ? currentInstant() : val((Instant) null))
                 .set(OUTBOX_CONTROL.RETRY_AT, currentInstant())

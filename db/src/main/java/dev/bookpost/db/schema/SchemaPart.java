@@ -54,6 +54,10 @@ public enum SchemaPart {
     /** Applies the pending migrations up to and including the given version. */
     public void migrateTo(MaintenanceTransaction transaction, String version) throws SQLException {
         if (this != SAMPLE && version(transaction).isEmpty()) {
+            if (this == OUTBOX && transaction.hasTable(historyTable()) && transaction.hasTable("outbox_control")) {
+                throw new SQLException("The outbox's tables exist, but their migration history was emptied. Exclude "
+                        + historyTable() + " from test cleaners. If the emails are not needed, drop the schema.");
+            }
             RequiredPrivileges.toCreateTables(transaction);
             flyway(transaction).target("1").skipExecutingMigrations(true).load().migrate();
             transaction.execute(this == OUTBOX ? firstOutboxScript() : firstBookingScript(transaction));

@@ -82,7 +82,7 @@ abstract class MigrationContract {
     void a_migration_that_was_interrupted_continues() throws SQLException {
         MailOutbox.builder(pool).build().close();
         Jdbc.query(pool, "drop table bookpost_alert");
-        Jdbc.query(pool, "delete from " + history());
+        Jdbc.query(pool, "delete from bookpost_flyway");
 
         assertWorks(MailOutbox.builder(pool));
         assertThat(Jdbc.count(pool, "bookpost_alert")).isZero();
@@ -99,10 +99,6 @@ abstract class MigrationContract {
         assertWorks(MailOutbox.builder(pool));
     }
 
-    private String history() {
-        return pool.getJdbcUrl().startsWith("jdbc:h2") ? "\"bookpost_flyway\"" : "bookpost_flyway";
-    }
-
     /** A table without its grant fails in the same way. */
     @Test
     void every_table_must_be_usable_for_the_outbox_to_count_as_migrated() throws SQLException {
@@ -116,7 +112,7 @@ abstract class MigrationContract {
                 tables.add(found.getString("TABLE_NAME"));
             }
         }
-        tables.remove("bookpost_flyway");
+        tables.removeIf("bookpost_flyway"::equalsIgnoreCase);
 
         assertThat(tables).isNotEmpty().allSatisfy(table -> {
             Jdbc.query(pool, "alter table " + table + " rename to elsewhere");

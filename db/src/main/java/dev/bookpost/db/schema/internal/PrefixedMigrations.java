@@ -1,9 +1,11 @@
 package dev.bookpost.db.schema.internal;
 
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -54,11 +56,27 @@ public final class PrefixedMigrations {
                 .createSchemas(false)
                 .locations(kind == DatabaseKind.H2 ? "classpath:db/h2/outbox" : "classpath:db/mysql/outbox")
                 .placeholders(Map.of("prefix", prefix))
-                .table(prefix + "flyway")
+                .table(kind == DatabaseKind.H2 ? historyOnH2(database, name, prefix + "flyway") : prefix + "flyway")
                 .baselineOnMigrate(true)
                 .baselineVersion("0")
                 .loggers("slf4j")
                 .load();
+    }
+
+    /**
+     * Flyway quotes the name, so in lower case a test cleaner's unquoted {@code truncate} would not find the table. One that
+     * 0.4 created keeps its name.
+     */
+    private static String historyOnH2(DataSource database, String schema, String name) {
+        try (Connection connection = database.getConnection();
+                ResultSet existing = connection.getMetaData().getTables(null, schema, name, null)) {
+            if (existing.next()) {
+                return existing.getString("TABLE_NAME");
+            }
+            return connection.getMetaData().storesUpperCaseIdentifiers() ? name.toUpperCase(Locale.ROOT) : name;
+        } catch (SQLException e) {
+            throw new FlywayException("Could not check the outbox's tables: " + e.getMessage(), e);
+        }
     }
 
     /** Returns whether every migration of this release has been applied, and this user can use the tables. It changes nothing. */

@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import javax.sql.DataSource;
+import org.jooq.Field;
 import org.jooq.SQLDialect;
 import org.jooq.exception.DataAccessException;
 import org.jooq.impl.DSL;
@@ -140,10 +141,14 @@ public final class MysqlOutboxStore implements LibraryStore {
 
     @Override
     public void setPaused(boolean paused) {
-        transactions.run(db -> db.update(CONTROL)
-                .set(CONTROL.PAUSED_SINCE, paused ? Sql.NOW : DSL.val(null, CONTROL.PAUSED_SINCE))
+        Field<Instant> since = paused ? Sql.NOW : DSL.val(null, CONTROL.PAUSED_SINCE);
+        transactions.run(db -> db.insertInto(CONTROL) // a test cleaner may have removed the row
+                .set(CONTROL.ID, 1)
+                .set(CONTROL.PAUSED_SINCE, since)
                 .set(CONTROL.RETRY_AT, Sql.NOW)
-                .where(CONTROL.ID.eq(1))
+                .onDuplicateKeyUpdate()
+                .set(CONTROL.PAUSED_SINCE, since)
+                .set(CONTROL.RETRY_AT, Sql.NOW)
                 .execute());
     }
 
