@@ -36,6 +36,23 @@ public final class Migrator {
         warnAboutOtherRoles(database, schema);
     }
 
+    /** Lets the role of {@code user} read and write the outbox's tables, but no others in their schema. */
+    public static void grantOutbox(DataSource owner, DataSource user, String schema) {
+        run(owner, transaction -> {
+            String role;
+            try (MaintenanceTransaction own = MaintenanceTransaction.readOnlyWithTimeout(user)) {
+                role = own.query("select quote_ident(current_user)").getFirst();
+            }
+            transaction.execute("set local search_path = " + MaintenanceTransaction.quote(schema));
+            transaction.execute("grant usage on schema " + MaintenanceTransaction.quote(schema) + " to " + role);
+            for (String name : UnintendedGrants.ourNames(transaction)) {
+                if (transaction.exists("select where to_regclass(?) is not null", name)) {
+                    transaction.execute("grant select, insert, update, delete on " + name + " to " + role);
+                }
+            }
+        });
+    }
+
     /**
      * Logs a warning for each role that can use Bookpost's tables through default privileges, with the fix.
      *

@@ -77,7 +77,7 @@ final class UnintendedGrants {
     }
 
     /** Takes the names from the migrations, because the schema may also hold another application's tables. */
-    private static List<String> ourNames(MaintenanceTransaction transaction) throws SQLException {
+    static List<String> ourNames(MaintenanceTransaction transaction) throws SQLException {
         List<String> names = new ArrayList<>();
         for (SchemaPart part : SchemaPart.values()) {
             if (transaction.hasTable(part.historyTable())) {

@@ -43,6 +43,7 @@ public final class MailOutboxBuilder {
     private final OutboxOptions.Builder options = new OutboxOptions.Builder();
     private String schema = "bookpost";
     private boolean migrate = true;
+    private @Nullable DataSource migrationDataSource;
     private @Nullable EmailAddress from;
     private @Nullable String fromName;
     private @Nullable EmailAddress envelopeFrom;
@@ -204,6 +205,15 @@ public final class MailOutboxBuilder {
      */
     public MailOutboxBuilder skipMigrations() {
         migrate = false;
+        return this;
+    }
+
+    /**
+     * Creates and upgrades the tables as another user of the same database, if the outbox's own may not. On PostgreSQL, the
+     * outbox's role is then granted the use of them.
+     */
+    public MailOutboxBuilder migrationDataSource(DataSource privileged) {
+        migrationDataSource = privileged;
         return this;
     }
 
@@ -413,7 +423,10 @@ public final class MailOutboxBuilder {
         sending.warnAboutUnencryptedLogins();
         return new PostgresMailOutbox(
                 checked,
-                store == null ? new OutboxDatabase(Objects.requireNonNull(dataSource), schema).open(migrate) : store,
+                store == null
+                        ? new OutboxDatabase(Objects.requireNonNull(dataSource), schema)
+                                .open(migrate, migrationDataSource)
+                        : store,
                 new LibraryWiring(
                         sending,
                         kafka,

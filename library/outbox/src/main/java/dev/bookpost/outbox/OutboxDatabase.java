@@ -47,10 +47,10 @@ record OutboxDatabase(DataSource dataSource, String schema) {
         Detected database = detect();
         return database.kind() == DatabaseKind.POSTGRESQL
                 ? Migrator.isUpToDate(dataSource, schema, SchemaPart.OUTBOX)
-                : migrations(database).isUsable();
+                : migrations(dataSource, database).isUsable();
     }
 
-    LibraryStore open(boolean migrate) {
+    LibraryStore open(boolean migrate, @Nullable DataSource privileged) {
         // Silences our relocated jOOQ, not the host's. It prints a banner, and warns about all but the newest
         // databases.
         JooqLogger.globalThreshold(Log.Level.ERROR);
@@ -65,22 +65,38 @@ record OutboxDatabase(DataSource dataSource, String schema) {
                     .warn("Starting without checking the database: {}", e.getMessage());
             return DeferredPort.store(connection -> store(connection == null ? detect() : detectForCaller(connection)));
         }
-        prepare(database, migrate);
+        if (migrate) {
+            migrate(database, privileged);
+        } else if (database.kind() == DatabaseKind.POSTGRESQL) {
+            Migrator.warnAboutOtherRoles(dataSource, schema);
+        }
         return store(database);
     }
 
-    private void prepare(Detected database, boolean migrate) {
-        if (database.kind() == DatabaseKind.POSTGRESQL && migrate) {
-            Migrator.migrateOutbox(dataSource, schema);
-        } else if (database.kind() == DatabaseKind.POSTGRESQL) {
-            Migrator.warnAboutOtherRoles(dataSource, schema);
-        } else if (migrate) {
-            migrations(database).migrate();
+    private void migrate(Detected database, @Nullable DataSource privileged) {
+        if (database.kind() != DatabaseKind.POSTGRESQL) {
+            migrations(Objects.requireNonNullElse(privileged, dataSource), database)
+                    .migrate();
+            return;
+        }
+        try {
+            Migrator.migrateOutbox(dataSource, schema); // first, because only the owner can alter existing tables
+        } catch (FlywayException e) {
+            if (privileged == null) {
+                throw e;
+            }
+            try {
+                Migrator.migrateInSchema(privileged, schema, SchemaPart.OUTBOX);
+                Migrator.grantOutbox(privileged, dataSource, schema);
+            } catch (FlywayException second) {
+                second.addSuppressed(e);
+                throw second;
+            }
         }
     }
 
-    private PrefixedMigrations migrations(Detected database) {
-        return new PrefixedMigrations(dataSource, database.kind(), database.requireName(), prefix());
+    private PrefixedMigrations migrations(DataSource as, Detected database) {
+        return new PrefixedMigrations(as, database.kind(), database.requireName(), prefix());
     }
 
     private LibraryStore store(Detected database) {
