@@ -71,18 +71,29 @@ public final class OutgoingEmail {
      */
     public static List<OutgoingEmail> copiesOf(MimeMessage message) throws IOException, MessagingException {
         CompleteMessage complete = CompleteMessage.of(message);
-        List<OutgoingEmail> copies =
-                complete.recipients().stream().map(OutgoingEmail::new).toList();
-        UUID key = copies.size() > 1 ? UUID.randomUUID() : null;
-        for (OutgoingEmail copy : copies) {
-            copy.complete = complete;
-            copy.completeKey = key;
-            copy.from = complete.from();
-            Optional.ofNullable(complete.envelopeFrom())
-                    .filter(address -> !address.isEmpty())
-                    .ifPresent(copy::envelopeFrom);
-        }
-        return copies;
+        UUID key = complete.recipients().size() > 1 ? UUID.randomUUID() : null;
+        return complete.recipients().stream()
+                .map(recipient -> copyOf(complete, recipient, key))
+                .toList();
+    }
+
+    /** Like {@link #copiesOf}, but returns one email with all the recipients, so that an option applies to them together. */
+    public static OutgoingEmail of(MimeMessage message) throws IOException, MessagingException {
+        CompleteMessage complete = CompleteMessage.of(message);
+        OutgoingEmail email = copyOf(complete, complete.recipients().getFirst(), null);
+        complete.recipients().stream().skip(1).forEach(email.copyRecipients::add);
+        return email;
+    }
+
+    private static OutgoingEmail copyOf(CompleteMessage complete, Mailbox recipient, @Nullable UUID key) {
+        OutgoingEmail copy = new OutgoingEmail(recipient);
+        copy.complete = complete;
+        copy.completeKey = key;
+        copy.from = complete.from();
+        Optional.ofNullable(complete.envelopeFrom())
+                .filter(address -> !address.isEmpty())
+                .ifPresent(copy::envelopeFrom);
+        return copy;
     }
 
     /** Adds a Cc recipient, who gets a separately tracked email. An email can have 100 recipients in all. */
@@ -275,7 +286,7 @@ public final class OutgoingEmail {
 
     private List<MessageContent.Header> allHeaders() {
         List<MessageContent.Header> all = new ArrayList<>();
-        if (recipient.name() != null || !copyRecipients.isEmpty()) {
+        if (complete == null && (recipient.name() != null || !copyRecipients.isEmpty())) {
             all.add(recipient.asHeader("To"));
         }
         all.addAll(ccHeaders);
