@@ -35,6 +35,8 @@ record OutboxProperties(
         @DefaultValue("true") boolean dispatch,
         boolean mailSender,
         @Nullable String mailSenderBean,
+        @Nullable String dataSource,
+        @Nullable Duration expireAfter,
         @DefaultValue("2") int spareConnections,
         @DefaultValue("10s") Duration shutdownWait) {
 
