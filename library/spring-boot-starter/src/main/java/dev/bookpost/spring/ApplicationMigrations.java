@@ -2,41 +2,103 @@ package dev.bookpost.spring;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
+import org.springframework.beans.BeanWrapperImpl;
+import org.springframework.beans.factory.BeanCreationException;
+import org.springframework.beans.factory.BeanCurrentlyInCreationException;
 import org.springframework.context.ApplicationContext;
 import org.springframework.util.ClassUtils;
 
-/**
- * Lets the application's Flyway run before the outbox creates its tables beside the application's. Flyway refuses a
- * database that has tables but no history of its own. On PostgreSQL the outbox has its own schema, so the order is free.
- */
+/** The application's Flyway, Liquibase and SQL scripts. */
 @NullMarked
-final class ApplicationMigrations {
+record ApplicationMigrations(ApplicationContext context, DataSource database) {
 
-    /** The last one covers a bean that migrates in its init method. */
-    private static final List<String> TYPES = List.of(
+    static final String FLYWAY = "org.flywaydb.core.Flyway";
+
+    private static final String LIQUIBASE = "liquibase.integration.spring.SpringLiquibase";
+    private static final List<String> INITIALIZERS = List.of(
             "org.springframework.boot.autoconfigure.flyway.FlywayMigrationInitializer",
             "org.springframework.boot.flyway.autoconfigure.FlywayMigrationInitializer",
-            "org.flywaydb.core.Flyway");
+            FLYWAY, // it may migrate in its init method
+            LIQUIBASE,
+            "org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer",
+            "org.springframework.jdbc.datasource.init.DataSourceInitializer");
 
-    private ApplicationMigrations() {}
-
-    static void runFirst(ApplicationContext context, DataSource database) throws SQLException {
-        ClassLoader loader = context.getClassLoader();
-        List<String> beans = TYPES.stream()
-                .filter(type -> ClassUtils.isPresent(type, loader))
-                .flatMap(type ->
-                        Stream.of(context.getBeanNamesForType(ClassUtils.resolveClassName(type, loader), false, false)))
-                .toList();
-        if (!beans.isEmpty() && !isPostgres(database)) {
-            beans.forEach(context::getBean);
+    /**
+     * Runs them before the outbox creates its tables beside the application's, because they may drop every table. On
+     * PostgreSQL the outbox has its own schema, so the order is free.
+     */
+    void runFirst() throws SQLException {
+        if (!isPostgres()) {
+            INITIALIZERS.forEach(this::beansOf);
         }
     }
 
-    static boolean isPostgres(DataSource database) throws SQLException {
+    /** Returns a data source of Flyway or Liquibase that reaches the outbox's database as another user. */
+    Optional<DataSource> otherUser() throws SQLException {
+        List<Object> found = new ArrayList<>();
+        for (var tool : List.of(Map.entry(FLYWAY, "configuration.dataSource"), Map.entry(LIQUIBASE, "dataSource"))) {
+            beansOf(tool.getKey())
+                    .forEach(bean -> found.add(new BeanWrapperImpl(bean).getPropertyValue(tool.getValue())));
+        }
+        if (found.isEmpty()) {
+            return Optional.empty();
+        }
+        Login own = Login.of(database);
+        for (Object candidate : found) {
+            try {
+                if (candidate instanceof DataSource other && Login.of(other).isOtherUserOf(own)) {
+                    return Optional.of(other);
+                }
+            } catch (SQLException | RuntimeException unusable) {
+                // It is closed after migrating, or is for a database that the outbox does not support.
+            }
+        }
+        return Optional.empty();
+    }
+
+    private record Login(String database, String user) {
+
+        static Login of(DataSource source) throws SQLException {
+            try (Connection connection = source.getConnection()) {
+                return new Login(
+                        new SessionProbe(connection).identity(),
+                        String.valueOf(connection.getMetaData().getUserName()));
+            }
+        }
+
+        boolean isOtherUserOf(Login other) {
+            return database.equals(other.database) && !user.equals(other.user);
+        }
+    }
+
+    private List<Object> beansOf(String type) {
+        ClassLoader loader = context.getClassLoader();
+        return !ClassUtils.isPresent(type, loader)
+                ? List.of()
+                : Stream.of(context.getBeanNamesForType(ClassUtils.resolveClassName(type, loader), false, false))
+                        .flatMap(this::unlessItNeedsTheOutbox)
+                        .toList();
+    }
+
+    private Stream<Object> unlessItNeedsTheOutbox(String name) {
+        try {
+            return Stream.of(context.getBean(name));
+        } catch (BeanCreationException e) {
+            if (!e.contains(BeanCurrentlyInCreationException.class)) {
+                throw e;
+            }
+            return Stream.empty();
+        }
+    }
+
+    boolean isPostgres() throws SQLException {
         try (Connection connection = database.getConnection()) {
             return new SessionProbe(connection).isPostgres();
         }

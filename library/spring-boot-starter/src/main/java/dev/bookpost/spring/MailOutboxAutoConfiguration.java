@@ -50,23 +50,31 @@ import org.springframework.mail.javamail.JavaMailSenderImpl;
 public class MailOutboxAutoConfiguration {
 
     @Bean
-    static MailSenders bookpostMailSenders(ConfigurableListableBeanFactory beans, Environment environment) {
+    static OutboxActivation bookpostOutboxActivation(ConfigurableListableBeanFactory beans, Environment environment) {
         BootVersion.check(SpringBootVersion.getVersion());
+        return new OutboxActivation(beans, environment);
+    }
+
+    @Bean
+    static MailSenders bookpostMailSenders(ConfigurableListableBeanFactory beans, Environment environment) {
         return new MailSenders(beans, OutboxProperties.of(environment));
     }
 
     /** Lazy, because an application that declares both outbox beans may have no primary data source. */
     @Bean
     @Lazy
-    OutboxConnections bookpostOutboxConnections(DataSource dataSource, Environment environment) {
-        return new OutboxConnections(
-                dataSource, OutboxProperties.of(environment).spareConnections());
+    OutboxConnections bookpostOutboxConnections(ConfigurableListableBeanFactory beans, Environment environment) {
+        OutboxProperties properties = OutboxProperties.of(environment);
+        String name = DataSources.choose(beans, properties.dataSource(), true);
+        beans.registerDependentBean(name, OutboxActivation.CONNECTIONS);
+        return new OutboxConnections(beans.getBean(name, DataSource.class), properties.spareConnections());
     }
 
     @Bean
     @ConditionalOnMissingBean(MailOutbox.class)
     PostgresMailOutbox bookpostMailOutbox( // this type can be injected under either name
-            OutboxConnections connections, MailSenders senders, ApplicationContext context) throws SQLException {
+            OutboxConnections connections, MailSenders senders, OutboxActivation activation, ApplicationContext context)
+            throws SQLException {
         OutboxProperties properties = OutboxProperties.of(context.getEnvironment());
         MailServerSetup mail = new MailServerSetup(SpringMailProperties.of(context.getEnvironment()), senders);
         mail.refuseServerBesideUrl(properties);
@@ -79,11 +87,23 @@ public class MailOutboxAutoConfiguration {
                 .orderedStream()
                 .forEach(customizer -> customizer.customize(builder));
         mail.setServerUnlessGiven(builder, context);
-        ApplicationMigrations.runFirst(context, database);
-        if (!properties.migrate() && !builder.isMigrated()) {
+        activation.setHasServer(builder.hasServerOrGateway());
+        try {
+            connections.connect();
+        } catch (SQLException | RuntimeException unavailable) {
+            if (properties.migrate()) {
+                throw unavailable;
+            }
+            return builder.build(); // it logs the reason, and detects the database at its first use
+        }
+        ApplicationMigrations migrations = new ApplicationMigrations(context, database);
+        migrations.runFirst();
+        if (properties.migrate()) {
+            migrations.otherUser().ifPresent(builder::migrationDataSource);
+        } else if (!builder.isMigrated()) {
             throw new OutboxSetupException(
                     "bookpost.outbox.migrate is false, but the outbox's schema is missing or out of date, or this role cannot use it.",
-                    ApplicationMigrations.isPostgres(database)
+                    migrations.isPostgres()
                             ? "As its owner, run: bookpost migrate --outbox-schema "
                                     + requireNonNullElse(properties.schema(), "bookpost")
                                     + ". Then check the grants in docs/spring.md."
@@ -95,18 +115,19 @@ public class MailOutboxAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     TransactionalOutbox bookpostTransactionalOutbox(
-            MailOutbox outbox, DataSource dataSource, OutboxConnections connections) {
+            MailOutbox outbox, OutboxConnections connections, ApplicationContext context) {
         if (outbox instanceof JdbcMailOutbox) {
             connections.prepareSpares();
         }
-        return new TransactionalOutbox(outbox, dataSource, connections);
+        return new TransactionalOutbox(outbox, connections, new OutsideJta(context));
     }
 
     @Bean
     @ConditionalOnBean(JdbcMailOutbox.class)
     @ConditionalOnProperty(name = "bookpost.outbox.dispatch", havingValue = "true", matchIfMissing = true)
-    OutboxLifecycle bookpostOutboxLifecycle(JdbcMailOutbox outbox, Environment environment) {
-        return new OutboxLifecycle(outbox, OutboxProperties.of(environment).shutdownWait());
+    OutboxLifecycle bookpostOutboxLifecycle(
+            JdbcMailOutbox outbox, OutboxActivation activation, Environment environment) {
+        return new OutboxLifecycle(outbox, OutboxProperties.of(environment).shutdownWait(), activation.mustSend());
     }
 
     /** For an application without Spring Boot's mail support. Like any other sender, it is made to enqueue. */
@@ -120,6 +141,19 @@ public class MailOutboxAutoConfiguration {
             sender.testConnection();
         }
         return sender;
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = ApplicationMigrations.FLYWAY)
+    static class Flyway {
+
+        private Flyway() {}
+
+        @Bean
+        static FlywayHistory bookpostFlywayHistory(Environment environment) {
+            return new FlywayHistory(
+                    requireNonNullElse(OutboxProperties.of(environment).schema(), "bookpost") + "_");
+        }
     }
 
     @Configuration(proxyBeanMethods = false)

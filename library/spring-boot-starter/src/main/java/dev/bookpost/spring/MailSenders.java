@@ -1,36 +1,38 @@
 package dev.bookpost.spring;
 
-import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.springframework.aop.framework.ProxyFactory;
-import org.springframework.aop.support.AopUtils;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.beans.factory.BeanCurrentlyInCreationException;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.PriorityOrdered;
 import org.springframework.mail.javamail.JavaMailSender;
 import org.springframework.mail.javamail.JavaMailSenderImpl;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.StringUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Finds the application's mail sender whose settings the outbox takes over, and makes that sender enqueue. */
 @NullMarked
-final class MailSenders implements BeanPostProcessor, SmartInitializingSingleton {
+final class MailSenders implements BeanPostProcessor, PriorityOrdered, SmartInitializingSingleton {
 
+    private static final Logger log = LoggerFactory.getLogger(MailSenders.class);
     private static final String NAME_PROPERTY = "bookpost.outbox.mail-sender-bean";
     private static final String CHOOSE_ONE = "Set " + NAME_PROPERTY
             + " to the name of the one that the outbox should use. The others keep sending directly.";
@@ -39,9 +41,7 @@ final class MailSenders implements BeanPostProcessor, SmartInitializingSingleton
     private final boolean replacesSender;
     private final @Nullable String chosenName;
     private final Map<String, OutboxMailSender> wrapped = new ConcurrentHashMap<>();
-
-    /** A mock that a test registers is not initialized by Spring, and is left as it is. */
-    private final Set<String> initialized = ConcurrentHashMap.newKeySet();
+    private final OptionHeaders options;
 
     /** Looked up late, because the outbox needs the sender's settings first. */
     private final SingletonSupplier<TransactionalOutbox> outbox;
@@ -51,26 +51,41 @@ final class MailSenders implements BeanPostProcessor, SmartInitializingSingleton
         outbox = SingletonSupplier.of(() -> beans.getBean(TransactionalOutbox.class));
         replacesSender = properties.mailSender();
         chosenName = properties.mailSenderBean();
+        options = new OptionHeaders(properties.expireAfter(), InstantSource.system());
+    }
+
+    /** Comes before the application's post-processors, so that what they wrap around the sender keeps working. */
+    @Override
+    public int getOrder() {
+        return LOWEST_PRECEDENCE;
     }
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
-        if (!replacesSender || !(bean instanceof JavaMailSender) || !isSingleton(name) || isMock(bean)) {
+        if (!(bean instanceof JavaMailSender sender) || !isToReplace(name, sender)) {
             return bean;
         }
-        initialized.add(name);
-        if (!(bean instanceof JavaMailSenderImpl sender) || (chosenName != null && !chosenName.equals(name))) {
-            return bean;
+        OutboxMailSender queueing = new OutboxMailSender(sender, options, outbox);
+        if (wrapped.put(name, queueing) == null) {
+            warnAboutOtherMethods(sender, name);
         }
-        requireStandardBehaviour(sender, name);
-        OutboxMailSender queueing = new OutboxMailSender(sender, outbox);
-        wrapped.put(name, queueing);
-        ProxyFactory proxy = new ProxyFactory(sender);
-        proxy.setProxyTargetClass(true); // it can still be injected as a JavaMailSenderImpl
-        proxy.addAdvice((MethodInterceptor) call -> call.getMethod().getName().equals("send")
-                ? AopUtils.invokeJoinpointUsingReflection(queueing, call.getMethod(), call.getArguments())
-                : call.proceed());
-        return proxy.getProxy(beans.getBeanClassLoader());
+        return queueing.proxy(beans.getBeanClassLoader());
+    }
+
+    private boolean isToReplace(String name, JavaMailSender sender) {
+        if (!replacesSender || !beans.containsBean(name) || name.startsWith("scopedTarget.") || isMock(sender)) {
+            return false;
+        }
+        return chosenName == null ? isStandard(sender) || !delegatesToWrapped(name) : chosenName.equals(name);
+    }
+
+    private static void warnAboutOtherMethods(JavaMailSender sender, String name) {
+        ownSendingMethods(sender)
+                .filter(method -> Modifier.isPublic(method.getModifiers()) && !OutboxMailSender.isSend(method))
+                .forEach(method -> log.warn(
+                        "The method {} of the mail sender '{}' is not part of JavaMailSender, so it bypasses the outbox",
+                        method.getName(),
+                        name));
     }
 
     private boolean isSingleton(String name) {
@@ -83,61 +98,59 @@ final class MailSenders implements BeanPostProcessor, SmartInitializingSingleton
                 || (sender instanceof JavaMailSenderImpl standard && Objects.isNull(standard.getSession()));
     }
 
-    /** A subclass could send in a way of its own, which the outbox would either skip or not see. */
-    private static void requireStandardBehaviour(JavaMailSenderImpl sender, String name) {
-        for (Class<?> type = ClassUtils.getUserClass(sender);
-                type != JavaMailSenderImpl.class;
-                type = type.getSuperclass()) {
-            for (Method method : type.getDeclaredMethods()) {
-                if (method.getName().matches("(?i)(?!get|set|is).*send.*|(get|connect)Transport")
-                        && !method.isSynthetic()) {
-                    throw new OutboxSetupException(
-                            "The mail sender '" + name + "' has its own method " + method.getName()
-                                    + ", so the outbox cannot take its place.",
-                            "Move that code to a JavaMailSender that delegates to a plain JavaMailSenderImpl bean.");
-                }
-            }
-        }
+    private static boolean isStandard(JavaMailSender sender) {
+        return sender instanceof JavaMailSenderImpl
+                && ownSendingMethods(sender).findAny().isEmpty();
+    }
+
+    private static Stream<Method> ownSendingMethods(JavaMailSender sender) {
+        return Stream.<Class<?>>iterate(
+                        ClassUtils.getUserClass(sender),
+                        type -> type != null && type != JavaMailSenderImpl.class,
+                        Class::getSuperclass)
+                .flatMap(type -> Stream.of(type.getDeclaredMethods()))
+                .filter(method -> method.getName().matches("(?i)(?!get|set|is).*send.*|(get|connect)Transport")
+                        && !method.isSynthetic());
     }
 
     /**
      * Returns the sender whose settings apply, or nothing if the {@code spring.mail} properties do.
      *
      * @param configuredHost the value of {@code spring.mail.host}
-     * @throws OutboxSetupException if it is not clear which sender that is
+     * @throws OutboxSetupException if it is not clear which sender that is, or its settings cannot be read
      */
     Optional<JavaMailSenderImpl> choose(@Nullable String configuredHost) {
+        return chooseName(configuredHost).map(this::readable);
+    }
+
+    private Optional<String> chooseName(@Nullable String configuredHost) {
         Map<String, JavaMailSender> all = senders();
         if (chosenName != null) {
-            if (all.get(chosenName) instanceof JavaMailSenderImpl sender) {
-                return Optional.of(sender);
+            if (all.containsKey(chosenName)) {
+                return Optional.of(chosenName);
             }
             throw new OutboxSetupException(
-                    "There is no JavaMailSenderImpl bean named '" + chosenName + "'. The mail senders are "
-                            + all.keySet() + ".",
+                    "There is no JavaMailSender bean named '" + chosenName + "'. The mail senders are " + all.keySet()
+                            + ".",
                     CHOOSE_ONE);
         }
         List<String> candidates = all.keySet().stream()
                 .filter(name -> replacesSender
-                        ? initialized.contains(name) && !delegatesToWrapped(name)
+                        ? wrapped.containsKey(name)
                         : all.get(name) instanceof JavaMailSenderImpl sender && isFor(sender, configuredHost))
                 .toList();
         if (candidates.size() > 1) {
             throw new OutboxSetupException("The application has several mail senders: " + candidates + ".", CHOOSE_ONE);
         }
-        return candidates.stream().findFirst().map(name -> readable(name, requireNonNull(all.get(name))));
+        return candidates.stream().findFirst();
     }
 
     private Map<String, JavaMailSender> senders() {
         Map<String, JavaMailSender> all = new TreeMap<>();
         for (String name : beans.getBeanNamesForType(JavaMailSender.class)) {
-            if (isSingleton(name)) {
+            boolean mayBeReplaced = replacesSender && (chosenName == null || chosenName.equals(name));
+            if (isSingleton(name) || (mayBeReplaced && !name.startsWith("scopedTarget."))) {
                 instanceOf(name).filter(sender -> !isMock(sender)).ifPresent(sender -> all.put(name, sender));
-            } else if (replacesSender && chosenName == null && !name.startsWith("scopedTarget.")) {
-                throw new OutboxSetupException(
-                        "The mail sender '" + name
-                                + "' is not a singleton, so the outbox cannot take over its settings.",
-                        CHOOSE_ONE);
             }
         }
         return all;
@@ -163,15 +176,13 @@ final class MailSenders implements BeanPostProcessor, SmartInitializingSingleton
         }
     }
 
-    /** Whether a test has replaced a sender with a mock. */
-    boolean hasMock() {
-        return Stream.of(beans.getBeanNamesForType(JavaMailSender.class))
-                .map(beans::getSingleton)
-                .anyMatch(sender -> sender != null && isMock(sender));
+    /** Call it when the outbox uses the chosen sender's settings. */
+    void freezeSettings() {
+        wrapped.values().forEach(OutboxMailSender::freezeSettings);
     }
 
     private static boolean isFor(JavaMailSenderImpl sender, @Nullable String host) {
-        return host == null
+        return !StringUtils.hasText(host)
                 || new SenderSettings(sender)
                         .host()
                         .filter(host::equalsIgnoreCase)
@@ -179,31 +190,46 @@ final class MailSenders implements BeanPostProcessor, SmartInitializingSingleton
     }
 
     private boolean delegatesToWrapped(String name) {
-        return !wrapped.containsKey(name)
-                && Stream.of(beans.getDependenciesForBean(name)).anyMatch(wrapped::containsKey);
+        return Stream.of(beans.getDependenciesForBean(name)).anyMatch(wrapped::containsKey);
     }
 
-    private static JavaMailSenderImpl readable(String name, JavaMailSender sender) {
-        if (sender instanceof JavaMailSenderImpl standard) {
-            return standard;
+    private JavaMailSenderImpl readable(String name) {
+        OutboxMailSender queueing = wrapped.get(name);
+        JavaMailSender sender = queueing == null ? beans.getBean(name, JavaMailSender.class) : queueing.original();
+        if (!(sender instanceof JavaMailSenderImpl standard)) {
+            throw unreadable(name, "is not a JavaMailSenderImpl");
         }
-        throw new OutboxSetupException(
-                "The outbox cannot read the settings of the mail sender '" + name
-                        + "', because it is not a JavaMailSenderImpl.",
-                "Declare the JavaMailSenderImpl that it delegates to as a bean, and inject it. Or set"
-                        + " bookpost.outbox.mail-sender=false, and enqueue with TransactionalOutbox.");
+        if (!isSingleton(name)) {
+            throw unreadable(name, "is not a singleton");
+        }
+        if (replacesSender && !isStandard(sender)) { // it may not use those settings
+            throw unreadable(
+                    name,
+                    "has its own method "
+                            + ownSendingMethods(sender).toList().getFirst().getName());
+        }
+        return standard;
+    }
+
+    private static OutboxSetupException unreadable(String name, String reason) {
+        return new OutboxSetupException(
+                "The outbox cannot take over the settings of the mail sender '" + name + "', because it " + reason
+                        + ".",
+                "Set bookpost.outbox.url to your provider, and the outbox replaces that sender. Or make it delegate to"
+                        + " an injected, plain JavaMailSenderImpl bean.");
     }
 
     /** Runs even if the application has its own outbox, which reads no settings. */
     @Override
     public void afterSingletonsInstantiated() {
         if (replacesSender) {
-            choose(null);
+            chooseName(null);
             wrapped.forEach(this::finish);
         }
     }
 
     private void finish(String name, OutboxMailSender queueing) {
+        outbox.obtain();
         if (queueing.hasChanged()) {
             throw new OutboxSetupException(
                     "The settings of the mail sender '" + name
@@ -211,7 +237,6 @@ final class MailSenders implements BeanPostProcessor, SmartInitializingSingleton
                     "Set them in the bean's @Bean method, or in the spring.mail properties.");
         }
         // A bean can send while it is destroyed. No bean can be looked up by then, and the outbox must still be open.
-        outbox.obtain();
         for (String outboxName : beans.getBeanNamesForType(TransactionalOutbox.class)) {
             beans.registerDependentBean(outboxName, name);
         }

@@ -1,7 +1,5 @@
 package dev.bookpost.spring;
 
-import dev.bookpost.domain.outbox.Reply;
-import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -42,17 +40,12 @@ final class MailServerSetup {
                 .ifPresent(builder::envelopeFrom);
     }
 
-    /**
-     * With both, it would be unclear which of them sends. A sender that the outbox does not replace is no conflict, and
-     * neither is a profile that turns on capture.
-     */
+    /** With both, it would be unclear which of them sends. A sender bean or a profile that turns on capture is no conflict. */
     void refuseServerBesideUrl(OutboxProperties outbox) {
-        boolean hasServer = StringUtils.hasText(properties.host())
-                || (outbox.mailSender() && settings.host().isPresent());
-        if (hasServer && StringUtils.hasText(outbox.url()) && !outbox.capturesAll()) {
+        if (StringUtils.hasText(properties.host()) && StringUtils.hasText(outbox.url()) && !outbox.capturesAll()) {
             throw new OutboxSetupException(
-                    "bookpost.outbox.url is set, and so is a mail server, in spring.mail.host or a mail sender bean.",
-                    "Remove one of them. To keep the mail server as the fallback, put it in bookpost.outbox.fallback-url.");
+                    "bookpost.outbox.url is set, and so is a mail server, in spring.mail.host.",
+                    "Remove one of them, or set it to an empty value. To keep the mail server as the fallback, put it in bookpost.outbox.fallback-url.");
         }
     }
 
@@ -72,13 +65,10 @@ final class MailServerSetup {
                                 .getBundle(bundle)
                                 .createSslContext()))
                 .ifPresent(builder::smtp);
-        if (!builder.hasServerOrGateway() && senders.hasMock()) { // the mock has replaced the only settings
-            builder.gateway(
-                    mail -> new SendOutcome.Unreachable(new Reply(0, "The application's mail sender is a mock.")));
-        }
+        senders.freezeSettings();
     }
 
     private boolean isConfiguredHost() {
-        return properties.host() == null || settings.host().equals(ofProperties.host());
+        return ofProperties.host().isEmpty() || settings.host().equals(ofProperties.host());
     }
 }

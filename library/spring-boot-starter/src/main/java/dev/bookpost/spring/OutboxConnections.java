@@ -56,20 +56,28 @@ final class OutboxConnections implements AutoCloseable {
      *
      * @param dispatches whether this application sends the emails; if not, other processes may serve other databases
      */
-    DataSource open(boolean dispatches) throws SQLException {
+    DataSource open(boolean dispatches) {
         sendsFromPrimaryOnly = dispatches;
         prepareSpares();
-        if (dispatches) {
-            try (Connection connection = getConnection()) { // so that the usual URL never has to be checked
-                urlsOfPrimary().add(connection.getMetaData().getURL());
-            }
-        }
         return new DelegatingDataSource(application) {
             @Override
             public Connection getConnection() throws SQLException {
                 return OutboxConnections.this.getConnection();
             }
         };
+    }
+
+    /** Throws if the database is unavailable. Otherwise it remembers the usual URL, which then never has to be checked. */
+    void connect() throws SQLException {
+        try (Connection connection = getConnection()) {
+            if (sendsFromPrimaryOnly) {
+                urlsOfPrimary().add(connection.getMetaData().getURL());
+            }
+        }
+    }
+
+    DataSource application() {
+        return application;
     }
 
     /** Call it at startup, while the application's pool still has a connection to set aside. */

@@ -41,12 +41,8 @@ final class OutboxFailureAnalyzer implements FailureAnalyzer, Ordered {
             if (cause instanceof IllegalStateException refusal && isAboutMissingSdk(refusal)) {
                 return new FailureAnalysis("The outbox cannot use Amazon SES.", refusal.getMessage(), refusal);
             }
-            if (cause instanceof NoSuchBeanDefinitionException missing && isTurnedOff(missing.getBeanType())) {
-                return new FailureAnalysis(
-                        "A bean needs the outbox, but bookpost.outbox.enabled is false. " + missing.getMessage(),
-                        "Remove that property. To queue emails without sending them, set bookpost.outbox.dispatch=false."
-                                + " In a test, use @RecordEmails from the test kit.",
-                        missing);
+            if (cause instanceof NoSuchBeanDefinitionException missing && isAboutTheOutbox(missing)) {
+                return explain(missing);
             }
         }
         return null;
@@ -57,10 +53,23 @@ final class OutboxFailureAnalyzer implements FailureAnalyzer, Ordered {
                 && String.valueOf(refusal.getMessage()).contains("ses://");
     }
 
-    private boolean isTurnedOff(@Nullable Class<?> type) {
-        return type != null
-                && OUTBOX_BEANS.contains(type)
-                && !"true".equalsIgnoreCase(environment.getProperty("bookpost.outbox.enabled", "true"));
+    private static boolean isAboutTheOutbox(NoSuchBeanDefinitionException missing) {
+        Class<?> type = missing.getBeanType();
+        return type != null && OUTBOX_BEANS.contains(type) && missing.getNumberOfBeansFound() == 0;
+    }
+
+    private FailureAnalysis explain(NoSuchBeanDefinitionException missing) {
+        if ("true".equalsIgnoreCase(environment.getProperty("bookpost.outbox.enabled", "true"))) {
+            return new FailureAnalysis(
+                    "A bean needs the outbox, but there is none. " + missing.getMessage(),
+                    "The outbox needs a JDBC DataSource. If there are several, name one in bookpost.outbox.data-source.",
+                    missing);
+        }
+        return new FailureAnalysis(
+                "A bean needs the outbox, but bookpost.outbox.enabled is false. " + missing.getMessage(),
+                "Remove that property. To queue emails without sending them, set bookpost.outbox.dispatch=false."
+                        + " In a test, use @RecordEmails from the test kit.",
+                missing);
     }
 
     @Override

@@ -10,8 +10,10 @@ import org.jspecify.annotations.NullMarked;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Fallback;
 
 /** The health of the outbox. A mail server outage only shows in the details, because a restart would not fix it. */
 @NullMarked
@@ -21,11 +23,12 @@ record OutboxHealth(String status, Map<String, Object> details) {
     private static final String REPLACES_MAIL_INDICATOR =
             "${bookpost.outbox.mail-sender:false} and ${management.health.mail.enabled:${management.health.defaults.enabled:true}}";
 
-    static OutboxHealth of(MailOutbox outbox) {
+    static OutboxHealth of(ApplicationContext context) {
+        MailOutbox outbox = context.getBeanProvider(MailOutbox.class).getIfAvailable(); // the starter may back off
         if (!(outbox instanceof JdbcMailOutbox jdbc)) {
             return new OutboxHealth("UNKNOWN", Map.of());
         }
-        OutboxHealth health = ofSending(jdbc);
+        OutboxHealth health = ofSending(jdbc, context.containsBean("bookpostOutboxLifecycle"));
         if (jdbc.captureMode() == CaptureMode.OFF) {
             return health;
         }
@@ -34,7 +37,7 @@ record OutboxHealth(String status, Map<String, Object> details) {
         return new OutboxHealth(health.status(), details);
     }
 
-    private static OutboxHealth ofSending(JdbcMailOutbox jdbc) {
+    private static OutboxHealth ofSending(JdbcMailOutbox jdbc, boolean dispatches) {
         if (jdbc.isStuck()) {
             return new OutboxHealth("DOWN", Map.of("dispatcher", "stuck"));
         }
@@ -43,6 +46,9 @@ record OutboxHealth(String status, Map<String, Object> details) {
         }
         try {
             MailDesk.Stats stats = jdbc.stats();
+            if (dispatches && !jdbc.isRunning() && stats.due() > 0) {
+                return new OutboxHealth("DOWN", Map.of("dispatcher", "not running", "due", stats.due()));
+            }
             return new OutboxHealth(
                     "UP",
                     Map.of(
@@ -66,19 +72,20 @@ record OutboxHealth(String status, Map<String, Object> details) {
     static class Boot3 {
 
         @Bean
+        @Fallback
         @ConditionalOnMissingBean(name = {"mailHealthIndicator", "mailHealthContributor"})
         @ConditionalOnExpression(REPLACES_MAIL_INDICATOR)
-        org.springframework.boot.actuate.health.HealthIndicator mailHealthIndicator(MailOutbox outbox) {
+        org.springframework.boot.actuate.health.HealthIndicator mailHealthIndicator(ApplicationContext context) {
             return () -> org.springframework.boot.actuate.health.Health.up()
-                    .withDetails(of(outbox).details())
+                    .withDetails(of(context).details())
                     .build();
         }
 
         @Bean
         @ConditionalOnMissingBean(name = "mailOutboxHealthIndicator")
-        org.springframework.boot.actuate.health.HealthIndicator mailOutboxHealthIndicator(MailOutbox outbox) {
+        org.springframework.boot.actuate.health.HealthIndicator mailOutboxHealthIndicator(ApplicationContext context) {
             return () -> {
-                OutboxHealth health = of(outbox);
+                OutboxHealth health = of(context);
                 return org.springframework.boot.actuate.health.Health.status(health.status())
                         .withDetails(health.details())
                         .build();
@@ -91,19 +98,21 @@ record OutboxHealth(String status, Map<String, Object> details) {
     static class Boot4 {
 
         @Bean
+        @Fallback
         @ConditionalOnMissingBean(name = {"mailHealthIndicator", "mailHealthContributor"})
         @ConditionalOnExpression(REPLACES_MAIL_INDICATOR)
-        org.springframework.boot.health.contributor.HealthIndicator mailHealthIndicator(MailOutbox outbox) {
+        org.springframework.boot.health.contributor.HealthIndicator mailHealthIndicator(ApplicationContext context) {
             return () -> org.springframework.boot.health.contributor.Health.up()
-                    .withDetails(of(outbox).details())
+                    .withDetails(of(context).details())
                     .build();
         }
 
         @Bean
         @ConditionalOnMissingBean(name = "mailOutboxHealthIndicator")
-        org.springframework.boot.health.contributor.HealthIndicator mailOutboxHealthIndicator(MailOutbox outbox) {
+        org.springframework.boot.health.contributor.HealthIndicator mailOutboxHealthIndicator(
+                ApplicationContext context) {
             return () -> {
-                OutboxHealth health = of(outbox);
+                OutboxHealth health = of(context);
                 return org.springframework.boot.health.contributor.Health.status(health.status())
                         .withDetails(health.details())
                         .build();

@@ -3,6 +3,7 @@ package dev.bookpost.spring;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
+import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 
 /** Starts sending once all beans exist, and stops after the web server but before the data source closes. */
@@ -11,15 +12,25 @@ final class OutboxLifecycle implements SmartLifecycle {
 
     private final JdbcMailOutbox outbox;
     private final Duration shutdownWait;
+    private final boolean mustSend;
 
-    OutboxLifecycle(JdbcMailOutbox outbox, Duration shutdownWait) {
+    OutboxLifecycle(JdbcMailOutbox outbox, Duration shutdownWait, boolean mustSend) {
+        this.mustSend = mustSend;
         this.outbox = outbox;
         this.shutdownWait = shutdownWait;
     }
 
     @Override
     public void start() {
-        outbox.start();
+        try {
+            outbox.start();
+        } catch (IllegalStateException e) {
+            if (mustSend) {
+                throw e;
+            }
+            LoggerFactory.getLogger(OutboxLifecycle.class)
+                    .warn("Emails are queued, but this process sends none. {}", e.getMessage());
+        }
     }
 
     @Override

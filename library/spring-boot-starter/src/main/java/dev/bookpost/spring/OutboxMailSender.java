@@ -5,43 +5,100 @@ import dev.bookpost.outbox.OutgoingEmail;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.eclipse.angus.mail.smtp.SMTPMessage;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopConfigException;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.dao.DataAccessException;
+import org.springframework.dao.InvalidDataAccessResourceUsageException;
 import org.springframework.mail.MailParseException;
 import org.springframework.mail.MailSendException;
+import org.springframework.mail.javamail.JavaMailSender;
 import org.springframework.mail.javamail.JavaMailSenderImpl;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
 /** Does the work of a wrapped sender's {@code send} methods. Spring converts each message as usual, and this enqueues it. */
 @NullMarked
 final class OutboxMailSender extends JavaMailSenderImpl {
 
-    private final JavaMailSenderImpl original;
-    private final List<Object> settingsAtStart;
+    private final JavaMailSender original;
+    private final OptionHeaders options;
     private final Supplier<TransactionalOutbox> outbox;
+    private volatile @Nullable List<Object> settingsInUse;
 
-    OutboxMailSender(JavaMailSenderImpl original, Supplier<TransactionalOutbox> outbox) {
+    OutboxMailSender(JavaMailSender original, OptionHeaders options, Supplier<TransactionalOutbox> outbox) {
         this.original = original;
+        this.options = options;
         this.outbox = outbox;
-        if (original.getHost() != null) {
+        setDefaultEncoding("UTF-8");
+        if (original instanceof JavaMailSenderImpl standard && StringUtils.hasText(standard.getHost())) {
             // Otherwise Jakarta Mail looks up this machine's name, for a Message-ID that is replaced anyway.
-            original.getSession().getProperties().putIfAbsent("mail.host", original.getHost());
+            standard.getSession().getProperties().putIfAbsent("mail.host", standard.getHost());
         }
-        settingsAtStart = new SenderSettings(original).fingerprint();
+    }
+
+    JavaMailSender original() {
+        return original;
+    }
+
+    /** Returns a stand-in for the original that enqueues. Where possible, it can still be injected by the original's class. */
+    Object proxy(@Nullable ClassLoader loader) {
+        boolean canOverride = Stream.of(original.getClass().getMethods())
+                .noneMatch(method -> isSend(method) && Modifier.isFinal(method.getModifiers()));
+        try {
+            return proxy(canOverride, loader);
+        } catch (AopConfigException finalClass) {
+            return proxy(false, loader);
+        }
+    }
+
+    private Object proxy(boolean asSubclass, @Nullable ClassLoader loader) {
+        ProxyFactory proxy = new ProxyFactory(original);
+        proxy.setProxyTargetClass(asSubclass);
+        proxy.addAdvice((MethodInterceptor) call -> isSend(call.getMethod())
+                ? AopUtils.invokeJoinpointUsingReflection(
+                        this,
+                        JavaMailSender.class.getMethod("send", call.getMethod().getParameterTypes()),
+                        call.getArguments())
+                : call.proceed());
+        return proxy.getProxy(loader);
+    }
+
+    /** Whether this is one of the methods that the proxy replaces. */
+    static boolean isSend(Method method) {
+        return method.getName().equals("send")
+                && ClassUtils.hasMethod(JavaMailSender.class, "send", method.getParameterTypes());
+    }
+
+    private Optional<SenderSettings> settings() {
+        return original instanceof JavaMailSenderImpl standard
+                ? Optional.of(new SenderSettings(standard))
+                : Optional.empty();
+    }
+
+    /** Call it when the outbox has copied the original's settings, which must not change from then on. */
+    void freezeSettings() {
+        settingsInUse = settings().map(SenderSettings::fingerprint).orElse(null);
     }
 
     boolean hasChanged() {
-        return !new SenderSettings(original).fingerprint().equals(settingsAtStart);
+        return settingsInUse != null && !settings().orElseThrow().fingerprint().equals(settingsInUse);
     }
 
     @Override
     public MimeMessage createMimeMessage() {
-        return original.createMimeMessage();
+        return original instanceof JavaMailSenderImpl ? original.createMimeMessage() : super.createMimeMessage();
     }
 
     @Override
@@ -54,28 +111,29 @@ final class OutboxMailSender extends JavaMailSenderImpl {
         try {
             List<OutgoingEmail> emails = new ArrayList<>();
             for (MimeMessage message : messages) {
-                emails.addAll(copiesOf(message));
+                emails.add(toEmail(message));
             }
             emails.forEach(OutgoingEmail::retryRefusedAddress); // as without the outbox
             outbox.get().enqueueInCurrentOrNewTransaction(emails);
         } catch (IOException | MessagingException | IllegalArgumentException e) {
             throw new MailParseException("Could not enqueue the message: " + e.getMessage(), e);
         } catch (DataAccessException e) {
-            throw new MailSendException("Could not store the message in the outbox", e);
+            String advice = e instanceof InvalidDataAccessResourceUsageException ? ": " + e.getMessage() : "";
+            throw new MailSendException("Could not store the message in the outbox" + advice, e);
         }
     }
 
     /** The outbox adds a canonical envelope sender when it sends. Any other spelling has to be stored with the email. */
-    private List<OutgoingEmail> copiesOf(MimeMessage message) throws IOException, MessagingException {
-        List<OutgoingEmail> copies = OutgoingEmail.copiesOf(message);
+    private OutgoingEmail toEmail(MimeMessage message) throws IOException, MessagingException {
+        OutgoingEmail email = options.toEmail(message);
         if (!(message instanceof SMTPMessage smtp && StringUtils.hasLength(smtp.getEnvelopeFrom()))) {
-            new SenderSettings(original)
-                    .envelopeFrom()
+            settings()
+                    .flatMap(SenderSettings::envelopeFrom)
                     .filter(given -> EmailAddress.parseAnyHost(given)
                             .filter(address -> address.value().equals(given))
                             .isEmpty())
-                    .ifPresent(given -> copies.forEach(copy -> copy.envelopeFrom(given)));
+                    .ifPresent(email::envelopeFrom);
         }
-        return copies;
+        return email;
     }
 }

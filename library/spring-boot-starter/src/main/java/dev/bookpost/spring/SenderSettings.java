@@ -3,6 +3,7 @@ package dev.bookpost.spring;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.internal.Loopback;
 import dev.bookpost.outbox.MailServer;
 import jakarta.mail.PasswordAuthentication;
 import java.util.List;
@@ -60,9 +61,9 @@ final class SenderSettings {
     }
 
     Optional<String> host() {
-        return Optional.ofNullable(sender.getHost())
-                .or(() -> property("host"))
-                .or(() -> Optional.ofNullable(properties.getProperty("mail.host")))
+        return Stream.of(sender.getHost(), property("host").orElse(null), properties.getProperty("mail.host"))
+                .filter(StringUtils::hasText)
+                .findFirst()
                 .map(host -> host.toLowerCase(Locale.ROOT));
     }
 
@@ -140,6 +141,8 @@ final class SenderSettings {
             };
             if (value("ssl.socketFactory") instanceof SSLSocketFactory factory) {
                 server = server.socketFactory(factory);
+            } else if (Loopback.matches(host) && isTrusted(host)) {
+                server = server.trusting(LoopbackTrust.context());
             } else if (encryption != Encryption.NONE && property("ssl.trust").isPresent()) {
                 log.warn(
                         "mail.{}.ssl.trust is ignored: the outbox verifies the certificate of {}. If it is self-signed, trust it with spring.mail.ssl.bundle",
@@ -151,6 +154,12 @@ final class SenderSettings {
                     ? server
                     : server.login(login.get().getUserName(), login.get().getPassword());
         });
+    }
+
+    private boolean isTrusted(String host) {
+        return property("ssl.trust").stream()
+                .flatMap(hosts -> Stream.of(hosts.split("\\s+")))
+                .anyMatch(trusted -> trusted.equals("*") || trusted.equalsIgnoreCase(host));
     }
 
     private void requireSupported() {

@@ -76,6 +76,7 @@ final class SparePools implements AutoCloseable {
         config.setPoolName("bookpost-spare");
         config.setDataSource(dataSource);
         config.setMaximumPoolSize(1);
+        config.setInitializationFailTimeout(0); // connects at once, but also starts without the database
         return new HikariDataSource(config);
     }
 

@@ -26,12 +26,16 @@ record ThreadConnection(DataSource dataSource) {
 
     /** Whether another data source has a transaction too. Spring's thread state describes only the innermost one. */
     boolean isNested() {
+        return isManaged() && isAnotherManaged();
+    }
+
+    /** Whether a transaction manager will commit a connection of another data source. */
+    boolean isAnotherManaged() {
         Object own = TransactionSynchronizationManager.getResource(dataSource);
-        return isManaged()
-                && TransactionSynchronizationManager.getResourceMap().entrySet().stream()
-                        .anyMatch(bound -> !bound.getValue().equals(own)
-                                && bound.getKey() instanceof DataSource other
-                                && new ThreadConnection(other).isManaged());
+        return TransactionSynchronizationManager.getResourceMap().entrySet().stream()
+                .anyMatch(bound -> !bound.getValue().equals(own)
+                        && bound.getKey() instanceof DataSource other
+                        && new ThreadConnection(other).isManaged());
     }
 
     /** Returns the managed connection if it is writable and a commit on it cannot include the application's work. */

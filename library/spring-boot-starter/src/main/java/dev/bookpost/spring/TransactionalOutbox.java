@@ -9,10 +9,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.Executor;
+import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.dao.InvalidDataAccessResourceUsageException;
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -28,22 +31,27 @@ public class TransactionalOutbox {
 
     private static final Logger log = LoggerFactory.getLogger(TransactionalOutbox.class);
 
+    /** The SQL states for a missing table or schema, on all databases. */
+    private static final Pattern MISSING_TABLE = Pattern.compile("42S0[234]|42P01|3F000");
+
     private final MailOutbox outbox;
     private final DataSource dataSource;
     private final JdbcTemplate jdbc;
     private final ThreadConnection threadConnection;
     private final OutboxConnections connections;
+    private final Executor outsideJta;
     private final NonAtomicSends nonAtomicSends = new NonAtomicSends();
 
     /** Takes the data source that the application's transaction manager uses. */
     public TransactionalOutbox(MailOutbox outbox, DataSource dataSource) {
-        this(outbox, dataSource, new OutboxConnections(dataSource, 0));
+        this(outbox, new OutboxConnections(dataSource, 0), Runnable::run);
     }
 
-    TransactionalOutbox(MailOutbox outbox, DataSource dataSource, OutboxConnections connections) {
+    TransactionalOutbox(MailOutbox outbox, OutboxConnections connections, Executor outsideJta) {
         this.outbox = outbox;
         this.connections = connections;
-        this.dataSource = unwrap(dataSource);
+        this.outsideJta = outsideJta;
+        dataSource = connections.application();
         jdbc = new JdbcTemplate(this.dataSource);
         threadConnection = new ThreadConnection(this.dataSource);
     }
@@ -61,7 +69,21 @@ public class TransactionalOutbox {
      * @throws IllegalTransactionStateException if there is no transaction on the outbox's data source
      */
     public UUID enqueue(OutgoingEmail email) {
-        return inCurrentTransaction(connection -> outbox.enqueue(requireDispatchedDatabase(connection), email));
+        return inCurrentTransaction(connection -> store(requireDispatchedDatabase(connection), email));
+    }
+
+    private UUID store(Connection connection, OutgoingEmail email) throws SQLException {
+        try {
+            return outbox.enqueue(connection, email);
+        } catch (SQLException e) {
+            if (MISSING_TABLE.matcher(String.valueOf(e.getSQLState())).matches()) {
+                throw new InvalidDataAccessResourceUsageException(
+                        "The outbox's tables are missing. If a test drops them, as Flyway's clean does, create them"
+                                + " again after your own with MailOutbox.builder(dataSource).build().close().",
+                        e);
+            }
+            throw e;
+        }
     }
 
     private Connection requireDispatchedDatabase(Connection connection) throws SQLException {
@@ -110,13 +132,25 @@ public class TransactionalOutbox {
                 && TransactionSynchronizationManager.isSynchronizationActive();
     }
 
-    /** Existing code also sends outside transactions, in read-only ones and after a commit. Those commit at once. */
+    /**
+     * Existing code also sends outside transactions, in read-only ones, after a commit, and in transactions that manage
+     * no connection, such as those of JTA or a Spring Batch step. Those emails commit at once.
+     */
     void enqueueInCurrentOrNewTransaction(List<OutgoingEmail> emails) {
-        if (isTransactionOpen() && !isReadOnly() && !isCommitted()) {
+        boolean hasConnection = threadConnection.isManaged() || threadConnection.isAnotherManaged();
+        if (hasConnection && isTransactionOpen() && !isReadOnly() && !isCommitted()) {
             emails.forEach(this::enqueue);
             return;
         }
         nonAtomicSends.note();
+        if (hasConnection) {
+            enqueueInNewTransaction(emails);
+        } else {
+            outsideJta.execute(() -> enqueueInNewTransaction(emails));
+        }
+    }
+
+    private void enqueueInNewTransaction(List<OutgoingEmail> emails) {
         try {
             // After a commit, the thread still holds its connection.
             Optional<Connection> held = threadConnection.ifIdle();
@@ -138,7 +172,7 @@ public class TransactionalOutbox {
         connection.setAutoCommit(false);
         try {
             for (OutgoingEmail email : emails) {
-                outbox.enqueue(connection, email);
+                store(connection, email);
             }
             connection.commit();
         } finally {

@@ -1,5 +1,9 @@
 package dev.bookpost.tests.databases;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.outbox.MailOutbox;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.UUID;
@@ -85,6 +89,24 @@ class H2Test {
 
     @Nested
     class Migrations extends MigrationContract {
+        @Override
+        String createDatabase() {
+            return inMemory("");
+        }
+
+        @Test
+        void a_history_in_lower_case_from_an_earlier_release_is_continued() {
+            try (HikariDataSource pool = Jdbc.pool(createDatabase(), 3)) {
+                MailOutbox.builder(pool).build().close();
+                Jdbc.query(pool, "alter table bookpost_flyway rename to \"bookpost_flyway\"");
+
+                assertThat(MailOutbox.builder(pool).isMigrated()).isTrue();
+            }
+        }
+    }
+
+    @Nested
+    class StarterSchema extends StarterSchemaContract {
         @Override
         String createDatabase() {
             return inMemory("");

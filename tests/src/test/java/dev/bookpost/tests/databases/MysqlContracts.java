@@ -162,6 +162,14 @@ abstract class MysqlContracts {
     }
 
     @Nested
+    class StarterSchema extends StarterSchemaContract {
+        @Override
+        String createDatabase() {
+            return server().createDatabase();
+        }
+    }
+
+    @Nested
     class Starter extends StarterContract {
         @Override
         String createDatabase() {

@@ -1,10 +1,19 @@
 package dev.bookpost.tests.databases;
 
 import dev.bookpost.tests.TestDatabase;
+import dev.bookpost.tests.database.Sql;
 import org.junit.jupiter.api.Nested;
 
 /** The contracts hold on PostgreSQL, so they describe the library and not one store. */
 class PostgresStoreTest {
+
+    @Nested
+    class StarterSchema extends StarterSchemaContract {
+        @Override
+        String createDatabase() {
+            return Sql.emptyDatabase().url();
+        }
+    }
 
     @Nested
     class Claims extends ClaimContract {

@@ -3,6 +3,8 @@ package dev.bookpost.tests.library;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.icegreen.greenmail.util.GreenMail;
+import com.icegreen.greenmail.util.ServerSetup;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailServer;
 import dev.bookpost.outbox.PostgresMailOutbox;
@@ -14,7 +16,9 @@ import dev.bookpost.tests.delivery.MockProvider;
 import dev.bookpost.tests.http.LogRecorder;
 import jakarta.mail.Session;
 import jakarta.mail.internet.MimeMessage;
+import java.io.InputStream;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -25,11 +29,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.mail.MailSendException;
+import org.springframework.mail.SimpleMailMessage;
 import org.springframework.mail.javamail.JavaMailSender;
 import org.springframework.mail.javamail.JavaMailSenderImpl;
 import org.springframework.mail.javamail.MimeMailMessage;
@@ -144,6 +152,148 @@ class SpringSendersTest extends SpringHost {
         assertThat(failure(bean("own", foreign))).contains("'own'", "JavaMailSenderImpl");
         assertThat(failure(bean("own", sender(provider, "mail.smtp.proxy.host=127.0.0.1"))))
                 .contains("mail.smtp.proxy.host", "MailOutboxCustomizer");
+    }
+
+    /** Like a sender for a provider's API. */
+    static class ApiSender implements JavaMailSender {
+        @Override
+        public MimeMessage createMimeMessage() {
+            return new MimeMessage((Session) null);
+        }
+
+        @Override
+        public MimeMessage createMimeMessage(InputStream content) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void send(MimeMessage... messages) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void send(SimpleMailMessage... messages) {
+            throw new UnsupportedOperationException();
+        }
+    }
+
+    static final class FinalSender extends ApiSender {}
+
+    static class FinalMethod extends ApiSender {
+        @Override
+        public final void send(SimpleMailMessage message) {
+            throw new UnsupportedOperationException();
+        }
+    }
+
+    private static JavaMailSender decorate(Object sender, List<String> calls) {
+        return (JavaMailSender) Proxy.newProxyInstance(
+                SpringSendersTest.class.getClassLoader(),
+                new Class<?>[] {JavaMailSender.class},
+                (proxy, method, arguments) -> {
+                    calls.add(method.getName());
+                    return method.invoke(sender, arguments);
+                });
+    }
+
+    @Test
+    void with_a_url_any_sender_is_replaced() {
+        JavaMailSenderImpl subclass = new JavaMailSenderImpl() {
+            @Override
+            protected void doSend(MimeMessage[] messages, Object[] originals) {}
+        };
+        List<Consumer<GenericApplicationContext>> applications = List.of(
+                bean("own", new ApiSender()),
+                bean("own", new FinalSender()),
+                bean("own", new FinalMethod()),
+                bean("own", subclass),
+                bean("own", decorate(new ApiSender(), new ArrayList<>())),
+                bean("own", sender(provider, "mail.smtp.proxy.host=127.0.0.1")),
+                beans -> beans.registerBean(MailConfiguration.class),
+                beans -> beans.registerBean(
+                        "own", JavaMailSender.class, ApiSender::new, bean -> bean.setScope("prototype")),
+                // As from an auto-configuration that runs after the starter's.
+                beans -> beans.registerBean(
+                        BeanDefinitionRegistryPostProcessor.class,
+                        () -> registry ->
+                                registry.registerBeanDefinition("own", new RootBeanDefinition(ApiSender.class))));
+        for (Consumer<GenericApplicationContext> beans : applications) {
+            usesMailProperties = false;
+            try {
+                start(
+                        pool,
+                        beans,
+                        "bookpost.outbox.dispatch=false",
+                        "bookpost.outbox.url=smtp://127.0.0.1:"
+                                + provider.relay().port() + "?security=none");
+            } finally {
+                usesMailProperties = true;
+            }
+
+            context.getBean(JavaMailSender.class).send(message(ANN));
+
+            assertThat(context.getBean(MailOutbox.class).sendDue()).isOne();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_post_processor_still_wraps_and_configures_the_sender(boolean hasUrl) {
+        List<String> calls = new ArrayList<>();
+        BeanPostProcessor wrapper = new BeanPostProcessor() {
+            @Override
+            public Object postProcessAfterInitialization(Object bean, String name) {
+                if (!(bean instanceof JavaMailSenderImpl sender)) {
+                    return bean;
+                }
+                sender.setPort(provider.relay().port());
+                return decorate(bean, calls);
+            }
+        };
+        JavaMailSenderImpl own = new JavaMailSenderImpl();
+        own.setHost("127.0.0.1");
+        String url = "smtp://127.0.0.1:" + provider.relay().port() + "?security=none";
+        start(
+                pool,
+                bean("own", own).andThen(beans -> beans.registerBean(BeanPostProcessor.class, () -> wrapper)),
+                "spring.mail.host=",
+                "bookpost.outbox.dispatch=false",
+                "bookpost.outbox.url=" + (hasUrl ? url : ""));
+
+        context.getBean(JavaMailSender.class).send(message(ANN));
+
+        assertThat(calls).contains("send");
+        assertThat(context.getBean(MailOutbox.class).sendDue()).isOne();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"localhost, 1", "*, 1", "smtp.example, 0"})
+    void a_self_signed_server_on_this_machine_is_trusted_if_the_sender_says_so(String trust, int sent) {
+        GreenMail server = new GreenMail(new ServerSetup(0, "127.0.0.1", ServerSetup.PROTOCOL_SMTPS).dynamicPort());
+        server.start();
+        this.<AutoCloseable>closeLater(server::stop);
+        start(
+                        "bookpost.outbox.dispatch=false",
+                        "spring.mail.host=localhost",
+                        "spring.mail.port=" + server.getSmtps().getPort(),
+                        "spring.mail.properties.mail.smtp.ssl.enable=true",
+                        "spring.mail.properties.mail.smtp.ssl.trust=" + trust)
+                .send(message(ANN));
+
+        assertThat(context.getBean(MailOutbox.class).sendDue()).isEqualTo(sent);
+    }
+
+    @Test
+    void trusting_another_machine_is_ignored_with_a_warning() {
+        try (LogRecorder log = new LogRecorder("dev.bookpost.spring")) {
+            start(
+                    "bookpost.outbox.dispatch=false",
+                    "spring.mail.host=smtp.example",
+                    "spring.mail.properties.mail.smtp.ssl.enable=true",
+                    "spring.mail.properties.mail.smtp.ssl.trust=*");
+
+            assertThat(log.messages()).anyMatch(line -> line.contains("ssl.trust is ignored"));
+        }
     }
 
     @Test

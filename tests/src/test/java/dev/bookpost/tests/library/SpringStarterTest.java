@@ -24,6 +24,9 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.mail.SimpleMailMessage;
 import org.springframework.mail.javamail.JavaMailSender;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -112,6 +115,36 @@ class SpringStarterTest extends HostApplication {
             new JdbcTemplate(context.getBean(DataSource.class)).execute("select 1");
             assertThatThrownBy(() -> sender.send(message(ANN))).hasMessageContaining("no transaction");
         });
+    }
+
+    /** Like the one that Spring Batch uses for steps. */
+    private static final class WithoutDatabase extends AbstractPlatformTransactionManager {
+        @Override
+        protected Object doGetTransaction() {
+            return new Object();
+        }
+
+        @Override
+        protected void doBegin(Object transaction, TransactionDefinition definition) {}
+
+        @Override
+        protected void doCommit(DefaultTransactionStatus status) {}
+
+        @Override
+        protected void doRollback(DefaultTransactionStatus status) {}
+    }
+
+    @Test
+    void in_a_transaction_without_a_database_an_email_commits_at_once() {
+        new TransactionTemplate(new WithoutDatabase()).executeWithoutResult(status -> {
+            sender.send(message(ANN));
+            new JdbcTemplate(context.getBean(DataSource.class)).execute("insert into member values ('pending')");
+            sender.send(message("bob@mail.example"));
+
+            assertThat(db.fetch("select id from bookpost.email")).hasSize(2);
+        });
+        assertThat(db.fetch("select theirs from member where theirs = 'pending'"))
+                .isEmpty();
     }
 
     @Test
