@@ -314,6 +314,7 @@ public final class MailOutboxBuilder {
     /** Reads bounces from the inbox of this IMAP account, without changing any message. */
     public MailOutboxBuilder bounceMailbox(MailServer imap) {
         require(imap.relay().user() != null, "The bounce mailbox needs login(...) or oauth(...)");
+        MailServer.warnAboutUnencryptedLogin(imap.relay());
         bounceMailbox = imap;
         return this;
     }

@@ -8,6 +8,7 @@ import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutboxMetrics;
 import dev.bookpost.outbox.OutboxTracing;
 import dev.bookpost.outbox.PostgresMailOutbox;
+import dev.bookpost.smtp.outbox.OAuthTokens;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.observation.ObservationRegistry;
 import jakarta.mail.MessagingException;
@@ -82,11 +83,12 @@ public class MailOutboxAutoConfiguration {
         MailOutboxBuilder builder = MailOutbox.builder(database);
         mail.setAddresses(builder);
         properties.applyTo(builder);
+        OAuthTokens oauth = SendingProperties.of(context.getEnvironment()).applyTo(builder, properties);
         builder.listener(context::publishEvent);
         context.getBeanProvider(MailOutboxCustomizer.class)
                 .orderedStream()
                 .forEach(customizer -> customizer.customize(builder));
-        mail.setServerUnlessGiven(builder, context);
+        mail.setServerUnlessGiven(builder, oauth, context);
         activation.setHasServer(builder.hasServerOrGateway());
         try {
             connections.connect();

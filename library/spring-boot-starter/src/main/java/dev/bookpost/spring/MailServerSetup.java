@@ -1,6 +1,7 @@
 package dev.bookpost.spring;
 
 import dev.bookpost.outbox.MailOutboxBuilder;
+import dev.bookpost.smtp.outbox.OAuthTokens;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +51,7 @@ final class MailServerSetup {
     }
 
     /** Call it after the customizers. If one has set a server or a gateway, the application's settings do not matter. */
-    void setServerUnlessGiven(MailOutboxBuilder builder, BeanFactory beans) {
+    void setServerUnlessGiven(MailOutboxBuilder builder, @Nullable OAuthTokens oauth, BeanFactory beans) {
         if (builder.hasServerOrGateway()) {
             return;
         }
@@ -58,7 +59,7 @@ final class MailServerSetup {
             throw senderProblem;
         }
         String bundle = isConfiguredHost() ? properties.ssl().bundle() : null;
-        settings.server(ofProperties)
+        settings.server(ofProperties, oauth)
                 .map(server -> bundle == null
                         ? server
                         : server.trusting(beans.getBean(SslBundles.class)

@@ -26,6 +26,7 @@ record OutboxProperties(
         @Nullable Duration pollInterval,
         @Nullable Duration retention,
         @Nullable String from,
+        @Nullable String fromName,
         @Nullable String url,
         @Nullable String fallbackUrl,
         @Nullable List<String> allowedRecipients,
@@ -59,10 +60,16 @@ record OutboxProperties(
         Optional.ofNullable(pollInterval).ifPresent(builder::pollInterval);
         Optional.ofNullable(retention).ifPresent(builder::retention);
         Optional.ofNullable(from).ifPresent(builder::from);
+        setText("from-name", fromName, name -> {
+            if (from == null) {
+                throw new IllegalArgumentException("Also set bookpost.outbox.from.");
+            }
+            builder.from(from, name);
+        });
         Optional.ofNullable(secretKey).ifPresent(builder::secretKey);
         Optional.ofNullable(alertWebhookUrl).ifPresent(builder::alertWebhook);
-        setUrl("url", url, builder::url);
-        setUrl("fallback-url", fallbackUrl, builder::fallbackUrl);
+        setText("url", url, builder::url);
+        setText("fallback-url", fallbackUrl, builder::fallbackUrl);
         if (allowedRecipients != null) {
             set("allowed-recipients", () -> builder.allowedRecipients(allowedRecipients.toArray(String[]::new)));
         }
@@ -71,8 +78,8 @@ record OutboxProperties(
         }
     }
 
-    /** An empty value is no URL, so that a profile can unset one. */
-    private static void setUrl(String name, @Nullable String value, Consumer<String> setter) {
+    /** An empty value counts as absent, so that a profile can unset one. */
+    static void setText(String name, @Nullable String value, Consumer<String> setter) {
         if (StringUtils.hasText(value)) {
             set(name, () -> setter.accept(value));
         }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.internal.Loopback;
 import dev.bookpost.outbox.MailServer;
+import dev.bookpost.smtp.outbox.OAuthTokens;
 import jakarta.mail.PasswordAuthentication;
 import java.util.List;
 import java.util.Locale;
@@ -127,11 +128,15 @@ final class SenderSettings {
      * Returns the mail server, if the sender names one.
      *
      * @param other settings whose encryption applies if they are for the same host and these have none
+     * @param oauth takes the place of the password, unless it is null
      * @throws OutboxSetupException if the outbox cannot connect in the same way
      */
-    Optional<MailServer> server(SenderSettings other) {
+    Optional<MailServer> server(SenderSettings other, @Nullable OAuthTokens oauth) {
         return host().map(host -> {
             requireSupported();
+            require(
+                    oauth != null || !property("auth.mechanisms").orElse("").equalsIgnoreCase("XOAUTH2"),
+                    key("auth.mechanisms"));
             Encryption encryption =
                     encryption() == Encryption.NONE && other.host().equals(host()) ? other.encryption() : encryption();
             MailServer server = switch (encryption) {
@@ -148,6 +153,13 @@ final class SenderSettings {
                         "mail.{}.ssl.trust is ignored: the outbox verifies the certificate of {}. If it is self-signed, trust it with spring.mail.ssl.bundle",
                         protocol,
                         host);
+            }
+            if (oauth != null) {
+                return server.oauth(
+                        user().orElseThrow(() -> new OutboxSetupException(
+                                "bookpost.outbox.oauth is set, but the mail server has no user name.",
+                                "Set spring.mail.username to the mailbox that sends.")),
+                        oauth);
             }
             Optional<PasswordAuthentication> login = login();
             return login.isEmpty()
@@ -167,7 +179,6 @@ final class SenderSettings {
         UNSUPPORTED.forEach(name -> require(property(name).orElse("").isEmpty(), key(name)));
         require(property("socketFactory.class").isEmpty() || usesTlsFactory(), key("socketFactory.class"));
         require(!property("ssl.protocols").equals(Optional.of("TLSv1.3")), key("ssl.protocols"));
-        require(!property("auth.mechanisms").orElse("").equalsIgnoreCase("XOAUTH2"), key("auth.mechanisms"));
     }
 
     private static void require(boolean isSupported, String property) {

@@ -53,6 +53,7 @@ abstract class HostApplication {
                         "email_history",
                         "email_suppression",
                         "email_dedup",
+                        "email_capture",
                         "outbox_dispatcher",
                         "outbox_alert")
                 .forEach(table -> db.execute("delete from bookpost." + table));

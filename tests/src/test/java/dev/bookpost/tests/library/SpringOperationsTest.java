@@ -166,9 +166,9 @@ class SpringOperationsTest extends SpringHost {
                         Files.readString(
                                 Path.of(
                                         "../library/spring-boot-starter/src/main/resources/META-INF/spring-configuration-metadata.json")));
-        List<String> bound = Stream.of(
-                        Class.forName("dev.bookpost.spring.OutboxProperties").getRecordComponents())
-                .map(component -> component.getName().replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT))
+        List<String> bound = Stream.concat(
+                        propertiesOf(Class.forName("dev.bookpost.spring.OutboxProperties")),
+                        propertiesOf(Class.forName("dev.bookpost.spring.SendingProperties")))
                 .toList();
         List<String> names = Stream.concat(bound.stream(), Stream.of("enabled", "tracing", "webhooks"))
                 .toList();
@@ -178,5 +178,14 @@ class SpringOperationsTest extends SpringHost {
                         names.stream().map("bookpost.outbox."::concat).toList());
         assertThat(Files.readString(Path.of("../docs/spring.md")))
                 .contains(names.stream().map(name -> "`" + name + "`").toList());
+    }
+
+    private static Stream<String> propertiesOf(Class<?> record) {
+        return Stream.of(record.getRecordComponents()).flatMap(component -> {
+            String name = component.getName().replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT);
+            return component.getType().isRecord()
+                    ? propertiesOf(component.getType()).map(nested -> name + "." + nested)
+                    : Stream.of(name);
+        });
     }
 }

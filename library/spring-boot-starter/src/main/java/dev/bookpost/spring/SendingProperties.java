@@ -1,0 +1,173 @@
+package dev.bookpost.spring;
+
+import static dev.bookpost.spring.OutboxProperties.set;
+import static dev.bookpost.spring.OutboxProperties.setText;
+import static java.util.Objects.requireNonNullElse;
+
+import dev.bookpost.domain.outbox.Backoff;
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.outbox.MailOutboxBuilder;
+import dev.bookpost.outbox.MailServer;
+import dev.bookpost.smtp.outbox.OAuthTokens;
+import dev.bookpost.smtp.outbox.Relay;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.core.env.Environment;
+import org.springframework.util.Assert;
+import org.springframework.util.StringUtils;
+
+/** The {@code bookpost.outbox} properties for signing, logins, timeouts, bounces and Kafka. */
+@NullMarked
+record SendingProperties(
+        @Nullable String replyTo,
+        @Nullable String envelopeFrom,
+        @Nullable String trustedCertificates,
+        @Nullable Duration sendDeadline,
+        @Nullable Duration finalReplyTimeout,
+        @Nullable Integer batch,
+        @Nullable Backoff backoff,
+        boolean countAllFailures,
+        @DefaultValue List<String> holdUncertain,
+        @DefaultValue Dkim dkim,
+        @DefaultValue OAuth oauth,
+        @DefaultValue BounceMailbox bounceMailbox,
+        @DefaultValue KafkaProperties kafka) {
+
+    static SendingProperties of(Environment environment) {
+        return Binder.get(environment).bindOrCreate("bookpost.outbox", SendingProperties.class);
+    }
+
+    /** Returns the OAuth tokens for the mail server, if there are any. The bounce mailbox shares them. */
+    @Nullable
+    OAuthTokens applyTo(MailOutboxBuilder builder, OutboxProperties outbox) {
+        setText("reply-to", replyTo, builder::replyTo);
+        setText("envelope-from", envelopeFrom, builder::envelopeFrom);
+        setText("trusted-certificates", trustedCertificates, file -> builder.trustedCertificates(Path.of(file)));
+        Optional.ofNullable(sendDeadline).ifPresent(builder::sendDeadline);
+        Optional.ofNullable(finalReplyTimeout).ifPresent(builder::finalReplyTimeout);
+        Optional.ofNullable(batch).ifPresent(builder::batch);
+        Optional.ofNullable(backoff).ifPresent(builder::backoff);
+        builder.countAllFailures(countAllFailures).holdUncertain(holdUncertain.toArray(String[]::new));
+        set("dkim", () -> dkim.applyTo(builder, outbox.from()));
+        set("kafka", () -> kafka.applyTo(builder));
+        OAuthTokens tokens = oauth.tokens();
+        set("bounce-mailbox", () -> bounceMailbox.applyTo(builder, tokens));
+        if (tokens != null
+                && StringUtils.hasText(outbox.url())
+                && !outbox.capturesAll()
+                && !bounceMailbox.usesOAuth()) {
+            throw new OutboxSetupException(
+                    "bookpost.outbox.oauth is set, but bookpost.outbox.url logs in only as that URL says.",
+                    "Set spring.mail.host and spring.mail.username instead of the URL, or remove the OAuth properties.");
+        }
+        return tokens;
+    }
+
+    /** The selectors and the key files correspond by position. */
+    record Dkim(
+            @Nullable String domain,
+            @DefaultValue List<String> selector,
+            @DefaultValue List<String> key) {
+
+        void applyTo(MailOutboxBuilder builder, @Nullable String sender) {
+            Assert.isTrue(selector.size() == key.size(), "Set dkim.key to one file for each dkim.selector.");
+            for (int i = 0; i < key.size(); i++) {
+                builder.dkim(domainOr(sender), selector.get(i), Path.of(key.get(i)));
+            }
+        }
+
+        private String domainOr(@Nullable String sender) {
+            return Optional.ofNullable(domain)
+                    .or(() -> Optional.ofNullable(sender)
+                            .flatMap(EmailAddress::parseAnyHost)
+                            .map(EmailAddress::domain))
+                    .orElseThrow(() -> new IllegalArgumentException("Set dkim.domain, or bookpost.outbox.from."));
+        }
+    }
+
+    /** An empty token URL turns OAuth off, so that a profile can unset it. */
+    record OAuth(
+            @Nullable String tokenUrl,
+            @DefaultValue("") String clientId,
+            @DefaultValue("") String clientSecret,
+            @DefaultValue("") String refreshToken,
+            @DefaultValue(OAuthTokens.MICROSOFT_SCOPE) String scope) {
+
+        @Nullable
+        OAuthTokens tokens() {
+            if (tokenUrl == null ? (clientId + clientSecret + refreshToken).isBlank() : tokenUrl.isBlank()) {
+                return null;
+            }
+            if (tokenUrl == null || clientId.isBlank() || clientSecret.isBlank()) {
+                throw new OutboxSetupException(
+                        "bookpost.outbox.oauth is incomplete.", "Set its token-url, client-id and client-secret.");
+            }
+            try {
+                URI endpoint = new URI(tokenUrl.strip());
+                return refreshToken.isBlank()
+                        ? OAuthTokens.clientCredentials(endpoint, clientId, clientSecret, scope)
+                        : OAuthTokens.refreshToken(endpoint, clientId, clientSecret, refreshToken);
+            } catch (URISyntaxException | IllegalArgumentException e) {
+                throw new OutboxSetupException(
+                        "bookpost.outbox.oauth.token-url is invalid.", "Set it to an https:// URL.");
+            }
+        }
+
+        /** Leaves out the secrets. */
+        @Override
+        public String toString() {
+            return "bookpost.outbox.oauth";
+        }
+    }
+
+    /** An empty host turns it off. */
+    record BounceMailbox(
+            @Nullable String host,
+            @Nullable Integer port,
+            @DefaultValue("tls") Relay.Security security,
+            @DefaultValue("") String username,
+            @DefaultValue("") String password,
+            @Nullable String folder,
+            @Nullable Duration pollInterval) {
+
+        boolean usesOAuth() {
+            return StringUtils.hasText(host) && password.isEmpty();
+        }
+
+        void applyTo(MailOutboxBuilder builder, @Nullable OAuthTokens tokens) {
+            Optional.ofNullable(folder).ifPresent(builder::bounceFolder);
+            Optional.ofNullable(pollInterval).ifPresent(builder::bouncePollInterval);
+            if (host == null || host.isBlank()) {
+                Assert.isTrue(host != null || username.isBlank(), "Set bounce-mailbox.host.");
+                return;
+            }
+            Assert.hasText(username, "Set bounce-mailbox.username.");
+            MailServer server = switch (security) {
+                case TLS -> MailServer.tls(host, requireNonNullElse(port, 993));
+                case STARTTLS -> MailServer.startTls(host, requireNonNullElse(port, 143));
+                case NONE -> MailServer.unencrypted(host, requireNonNullElse(port, 143));
+            };
+            if (!usesOAuth()) {
+                builder.bounceMailbox(server.login(username, password));
+            } else if (tokens != null) {
+                builder.bounceMailbox(server.oauth(username, tokens));
+            } else {
+                throw new IllegalArgumentException("Set bounce-mailbox.password, or the OAuth properties.");
+            }
+        }
+
+        /** Leaves out the password. */
+        @Override
+        public String toString() {
+            return "bookpost.outbox.bounce-mailbox";
+        }
+    }
+}

@@ -1,0 +1,169 @@
+package dev.bookpost.tests.library;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.icegreen.greenmail.util.GreenMail;
+import com.icegreen.greenmail.util.GreenMailUtil;
+import com.icegreen.greenmail.util.ServerSetupTest;
+import dev.bookpost.domain.outbox.CaptureMode;
+import dev.bookpost.domain.outbox.CapturedEmail;
+import dev.bookpost.outbox.JdbcMailOutbox;
+import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.delivery.MockEndpoint;
+import dev.bookpost.tests.delivery.MockProvider;
+import dev.bookpost.tests.delivery.Reports;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPairGenerator;
+import java.util.Base64;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.actuate.health.HealthIndicator;
+import org.springframework.mail.SimpleMailMessage;
+import org.springframework.mail.javamail.JavaMailSender;
+
+/** Sending is configured by properties alone. */
+class SpringSendingTest extends SpringHost {
+
+    private static final String BOB = "bob@other.example";
+
+    private void startWith(String... properties) {
+        start(
+                pool,
+                beans -> {},
+                Stream.of(properties)
+                        .map(property -> property.startsWith("spring.") ? property : "bookpost.outbox." + property)
+                        .toArray(String[]::new));
+    }
+
+    private void send(SimpleMailMessage message) {
+        context.getBean(JavaMailSender.class).send(message);
+    }
+
+    private JdbcMailOutbox started() {
+        return context.getBean(JdbcMailOutbox.class);
+    }
+
+    @Test
+    void oauth_client_credentials_log_in_to_the_mail_server() throws IOException {
+        MockEndpoint tokens = closeLater(new MockEndpoint(number -> "{\"access_token\": \"access\"}"));
+        List<String> logins = new CopyOnWriteArrayList<>();
+        provider.script = (stage, argument) -> {
+            if (stage.equals("AUTH")) {
+                logins.add(new String(Base64.getDecoder().decode(argument), UTF_8));
+            }
+            return null;
+        };
+        startWith(
+                "spring.mail.username=hello@shop.example",
+                "spring.mail.properties.mail.smtp.auth.mechanisms=XOAUTH2",
+                "oauth.token-url=" + tokens.url(),
+                "oauth.client-id=shop",
+                "oauth.client-secret=s3cret");
+
+        send(message(ANN));
+
+        awaitAccepted(1);
+        assertThat(logins).containsExactly("user=hello@shop.example\1auth=Bearer access\1\1");
+        assertThat(tokens.requests)
+                .singleElement()
+                .asString()
+                .contains(
+                        "grant_type=client_credentials",
+                        "client_id=shop",
+                        "client_secret=s3cret",
+                        "outlook.office365.com");
+    }
+
+    @Test
+    void emails_are_signed_and_their_bounces_are_read(@TempDir Path folder)
+            throws IOException, GeneralSecurityException {
+        byte[] key = KeyPairGenerator.getInstance("Ed25519")
+                .generateKeyPair()
+                .getPrivate()
+                .getEncoded();
+        Path pem = Files.writeString(
+                folder.resolve("dkim.pem"),
+                "-----BEGIN PRIVATE KEY-----\n" + Base64.getEncoder().encodeToString(key)
+                        + "\n-----END PRIVATE KEY-----\n");
+        GreenMail imap = new GreenMail(ServerSetupTest.IMAP.dynamicPort());
+        imap.start();
+        this.<AutoCloseable>closeLater(imap::stop);
+        var mailbox = imap.setUser("bounces@shop.example", "bounces", "password");
+        startWith(
+                "from=hello@shop.example",
+                "from-name=Shop",
+                "reply-to=help@shop.example",
+                "envelope-from=bounces@shop.example",
+                "dkim.selector=mail",
+                "dkim.key=" + pem,
+                "bounce-mailbox.host=127.0.0.1",
+                "bounce-mailbox.port=" + imap.getImap().getPort(),
+                "bounce-mailbox.security=none",
+                "bounce-mailbox.username=bounces",
+                "bounce-mailbox.password=password",
+                "bounce-mailbox.poll-interval=100ms");
+
+        UUID id = commit(welcome(ANN).from("hello@shop.example"));
+
+        MockProvider.Accepted sent = awaitAccepted(1).getFirst();
+        assertThat(sent.sender()).isEqualTo("bounces@shop.example");
+        assertThat(sent.source()).contains("DKIM-Signature:", "d=shop.example; s=mail", "Reply-To: help@shop.example");
+
+        mailbox.deliver(GreenMailUtil.newMimeMessage(Reports.bounce(ANN, "failed", "5.1.1", sent.source())));
+        Eventually.until(() -> outbox.status(id).orElseThrow().bounced());
+    }
+
+    @Test
+    void the_capture_url_takes_precedence_over_the_mail_server_and_shows_in_the_health() {
+        startWith("url=capture://default", "dispatch=false");
+
+        send(message(BOB));
+        started().sendDue();
+
+        assertThat(provider.accepted).isEmpty();
+        assertThat(started().listCaptured(null, 1).items())
+                .map(CapturedEmail::recipient)
+                .containsExactly(BOB);
+        assertThat(context.getBean("mailOutboxHealthIndicator", HealthIndicator.class)
+                        .health()
+                        .getDetails())
+                .containsEntry("capture", CaptureMode.ALL);
+    }
+
+    @Test
+    void the_allow_list_captures_other_recipients() {
+        startWith("allowed-recipients=carol@other.example, *@mail.example", "dispatch=false");
+
+        send(message(ANN, BOB));
+        started().sendDue();
+
+        assertThat(provider.recipients()).containsExactly(ANN);
+        assertThat(started().listCaptured(null, 1).items())
+                .map(CapturedEmail::recipient)
+                .containsExactly(BOB);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            allowed-recipients=                           | allowed recipients is empty
+            fallback-url=capture://default                | cannot be the fallback
+            oauth.client-id=shop                          | token-url, client-id and client-secret
+            oauth.token-url=http://127.0.0.1/ oauth.client-id=a oauth.client-secret=b | spring.mail.username
+            dkim.selector=mail                            | one file for each
+            bounce-mailbox.host=127.0.0.1 bounce-mailbox.username=bounces | bounce-mailbox.password
+            """)
+    void properties_that_cannot_work_stop_the_start(String properties, String advice) {
+        assertThatThrownBy(() -> startWith(properties.split(" "))).hasStackTraceContaining(advice);
+    }
+}
