@@ -183,6 +183,18 @@ class OnePartySimulationTest extends SimulationFixture {
                 .anyMatch(email -> email.endedAt.toHours() >= 72);
     }
 
+    @ParameterizedTest
+    @CsvSource({"MAIL, 451, 5", "NO_REPLY, 500, 2"})
+    void a_new_sender_is_not_held_for_the_failures_of_others(Stage stage, int code, int failingSenders) {
+        enqueue(60, i -> Duration.ofSeconds(10L * i)).forEach(email -> email.sender = email.number % failingSenders);
+        List<SimulatedEmail> other = enqueue(1, i -> Duration.ofSeconds(595));
+        other.getFirst().sender = failingSenders;
+
+        runFailing(stage, code, (email, second) -> !other.contains(email));
+
+        assertSentWithin(other, Duration.ofSeconds(2));
+    }
+
     private static InjectedFault blockedSender(Stage stage) {
         return InjectedFault.of(Scope.SENDER, stage, "451 4.3.0 Temporary problem", email -> email.sender == 0);
     }

@@ -4,17 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.outbox.InjectedFault.Stage;
 import dev.bookpost.application.outbox.SimulatedProvider.Response;
-import dev.bookpost.domain.outbox.Backoff;
-import dev.bookpost.domain.outbox.MailRules;
+import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.Reply;
-import dev.bookpost.domain.outbox.RetryPolicy;
 import dev.bookpost.domain.outbox.SendOutcome.Delivered;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -139,15 +136,28 @@ class OutageSimulationTest extends SimulationFixture {
 
     @Test
     void counting_all_failures_fails_over_at_the_first_failure_at_mail() {
-        MailRules usual = simulation.rules;
-        RetryPolicy countAll = new RetryPolicy(true, Backoff.FIXED, Set.of());
-        simulation.rules =
-                new MailRules(usual.leaseLength(), 2, usual.retryDelay(), countAll, usual.checkPublicationAfter());
+        simulation.countAllFailures(2);
         simulation.hasFallback = true;
         List<SimulatedEmail> emails = enqueue(30);
 
         run(InjectedFault.outage(Stage.MAIL, 451, InjectedFault.FOREVER));
 
         assertSentBy(emails, Duration.ofMinutes(2));
+    }
+
+    @Test
+    void the_note_on_a_held_email_names_no_other_recipient() {
+        List<SimulatedEmail> emails = enqueue(30);
+        simulation.primary.behaviour = (email, now) -> Response.failure(
+                new Rejected(new Reply(500, "Internal error for " + email.recipient()), null, false, true));
+
+        simulation.run(Duration.ofMinutes(1));
+
+        assertThat(emails)
+                .flatExtracting(email -> email.stored.log())
+                .filteredOn(Attempt::recordsNoAttempt)
+                .isNotEmpty()
+                .allMatch(note ->
+                        note.text().contains("Internal error") && !note.text().contains("@"));
     }
 }

@@ -69,4 +69,15 @@ class ReportedQuotasTest {
         assertThat(waiting.endedAt).isBetween(NOON.plusHours(1), NOON.plusMinutes(61));
         assertThat(later.endedAt).isLessThan(NOON.plusMinutes(181));
     }
+
+    @Test
+    void the_pause_also_applies_when_all_failures_count() {
+        simulation.countAllFailures(3);
+        reportQuotaAtNoon();
+        SimulatedEmail email = simulation.enqueueAt(NOON.plusMinutes(1));
+
+        simulation.run(Duration.ofDays(2));
+
+        assertThat(email.endedAt).isBetween(MIDNIGHT, MIDNIGHT.plusMinutes(1));
+    }
 }

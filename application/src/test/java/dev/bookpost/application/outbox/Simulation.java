@@ -2,7 +2,9 @@ package dev.bookpost.application.outbox;
 
 import dev.bookpost.application.outbox.Providers.NamedGateway;
 import dev.bookpost.application.outbox.internal.OutboxOptions;
+import dev.bookpost.domain.outbox.Backoff;
 import dev.bookpost.domain.outbox.MailRules;
+import dev.bookpost.domain.outbox.RetryPolicy;
 import dev.bookpost.domain.outbox.SendOutcome;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeSet;
 
 /**
@@ -64,6 +67,12 @@ final class Simulation {
 
     Duration now() {
         return Duration.ofNanos(now);
+    }
+
+    void countAllFailures(int maxAttempts) {
+        RetryPolicy policy = new RetryPolicy(true, Backoff.FIXED, Set.of());
+        rules = new MailRules(
+                rules.leaseLength(), maxAttempts, rules.retryDelay(), policy, rules.checkPublicationAfter());
     }
 
     void at(Duration time, Runnable action) {

@@ -3,14 +3,10 @@ package dev.bookpost.application.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.outbox.SimulatedProvider.Response;
-import dev.bookpost.application.outbox.internal.OutboxOptions;
-import dev.bookpost.domain.outbox.Backoff;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.Reply;
-import dev.bookpost.domain.outbox.RetryPolicy;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -36,7 +32,6 @@ class UnknownRepliesSimulationTest {
 
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final long SEND_TIME = SECOND / 200;
-    private static final MailRules RULES = OutboxOptions.DEFAULT.rules();
 
     private final Map<Integer, Mail> finished = new HashMap<>();
     private final Map<Integer, Integer> transmissions = new HashMap<>();
@@ -48,7 +43,7 @@ class UnknownRepliesSimulationTest {
     @ParameterizedTest
     @CsvSource({"10, 1, 500", "1, 1, 500", "1, 1, 20", "150, 1, 2000", "100, 60, 2000", "30, 60, 200", "1, 10, 100"})
     void a_rate_limit_kills_nothing(int emailsPerWindow, int windowSeconds, int emails) {
-        drain(RULES, emails, number -> isOverLimit(emailsPerWindow, windowSeconds));
+        drain(emails, number -> isOverLimit(emailsPerWindow, windowSeconds));
 
         assertThat(finished.values())
                 .hasSize(emails)
@@ -68,7 +63,7 @@ class UnknownRepliesSimulationTest {
         IntPredicate isRefused =
                 number -> number >= first && number < first + 20 * every && (number - first) % every == 0;
 
-        drain(RULES, 1_000, isRefused);
+        drain(1_000, isRefused);
 
         assertThat(IntStream.range(0, 1_000).filter(isRefused)).hasSize(20).allSatisfy(number -> {
             assertThat(finished.get(number).progress().reason()).isEqualTo(Reason.ATTEMPTS);
@@ -86,7 +81,7 @@ class UnknownRepliesSimulationTest {
         Collections.shuffle(numbers, new Random(percentRefused));
         Set<Integer> refused = Set.copyOf(numbers.subList(0, 100 * percentRefused));
 
-        drain(RULES, 10_000, number -> refused.contains(number));
+        drain(10_000, number -> refused.contains(number));
 
         assertThat(acceptedAt).hasSize(100 * (100 - percentRefused));
         assertThat(acceptedAt.getLast()).isLessThan(2 * 10_000 * SEND_TIME);
@@ -98,7 +93,6 @@ class UnknownRepliesSimulationTest {
         IntPredicate isAlwaysRefused = number -> number >= 200 && number < 230;
 
         drain(
-                RULES,
                 4_000,
                 number -> isAlwaysRefused.test(number)
                         || (number == 10 && transmissions.get(10) == 1)
@@ -127,14 +121,14 @@ class UnknownRepliesSimulationTest {
         arrival = number ->
                 number * SECOND / emailsPerSecond + new Random(number).nextInt(irregularMillis + 1) * 1_000_000L;
 
-        drain(RULES, 1_000, number -> isOverLimit(emailsPerWindow, windowSeconds));
+        drain(1_000, number -> isOverLimit(emailsPerWindow, windowSeconds));
 
         assertThat(acceptedAt.size()).isEqualTo(1_000);
     }
 
     @Test
     void refusals_count_after_a_trial_in_which_they_did_not_fall() {
-        drain(RULES, 2_000, number -> number % 10 < 8);
+        drain(2_000, number -> number % 10 < 8);
 
         assertThat(acceptedAt).hasSize(400);
         assertThat(finished.values().stream()
@@ -146,14 +140,14 @@ class UnknownRepliesSimulationTest {
     @ParameterizedTest
     @ValueSource(ints = {10, 110, 500})
     void an_outage_in_the_middle_of_a_backlog_kills_nothing(int emailsBefore) {
-        drain(RULES, 520, number -> acceptedAt.size() >= emailsBefore && now < 3_600 * SECOND);
+        drain(520, number -> acceptedAt.size() >= emailsBefore && now < 3_600 * SECOND);
 
         assertThat(acceptedAt).hasSize(520);
     }
 
     @Test
     void a_server_that_never_recovers_is_given_up_after_three_days() {
-        drain(RULES, 200, number -> acceptedAt.size() >= 100 || isOverLimit(10, 1));
+        drain(200, number -> acceptedAt.size() >= 100 || isOverLimit(10, 1));
 
         assertThat(finished.values())
                 .filteredOn(mail -> mail.progress().reason() == Reason.GIVEN_UP)
@@ -162,19 +156,15 @@ class UnknownRepliesSimulationTest {
 
     @Test
     void counting_all_failures_also_counts_these() {
-        RetryPolicy countAll = new RetryPolicy(true, Backoff.FIXED, Set.of());
+        simulation.countAllFailures(3);
 
-        drain(
-                new MailRules(RULES.leaseLength(), 3, RULES.retryDelay(), countAll, RULES.checkPublicationAfter()),
-                200,
-                number -> isOverLimit(10, 1));
+        drain(200, number -> isOverLimit(10, 1));
 
         assertThat(acceptedAt).hasSize(30);
         assertThat(transmissions.values()).allMatch(count -> count <= 3);
     }
 
-    private void drain(MailRules rules, int emails, IntPredicate refuses) {
-        simulation.rules = rules;
+    private void drain(int emails, IntPredicate refuses) {
         simulation.latency = Duration.ofNanos(SEND_TIME * simulation.settings.senders());
         simulation.primary.behaviour = (email, time) -> {
             now = time.toNanos();
