@@ -2,6 +2,7 @@ package dev.bookpost.spring;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.bookpost.domain.outbox.CaptureMode;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
@@ -16,6 +17,7 @@ import java.sql.SQLException;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
@@ -130,6 +132,16 @@ public class MailOutboxAutoConfiguration {
     OutboxLifecycle bookpostOutboxLifecycle(
             JdbcMailOutbox outbox, OutboxActivation activation, Environment environment) {
         return new OutboxLifecycle(outbox, OutboxProperties.of(environment).shutdownWait(), activation.mustSend());
+    }
+
+    @Bean
+    SmartInitializingSingleton bookpostDirectSendersWarning(
+            ObjectProvider<JdbcMailOutbox> outbox, MailSenders senders) {
+        return () -> {
+            if (outbox.stream().anyMatch(each -> each.captureMode() != CaptureMode.OFF)) {
+                senders.warnAboutDirectSenders();
+            }
+        };
     }
 
     /** For an application without Spring Boot's mail support. Like any other sender, it is made to enqueue. */

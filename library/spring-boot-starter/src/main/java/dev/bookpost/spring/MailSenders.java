@@ -22,6 +22,7 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.PriorityOrdered;
+import org.springframework.mail.MailSender;
 import org.springframework.mail.javamail.JavaMailSender;
 import org.springframework.mail.javamail.JavaMailSenderImpl;
 import org.springframework.util.ClassUtils;
@@ -173,6 +174,20 @@ final class MailSenders implements BeanPostProcessor, PriorityOrdered, SmartInit
                         "Make its @Bean method static, or move it to a configuration class of its own.");
             }
             return Optional.empty();
+        }
+    }
+
+    /** Capture and the allow-list see only the emails that go through the outbox. */
+    void warnAboutDirectSenders() {
+        List<String> direct = Stream.of(beans.getBeanNamesForType(MailSender.class))
+                .filter(name ->
+                        !name.startsWith("scopedTarget.") && !wrapped.containsKey(name) && !delegatesToWrapped(name))
+                .toList();
+        if (!direct.isEmpty()) {
+            log.warn(
+                    "The mail senders {} bypass the outbox, so capture and allowed-recipients do not apply to their emails."
+                            + " With bookpost.outbox.mail-sender=true, one JavaMailSender goes through the outbox",
+                    direct);
         }
     }
 

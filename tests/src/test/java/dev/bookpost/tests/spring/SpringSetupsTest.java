@@ -188,6 +188,31 @@ class SpringSetupsTest {
                 .run(context -> assertThat(context).hasSingleBean(TransactionalOutbox.class));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "allowed-recipients=*@shop.example, false, '[orders, news]'",
+        "allowed-recipients=*@shop.example, true, [news]",
+        "url=capture://default, true, [news]",
+        "from=hello@shop.example, true,"
+    })
+    void senders_that_capture_cannot_protect_are_named(String property, boolean queues, String named) {
+        try (LogRecorder log = new LogRecorder("dev.bookpost.spring")) {
+            on(h2()).withConfiguration(STARTER)
+                    .withBean("orders", JavaMailSenderImpl.class)
+                    .withBean("news", JavaMailSenderImpl.class)
+                    .withPropertyValues(
+                            "bookpost.outbox.mail-sender=" + queues,
+                            "bookpost.outbox.mail-sender-bean=orders",
+                            "bookpost.outbox.dispatch=false",
+                            "bookpost.outbox." + property)
+                    .run(context -> assertThat(context).hasNotFailed());
+
+            assertThat(log.messages())
+                    .hasSize(named == null ? 0 : 1)
+                    .allMatch(line -> line.contains(named + " bypass the outbox"));
+        }
+    }
+
     @Test
     void the_outboxs_health_indicator_is_found_by_its_type() {
         on(h2()).withConfiguration(STARTER)
