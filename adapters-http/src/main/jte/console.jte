@@ -22,6 +22,12 @@
             </form>
           @endif
         </div>
+        @if(overview.capturesAll() || overview.captures() > 0)
+          <section class="panel wait stack" id="captures"><p class="state">@template.icon(name = "alert")${page.text(overview.capturesAll() ? "console.captures.all" : "console.captures")}</p>
+            <p>${page.text("console.captures.count", page.number(overview.captures()))}</p>
+            <p>${page.text("console.captures.do")}</p>
+          </section>
+        @endif
         <div class="panel ${overview.tone()} stack"><p class="state">@template.icon(name = flows && !overview.usesFallback() ? "ok" : "alert")${overview.summary()}</p>
           <h1>${page.text("flow." + flow, page.number(now.sent()), page.duration(now.slowestSeconds()), relaySince == null ? "" : times.recent(relaySince, page.now()))}</h1>
           @if(!flows)

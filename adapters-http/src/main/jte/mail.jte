@@ -79,7 +79,7 @@
         @elseif(isUnfinished)
           <iframe class="mail" src="${base}/console/mails/${mail.id().toString()}/preview" title="${page.text("mail.preview")}" sandbox="allow-popups"></iframe>
         @else
-          <p class="soft">${page.text("mail.gone")}</p>
+          <p class="soft">${page.text(shown.entry().wasCaptured() ? "mail.captured" : "mail.gone")}</p>
         @endif
       </section>
     </div>

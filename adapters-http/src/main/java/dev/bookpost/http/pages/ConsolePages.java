@@ -16,6 +16,8 @@ import dev.bookpost.domain.outbox.MailPreview.Part;
 import dev.bookpost.domain.outbox.MailboxStatus.Failure;
 import dev.bookpost.domain.outbox.ProviderCheck;
 import dev.bookpost.domain.outbox.ProviderStatus;
+import dev.bookpost.domain.outbox.internal.Captures;
+import dev.bookpost.domain.outbox.internal.Provider;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.time.Duration;
@@ -76,12 +78,17 @@ public final class ConsolePages {
     record Relay(Page page, List<ProviderCheck> checks) {}
 
     private record Figures(
-            MailDesk.Overview now, Optional<Failure> mailboxFailure, List<ProviderStatus> providers, Set<UUID> notSent) {}
+            MailDesk.Overview now, Optional<Failure> mailboxFailure, List<ProviderStatus> providers, Set<UUID> notSent,
+            int captures) {}
 
     /** @param acts none when the page only refreshes itself */
     record Overview(
             Page page, MailDesk.Overview now, MailFlow flow, Optional<Failure> mailboxFailure,
-            List<ProviderStatus> providers, Set<UUID> notSent, List<Act> acts) {
+            List<ProviderStatus> providers, Set<UUID> notSent, List<Act> acts, int captures) {
+
+        boolean capturesAll() {
+            return providers.stream().anyMatch(provider -> provider.name().equals(Provider.CAPTURE.id()));
+        }
 
         boolean usesFallback() {
             return providers.size() > 1 && providers.getLast().active();
@@ -157,19 +164,24 @@ public final class ConsolePages {
             MailDesk.Overview now = mails.overview(reader, since);
             return new Figures(
                     now, mails.mailboxFailure(reader), mails.deliveries().providers(reader),
-                    mails.deliveries().notSent(now.delivery().recentBounces()));
+                    mails.deliveries().notSent(now.delivery().recentBounces()),
+                    mails.deliveries().recentCaptures(reader));
         };
         Figures figures = refreshes ? overviews.get(midnight, read) : read.apply(midnight);
         MailDesk.Overview now = figures.now();
         List<Act> acts = refreshes ? List.of() : mails.acts(reader);
         pages.render(ctx, "console.jte", new Overview(
-                page, now, MailFlow.of(now), figures.mailboxFailure(), figures.providers(), figures.notSent(), acts));
+                page, now, MailFlow.of(now), figures.mailboxFailure(), figures.providers(), figures.notSent(), acts,
+                figures.captures()));
     }
 
     record MailPage(Page page, Story story, Deliveries.Entry entry, boolean hidesContents) {
 
         /** How one attempt looks, and its key in the catalogue. */
         static Map.Entry<Look, String> lookOf(Attempt attempt) {
+            if (Captures.isCapture(attempt)) {
+                return Map.entry(Look.NOT_SENT, "captured");
+            }
             // An SMTP reply starts with its code. An HTTP status does not say whether a failure is permanent.
             boolean isFromApi = attempt.code() > 0 && !String.valueOf(attempt.text()).matches("\\d.*");
             return attempt.code() / 100 == 2 ? Map.entry(Look.SENT, "accepted")

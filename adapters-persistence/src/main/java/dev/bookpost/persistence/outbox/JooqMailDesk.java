@@ -9,6 +9,7 @@ import static org.jooq.impl.DSL.*;
 
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
+import dev.bookpost.domain.outbox.CaptureRepository;
 import dev.bookpost.domain.outbox.DeliveryRepository;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
@@ -27,6 +28,7 @@ import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.RequeueRule;
 import dev.bookpost.persistence.generated.tables.records.OutboxActRecord;
+import dev.bookpost.persistence.outbox.internal.JooqCaptures;
 import dev.bookpost.persistence.outbox.internal.JooqMailboxStatus;
 import dev.bookpost.persistence.outbox.internal.KeyRanges;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
@@ -313,6 +315,11 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
     @Override
     public Optional<DeliveryRepository> deliveries() {
         return Optional.of(new JooqDeliveries(db));
+    }
+
+    @Override
+    public Optional<CaptureRepository> captures() {
+        return Optional.of(new JooqCaptures(KeyRanges.within(db), JooqOutboxStore.CAPTURES));
     }
 
     @Override

@@ -8,6 +8,8 @@ import dev.bookpost.domain.outbox.DeliveryFigures;
 import dev.bookpost.domain.outbox.DeliveryRepository;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.Provider;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +32,11 @@ public record Deliveries(Transactions transactions) {
         /** Returns when the email arrived, unless it also bounced. */
         public @Nullable Instant deliveredAt() {
             return delivery == null || mail.bounced() ? null : delivery.deliveredAt();
+        }
+
+        /** Whether the email was stored instead of being sent. */
+        public boolean wasCaptured() {
+            return delivery != null && delivery.provider().equals(Provider.CAPTURE.id());
         }
 
         /** Returns why the provider did not send the email, if it reported that. */
@@ -62,6 +69,15 @@ public record Deliveries(Transactions transactions) {
     public List<ProviderStatus> providers(Member reader) {
         Access.toRead(reader);
         return ProviderStatus.combine(read(DeliveryRepository::reports, List.of()));
+    }
+
+    /** Returns how many emails of the last 24 hours were captured and are still kept. */
+    public int recentCaptures(Member reader) {
+        Access.toRead(reader);
+        return transactions.call(tx -> tx.mailDesk()
+                .captures()
+                .map(stored -> stored.countSince(tx.mailDesk().now().minus(Duration.ofDays(1))))
+                .orElse(0));
     }
 
     private <T> T read(Function<DeliveryRepository, T> query, T withoutRecords) {

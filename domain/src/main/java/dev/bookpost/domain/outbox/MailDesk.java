@@ -158,6 +158,11 @@ public interface MailDesk {
         return Optional.empty();
     }
 
+    /** Returns the captured emails in this transaction, if the store keeps any. */
+    default Optional<CaptureRepository> captures() {
+        return Optional.empty();
+    }
+
     /** @param reply with which a relay said that the address does not exist */
     record Suppression(String address, String reply, Instant suppressedAt, UUID mailId) {
 
