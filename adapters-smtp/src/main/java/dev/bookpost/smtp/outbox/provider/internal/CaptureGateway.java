@@ -12,6 +12,7 @@ import dev.bookpost.domain.outbox.PayloadCipher;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.internal.Captures;
+import dev.bookpost.domain.outbox.internal.EmailNames;
 import dev.bookpost.smtp.outbox.MessageWriter;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
@@ -50,14 +51,14 @@ public record CaptureGateway(MessageWriter writer, CaptureRepository repository,
             log.atWarn()
                     .addKeyValue("mail", mail.id())
                     .setCause(e.getCause())
-                    .log("Could not capture email {}. It stays queued", mail.id());
+                    .log("Could not capture email {}. It stays queued", EmailNames.of(mail));
             return new SendOutcome.Unreachable(
                     new Reply(0, "The database did not store the captured email. See the log."));
         }
         log.atInfo()
                 .addKeyValue("mail", mail.id())
                 .addKeyValue("reference", mail.reference())
-                .log("Email {} of kind {} was captured instead of being sent", mail.id(), mail.kind());
+                .log("Email {} was captured instead of being sent", EmailNames.of(mail));
         return new SendOutcome.Delivered(Captures.REPLY, false);
     }
 
