@@ -48,6 +48,12 @@ groups:
         annotations:
           summary: Sends are being interrupted, so some emails may arrive twice
           runbook: docs/operations.md#an-email-arrived-twice
+      - alert: MailsCaptured
+        expr: increase(bookpost_mails_captured_total[1h]) > 0
+        labels: { severity: page }
+        annotations:
+          summary: Emails are being captured instead of sent, which is wrong in production
+          runbook: docs/operations.md#an-email-did-not-arrive
       - alert: OutboxPaused
         expr: max(bookpost_outbox_paused) == 1
         for: 1h
