@@ -11,6 +11,38 @@ without_own_modules() {
     }' "$1"
 }
 
+# gradle_metadata PREFIX ARTIFACT VERSION
+# A POM cannot say which Java it needs. With this file, which repeats the POM's dependencies, Gradle refuses an older one.
+gradle_metadata() {
+  awk -v artifact="$2" -v version="$3" '
+    function value(text) { sub(/^[^>]*>/, "", text); sub(/<.*/, "", text); return "\"" text "\"" }
+    function add(list, item) { return list (list == "" ? "" : ", ") item }
+    function variant(name, usage, dependencies) {
+      return "{\"name\": \"" name "\", \"attributes\": {\"org.gradle.category\": \"library\", " \
+        "\"org.gradle.libraryelements\": \"jar\", \"org.gradle.usage\": \"" usage "\", \"org.gradle.jvm.version\": 21}, " \
+        "\"dependencies\": [" dependencies "], \"files\": [{\"name\": " jar ", \"url\": " jar "}]}"
+    }
+    /<dependency>/ { excludes = ""; scope = "\"compile\""; optional = 0 }
+    /<groupId>/ { group = value($0) }
+    /<artifactId>/ { id = "\"group\": " group ", \"module\": " value($0) }
+    /<version>/ { dependency = id ", \"version\": {\"requires\": " value($0) "}" }
+    /<scope>/ { scope = value($0) }
+    /<optional>true/ { optional = 1 }
+    /<\/exclusion>/ { sub(/^"group": [^,]*/, "\"group\": " group, id); excludes = add(excludes, "{" id "}") }
+    /<\/dependency>/ && !optional && scope ~ /compile|runtime/ {
+      dependencies = add(dependencies, "{" dependency ", \"excludes\": [" excludes "]}")
+    }
+    END {
+      jar = "\"" artifact "-" version ".jar\""
+      print "{\"formatVersion\": \"1.1\", \"component\": {\"group\": \"dev.bookpost\", \"module\": \"" artifact "\", " \
+        "\"version\": \"" version "\"}, \"variants\": [" variant("apiElements", "java-api", dependencies) ", " \
+        variant("runtimeElements", "java-runtime", dependencies) "]}"
+    }' "$1.pom" >"$1.module"
+  # Gradle looks for that file only if the POM has this comment.
+  awk '/<modelVersion>/ { print "  <!-- do_not_remove: published-with-gradle-metadata -->" } { print }' "$1.pom" >"$1.marked"
+  mv "$1.marked" "$1.pom"
+}
+
 # document_outbox BUILD PREFIX
 # Maven's sources and Javadoc cover only one module, but the jar has the types of several.
 document_outbox() {
@@ -43,6 +75,7 @@ package_library() {
     mkdir -p "$folder"
     cp "$module/target/$artifact-$version"{,-sources,-javadoc}.jar "$folder"
     without_own_modules "$module/.flattened-pom.xml" >"$folder/$artifact-$version.pom"
+    gradle_metadata "$folder/$artifact-$version" "$artifact" "$version"
     [ "$artifact" != bookpost-outbox ] || document_outbox "$build" "$folder/$artifact-$version"
     for file in "$folder"/*; do
       openssl sha1 <"$file" | sed 's/.* //' >"$file.sha1"
