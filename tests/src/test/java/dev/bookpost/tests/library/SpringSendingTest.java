@@ -7,8 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.GreenMailUtil;
 import com.icegreen.greenmail.util.ServerSetupTest;
+import dev.bookpost.bootstrap.KafkaServer;
 import dev.bookpost.domain.outbox.CaptureMode;
 import dev.bookpost.domain.outbox.CapturedEmail;
+import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.delivery.MockEndpoint;
@@ -19,11 +21,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -152,6 +156,21 @@ class SpringSendingTest extends SpringHost {
         assertThat(started().listCaptured(null, 1).items())
                 .map(CapturedEmail::recipient)
                 .containsExactly(BOB);
+    }
+
+    @Test
+    @Tag("full")
+    void emails_pass_through_kafka(@TempDir Path folder) throws IOException {
+        KafkaServer broker = closeLater(KafkaServer.start(folder));
+        startWith(
+                "kafka.bootstrap-servers=" + broker.address(), "kafka.mode=publish", "kafka.properties.client.id=shop");
+        UUID id = commit(welcome(ANN).from("hello@shop.example"));
+        Eventually.within(Duration.ofMinutes(2), () -> state(id) == MailState.PUBLISHED);
+
+        startWith("kafka.bootstrap-servers=" + broker.address(), "kafka.mode=consume");
+
+        Eventually.within(Duration.ofMinutes(2), () -> state(id) == MailState.SENT);
+        assertThat(provider.recipients()).containsExactly(ANN);
     }
 
     @ParameterizedTest
