@@ -41,19 +41,15 @@ record ApplicationMigrations(ApplicationContext context, DataSource database) {
     }
 
     /** Returns a data source of Flyway or Liquibase that reaches the outbox's database as another user. */
-    Optional<DataSource> otherUser() throws SQLException {
+    Optional<DataSource> otherUser() {
         List<Object> found = new ArrayList<>();
         for (var tool : List.of(Map.entry(FLYWAY, "configuration.dataSource"), Map.entry(LIQUIBASE, "dataSource"))) {
             beansOf(tool.getKey())
                     .forEach(bean -> found.add(new BeanWrapperImpl(bean).getPropertyValue(tool.getValue())));
         }
-        if (found.isEmpty()) {
-            return Optional.empty();
-        }
-        Login own = Login.of(database);
         for (Object candidate : found) {
             try {
-                if (candidate instanceof DataSource other && Login.of(other).isOtherUserOf(own)) {
+                if (candidate instanceof DataSource other && Login.of(other).isOtherUserOf(Login.of(database))) {
                     return Optional.of(other);
                 }
             } catch (SQLException | RuntimeException unusable) {

@@ -19,7 +19,10 @@ import org.springframework.context.annotation.Fallback;
 @NullMarked
 record OutboxHealth(String status, Map<String, Object> details) {
 
-    /** Boot's {@code mail} indicator fails during a mail server outage, which no longer affects the application. */
+    /**
+     * Boot's {@code mail} indicator fails during a mail server outage, which no longer affects the application. Its
+     * replacement is a fallback bean, so that a lookup by type finds the outbox's own.
+     */
     private static final String REPLACES_MAIL_INDICATOR =
             "${bookpost.outbox.mail-sender:false} and ${management.health.mail.enabled:${management.health.defaults.enabled:true}}";
 
