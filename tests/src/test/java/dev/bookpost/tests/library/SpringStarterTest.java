@@ -159,6 +159,16 @@ class SpringStarterTest extends HostApplication {
     }
 
     @Test
+    void an_email_from_a_listener_is_sent_despite_a_rollback() {
+        transaction.executeWithoutResult(status -> {
+            sendAfterCompletion();
+            status.setRollbackOnly();
+        });
+
+        assertThat(db.fetch("select id from bookpost.email")).hasSize(1);
+    }
+
+    @Test
     void sending_after_an_inner_transaction_does_not_commit_the_outer_one() {
         transaction.executeWithoutResult(outer -> {
             new JdbcTemplate(context.getBean(DataSource.class)).execute("insert into member values ('outer')");

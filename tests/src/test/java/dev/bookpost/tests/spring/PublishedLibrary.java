@@ -19,14 +19,20 @@ final class PublishedLibrary {
     private static final Shell SHELL = new Shell(
             WORK, Map.of("JAVA_HOME", System.getProperty("java.home"), "MAVEN_OPTS", "-XX:TieredStopAtLevel=1"));
 
+    private static boolean isCreated;
+
     private PublishedLibrary() {}
 
-    static void create() throws IOException, InterruptedException {
+    static synchronized void create() throws IOException, InterruptedException {
         Files.createDirectories(WORK);
+        if (isCreated) {
+            return;
+        }
         FileSystemUtils.deleteRecursively(LOCAL_REPOSITORY.resolve("dev/bookpost"));
         new Shell(WORK, Map.of())
                 .run(Shell.PROJECT.resolve("bookpost").toString(), "package", "library")
                 .expect(0);
+        isCreated = true;
     }
 
     /** Builds a copy of the project, and returns its target directory. */

@@ -6,6 +6,7 @@ import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.spring.MailOutboxAutoConfiguration;
 import dev.bookpost.spring.TransactionalOutbox;
+import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.http.LogRecorder;
 import java.util.Map;
 import java.util.UUID;
@@ -31,6 +32,7 @@ import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.mail.SimpleMailMessage;
 import org.springframework.mail.javamail.JavaMailSender;
 import org.springframework.mail.javamail.JavaMailSenderImpl;
+import org.springframework.mail.javamail.MimeMessageHelper;
 
 /** A context that starts without the starter also starts with it, unless a setting asks for what cannot work. */
 class SpringSetupsTest {
@@ -211,6 +213,29 @@ class SpringSetupsTest {
                     .hasSize(named == null ? 0 : 1)
                     .allMatch(line -> line.contains(named + " bypass the outbox"));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"spring.mail.port=25", "spring.mail.host=smtp.example"})
+    void in_development_a_code_is_captured(String property) {
+        on(h2()).withConfiguration(STARTER)
+                .withPropertyValues(
+                        QUEUE,
+                        property,
+                        "bookpost.outbox.url=capture://default",
+                        "bookpost.outbox.from=hi@shop.example")
+                .run(context -> {
+                    context.getBean(JavaMailSender.class).send(message -> {
+                        new MimeMessageHelper(message).setTo("ann@mail.example");
+                        message.setText("123456");
+                        message.setHeader("X-Bookpost-Expires-In", "5m");
+                    });
+
+                    JdbcMailOutbox outbox = context.getBean(JdbcMailOutbox.class);
+                    Eventually.until(() -> !outbox.listCaptured(null, 1).items().isEmpty());
+                    UUID id = outbox.listCaptured(null, 1).items().getFirst().id();
+                    assertThat(outbox.readCaptured(id).orElseThrow().text()).contains("123456");
+                });
     }
 
     @Test

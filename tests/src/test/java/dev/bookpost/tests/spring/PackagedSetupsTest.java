@@ -1,0 +1,218 @@
+package dev.bookpost.tests.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.bookpost.tests.delivery.MockProvider;
+import dev.bookpost.tests.install.Shell;
+import dev.bookpost.tests.spring.job.Job;
+import java.io.File;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.util.FileSystemUtils;
+
+/** The rule of {@link SpringSetupsTest}, with the packaged starter and the real libraries of each set-up. */
+@Tag("full")
+class PackagedSetupsTest {
+
+    private static final String OLDEST = "3.2.12";
+    private static final String NEWEST = "4.2.0";
+    private static final String QUEUE = "bookpost.outbox.mail-sender=true";
+
+    @TempDir
+    Path folder;
+
+    @AutoClose
+    private final MockProvider server = new MockProvider();
+
+    private List<Path> jars;
+
+    @BeforeAll
+    static void publish() throws IOException, InterruptedException {
+        PublishedLibrary.create();
+    }
+
+    private void resolve(String boot, String profiles) throws IOException, InterruptedException {
+        Path target = PublishedLibrary.build(
+                Path.of("src/test/resources/job"),
+                "job",
+                "dependency:copy-dependencies",
+                "-Dboot.version=" + boot,
+                "-P" + profiles.replace(' ', ','));
+        try (Stream<Path> found = Files.list(target.resolve("dependency"))) {
+            jars = found.toList();
+        }
+        FileSystemUtils.copyRecursively(
+                Path.of(URI.create(Job.class.getResource("").toString())),
+                folder.resolve(Job.class.getPackageName().replace('.', '/')));
+    }
+
+    private String run(boolean withStarter, List<String> setup, String... more)
+            throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(
+                System.getProperty("java.home") + "/bin/java",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                Stream.concat(Stream.of(folder), jars.stream())
+                        .filter(jar ->
+                                withStarter || !jar.getFileName().toString().startsWith("bookpost"))
+                        .map(Path::toString)
+                        .collect(Collectors.joining(File.pathSeparator)),
+                Job.class.getName()));
+        Stream.concat(setup.stream(), Stream.of(more)).forEach(property -> command.add("--" + property));
+        return new Shell(folder, Map.of("LIQUIBASE_ANALYTICS_ENABLED", "false"))
+                .run(command.toArray(String[]::new))
+                .expect(0);
+    }
+
+    /** Returns the log of the run with the jar. */
+    private String assertStartsWithAndWithoutTheJar(List<String> setup) throws IOException, InterruptedException {
+        run(false, setup);
+        return run(true, setup);
+    }
+
+    private void assertQueues(List<String> setup) throws IOException, InterruptedException {
+        String url = "bookpost.outbox.url=smtp://127.0.0.1:" + server.relay().port() + "?security=none";
+
+        String log = run(true, setup, QUEUE, url, "job.send");
+
+        assertThat(server.recipients()).as(log).containsExactly("ann@mail.example");
+    }
+
+    private String h2() {
+        return "jdbc:h2:" + folder.resolve("shop") + ";DB_CLOSE_ON_EXIT=FALSE";
+    }
+
+    @ParameterizedTest
+    @CsvSource({OLDEST + ", !jdbc", NEWEST + ", r2dbc"})
+    void without_jdbc_the_starter_backs_off(String boot, String profiles) throws IOException, InterruptedException {
+        resolve(boot, profiles);
+
+        assertThat(assertStartsWithAndWithoutTheJar(List.of())).containsOnlyOnce("The outbox is off.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {OLDEST, NEWEST})
+    void neither_a_mail_server_nor_the_database_is_needed_to_start(String boot)
+            throws IOException, InterruptedException {
+        resolve(boot, "jdbc");
+        List<String> unavailable = List.of("spring.datasource.url=" + h2() + ";IFEXISTS=TRUE");
+
+        assertThat(assertStartsWithAndWithoutTheJar(unavailable)).containsOnlyOnce("The outbox is off.");
+        run(true, unavailable, QUEUE, "bookpost.outbox.migrate=false", "bookpost.outbox.dispatch=false");
+        assertThat(run(true, List.of(QUEUE, "job.send"))).containsOnlyOnce("this process sends none");
+    }
+
+    @ParameterizedTest
+    @CsvSource({OLDEST + ", jdbc liquibase", NEWEST + ", jdbc liquibase4"})
+    void liquibase_can_drop_everything_first(String boot, String profiles) throws IOException, InterruptedException {
+        resolve(boot, profiles);
+        Files.copy(Path.of("src/test/resources/job/changelog.sql"), folder.resolve("changelog.sql"));
+        List<String> setup =
+                List.of("spring.liquibase.change-log=classpath:changelog.sql", "spring.liquibase.drop-first=true");
+
+        assertStartsWithAndWithoutTheJar(setup);
+        assertQueues(setup);
+    }
+
+    @ParameterizedTest
+    @CsvSource({OLDEST + ", jdbc flyway", NEWEST + ", jdbc flyway4"})
+    void flyway_can_follow_a_start_without_it_and_have_its_own_user(String boot, String profiles)
+            throws IOException, InterruptedException, SQLException {
+        resolve(boot, profiles);
+        FileSystemUtils.copyRecursively(Path.of("src/test/resources/databases/shop"), folder.resolve("db/migration"));
+        try (Connection connection = DriverManager.getConnection(h2(), "sa", "");
+                Statement statement = connection.createStatement()) {
+            statement.execute("create user app password 'secret'");
+            statement.execute("grant select, insert, update, delete on schema public to app");
+        }
+        List<String> asOwner = List.of("spring.datasource.url=" + h2(), "spring.datasource.username=sa");
+        run(true, asOwner, "spring.flyway.enabled=false");
+        assertThat(run(true, asOwner)).contains("Successfully applied 1 migration");
+
+        assertQueues(List.of(
+                "spring.datasource.url=" + h2(),
+                "spring.datasource.username=app",
+                "spring.datasource.password=secret",
+                "spring.flyway.user=sa",
+                "spring.flyway.password=",
+                "bookpost.outbox.schema=mail"));
+    }
+
+    @Test
+    void the_ses_sender_of_spring_cloud_aws_is_replaced() throws IOException, InterruptedException {
+        resolve(OLDEST, "jdbc ses");
+        List<String> setup = List.of(
+                "spring.cloud.aws.endpoint=http://127.0.0.1:" + server.relay().port(),
+                "spring.cloud.aws.region.static=us-east-1",
+                "spring.cloud.aws.credentials.access-key=test",
+                "spring.cloud.aws.credentials.secret-key=test");
+
+        assertThat(run(true, setup)).doesNotContain("The outbox is off.");
+        assertQueues(setup);
+    }
+
+    @Test
+    void a_batch_step_without_a_database_transaction_can_send() throws IOException, InterruptedException {
+        resolve(OLDEST, "jdbc batch");
+
+        assertQueues(
+                List.of(
+                        "job.transaction-manager=org.springframework.batch.support.transaction.ResourcelessTransactionManager"));
+    }
+
+    @Test
+    void a_jta_transaction_can_send() throws IOException, InterruptedException {
+        resolve(OLDEST, "jdbc jta");
+        List<String> setup = List.of(
+                "spring.datasource.url=" + h2(),
+                "atomikos.properties.transaction-manager-unique-name=job",
+                "spring.jta.atomikos.properties.transaction-manager-unique-name=job",
+                "spring.jta.atomikos.datasource.max-pool-size=8");
+
+        assertThat(assertStartsWithAndWithoutTheJar(setup)).contains("Atomikos");
+        assertQueues(setup);
+    }
+
+    @Test
+    void java_17_can_load_the_check_that_refuses_it_and_gradle_is_told_the_same() throws IOException {
+        String base = PublishedLibrary.REPOSITORY
+                + "/dev/bookpost/bookpost-outbox-spring-boot-starter/0.5.0/bookpost-outbox-spring-boot-starter-0.5.0";
+        try (ZipFile jar = new ZipFile(base + ".jar")) {
+            byte[] check = jar.getInputStream(jar.getEntry("dev/bookpost/spring/JavaVersion.class"))
+                    .readAllBytes();
+            assertThat(check[7]).as("the class file's major version").isEqualTo((byte) 61);
+        }
+        JsonNode variants =
+                new JsonMapper().readTree(new File(base + ".module")).get("variants");
+
+        assertThat(Path.of(base + ".pom")).content().contains("published-with-gradle-metadata");
+        assertThat(variants).hasSize(2).allSatisfy(variant -> {
+            assertThat(variant.at("/attributes/org.gradle.jvm.version").asInt()).isEqualTo(21);
+            assertThat(variant.get("dependencies").findValuesAsText("module"))
+                    .contains("bookpost-outbox", "spring-context-support")
+                    .doesNotContain("flyway-core");
+        });
+    }
+}

@@ -1,0 +1,80 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>example</groupId>
+  <artifactId>job</artifactId>
+  <version>1</version>
+  <description>Resolves the class path of PackagedSetupsTest's application for one version of Spring Boot and some profiles</description>
+
+  <dependencyManagement>
+    <dependencies>
+      <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-dependencies</artifactId><version>${boot.version}</version><type>pom</type><scope>import</scope></dependency>
+    </dependencies>
+  </dependencyManagement>
+
+  <dependencies>
+    <dependency><groupId>dev.bookpost</groupId><artifactId>bookpost-outbox-spring-boot-starter</artifactId><version>0.5.0</version></dependency>
+    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-actuator</artifactId></dependency>
+  </dependencies>
+
+  <profiles>
+    <profile>
+      <id>jdbc</id>
+      <dependencies>
+        <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-jdbc</artifactId></dependency>
+        <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId></dependency>
+        <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>r2dbc</id>
+      <dependencies>
+        <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-data-r2dbc</artifactId></dependency>
+        <dependency><groupId>io.r2dbc</groupId><artifactId>r2dbc-h2</artifactId></dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>liquibase</id>
+      <dependencies>
+        <dependency><groupId>org.liquibase</groupId><artifactId>liquibase-core</artifactId></dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>liquibase4</id>
+      <dependencies>
+        <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-liquibase</artifactId></dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>flyway</id>
+      <dependencies>
+        <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-core</artifactId></dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>flyway4</id>
+      <dependencies>
+        <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-flyway</artifactId></dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>ses</id>
+      <dependencies>
+        <dependency><groupId>io.awspring.cloud</groupId><artifactId>spring-cloud-aws-starter-ses</artifactId><version>3.1.1</version></dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>batch</id>
+      <dependencies>
+        <dependency><groupId>org.springframework.batch</groupId><artifactId>spring-batch-infrastructure</artifactId></dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>jta</id>
+      <dependencies>
+        <dependency><groupId>com.atomikos</groupId><artifactId>transactions-spring-boot3-starter</artifactId><version>6.0.0</version></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
+</project>
