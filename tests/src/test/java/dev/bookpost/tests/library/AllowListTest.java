@@ -162,7 +162,7 @@ class AllowListTest extends HostApplication {
 
             assertThat(log.messages())
                     .anyMatch(line -> line.contains("only to the allowed recipients"))
-                    .containsOnlyOnce("Email " + captured + " (kind: receipt) was captured instead of being sent");
+                    .containsOnlyOnce("Email " + captured + " (receipt) was captured instead of being sent");
         }
         assertThat(events).containsExactly("SENT " + ANN, "CAPTURED bob@mail.example", "SENT bob@mail.example");
         assertThat(registry.counter("bookpost.mails.captured").count()).isOne();
