@@ -3,7 +3,6 @@ package dev.bookpost.outbox;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.EncodedEmail;
 import dev.bookpost.domain.outbox.MessageContent;
-import dev.bookpost.domain.outbox.NewMail;
 import dev.bookpost.domain.outbox.internal.Envelope;
 import dev.bookpost.domain.outbox.internal.VersionedContents;
 import dev.bookpost.persistence.outbox.AesPayloadCipher;
@@ -21,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 record EmailEncoder(Sending sending, @Nullable AesPayloadCipher cipher) {
 
+    /** Later versions only added booking emails, so 0.4 can still send everything that is encoded here. */
+    private static final int ENVELOPE_VERSION = 3;
+
     EncodedEmail encode(Submission submission, Map<String, String> trace) {
         MessageContent content = withSender(submission.message().content());
         Envelope envelope = submission.envelope().withTrace(trace);
@@ -30,7 +32,7 @@ record EmailEncoder(Sending sending, @Nullable AesPayloadCipher cipher) {
                 && hasBaseShape(submission.message().recipient().value(), content);
         return new EncodedEmail(
                 submission.message(),
-                isBaseVersion ? VersionedContents.BASE_VERSION : NewMail.VERSION,
+                isBaseVersion ? VersionedContents.BASE_VERSION : ENVELOPE_VERSION,
                 () -> cipher == null ? Payloads.write(content) : cipher.encryptMessage(Payloads.write(content)),
                 Payloads.write(envelope),
                 submission.contentKey());
