@@ -18,8 +18,9 @@
           </td>
           <td>
             <select id="column${column.number()}" name="column${column.number()}">
+              @if(input.isUndecided(column))<option value="" selected>${page.text("import.column.open")}</option>@endif
               @for(var meaning : ColumnMeaning.values())
-                <option value="${meaning}" selected="${meaning == input.meaning(column)}">${page.text("import.column." + meaning)}</option>
+                <option value="${meaning}" selected="${meaning == input.meaning(column) && !input.isUndecided(column)}">${page.text("import.column." + meaning)}</option>
               @endfor
             </select>
           </td>

@@ -1,6 +1,7 @@
 package dev.bookpost.http.csv;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import dev.bookpost.application.booking.Bookings.Visit;
 import dev.bookpost.application.directory.Exports;
@@ -8,6 +9,8 @@ import dev.bookpost.domain.Page;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.pass.Pass;
+import dev.bookpost.domain.text.Localized;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.http.csv.internal.SpreadsheetText;
 import io.javalin.http.Context;
@@ -19,6 +22,11 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVPrinter;
@@ -33,16 +41,37 @@ public record CsvExport(Exports exports, Member reader, Texts texts) {
         List<Member> batch = exports.members(reader, null);
         CSVPrinter csv = open(ctx, "members.csv", texts.get("export.members.columns"));
         for (; !batch.isEmpty(); batch = exports.members(reader, batch.getLast())) {
+            Map<UUID, List<Pass>> balances = exports.balances(reader, batch);
+            Map<UUID, Localized> resources = exports.resourceNames(reader);
             for (Member member : batch) {
+                List<Pass> passes = balances.getOrDefault(member.id(), List.of());
                 print(
                         csv,
                         member.name(),
                         member.emailText(),
                         member.phone(),
-                        member.locale().getLanguage());
+                        member.locale().getLanguage(),
+                        cell(passes, pass -> String.valueOf(pass.remaining())),
+                        cell(passes, pass -> Objects.toString(pass.validUntil(), "")),
+                        cell(passes, pass -> Objects.toString(pass.validFrom(), "")),
+                        cell(
+                                passes,
+                                pass -> pass.resourceIds().stream()
+                                        .map(id -> requireNonNull(resources.get(id))
+                                                .in(texts.locale())
+                                                .replaceAll("[;|]", " "))
+                                        .collect(Collectors.joining("; "))));
             }
         }
         csv.flush();
+    }
+
+    /** A member keeps one row, so the values of several passes share a cell. */
+    private static String cell(List<Pass> passes, Function<Pass, String> value) {
+        List<String> values = passes.stream().map(value).toList();
+        return values.stream().allMatch(String::isEmpty)
+                ? ""
+                : String.join(" | ", values).strip();
     }
 
     /** Exports the bookings between the optional query parameters {@code from} and {@code to}. */

@@ -29,6 +29,11 @@ record ImportForm(Form form, CsvTable table) {
                 .orElse(column.guess());
     }
 
+    /** Whether a column could limit the passes, and the user has not said what it is. */
+    boolean isUndecided(CsvTable.Column column) {
+        return table.mayLimitPasses(column) && !form.has("column" + column.number());
+    }
+
     MemberReader reader() {
         return form.has("seen") ? new MemberReader(table, meanings()) : new MemberReader(table);
     }
@@ -64,7 +69,9 @@ record ImportForm(Form form, CsvTable table) {
 
     private Map<Integer, ColumnMeaning> meanings() {
         Map<Integer, ColumnMeaning> meanings = new TreeMap<>();
-        table.columns().forEach(column -> meanings.put(column.number(), meaning(column)));
+        table.columns().stream()
+                .filter(column -> !isUndecided(column))
+                .forEach(column -> meanings.put(column.number(), meaning(column)));
         return meanings;
     }
 

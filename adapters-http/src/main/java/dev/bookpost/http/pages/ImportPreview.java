@@ -131,6 +131,12 @@ record ImportPreview(
         if (column.doubtful() && meaning == column.guess()) {
             return "import.column.doubtful";
         }
+        if (meaning == ColumnMeaning.IGNORED
+                && column.namesProduct()
+                && plan != null
+                && !plan.passes().isEmpty()) {
+            return "import.column.product";
+        }
         boolean severalPhones = meaning == ColumnMeaning.PHONE
                 && input.table().columns().stream()
                         .anyMatch(other -> other.number() != column.number() && input.meaning(other) == meaning);
@@ -143,9 +149,13 @@ record ImportPreview(
     }
 
     String describe(Pass pass) {
-        return pass.validUntil() == null
-                ? form.page().text("import.pass", pass.visits())
-                : form.page().text("import.pass.until", pass.visits(), date(pass.validUntil()));
+        Page page = form.page();
+        return page.join(
+                pass.validUntil() == null
+                        ? page.text("import.pass", pass.visits())
+                        : page.text("import.pass.until", pass.visits(), date(pass.validUntil())),
+                pass.validFrom() == null ? "" : page.text("pass.from", date(pass.validFrom())),
+                pass.resourceIds().isEmpty() ? "" : page.text("import.pass.limited"));
     }
 
     String date(LocalDate date) {

@@ -6,9 +6,15 @@ import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
+import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.pass.Pass;
 import dev.bookpost.domain.studio.StudioRepositories;
+import dev.bookpost.domain.text.Localized;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +31,25 @@ public record Exports(Transactions transactions) {
     public List<Member> members(Member reader, @Nullable Member last) {
         Access.toRead(reader);
         return transactions.call(tx -> StudioRepositories.of(tx).directory().after(last, BATCH));
+    }
+
+    /** Returns the passes of these members that are not revoked and have visits left, by member. */
+    public Map<UUID, List<Pass>> balances(Member reader, List<Member> members) {
+        Access.toRead(reader);
+        return transactions
+                .call(tx -> StudioRepositories.of(tx)
+                        .passes()
+                        .ofAll(members.stream().map(Member::id).toList()))
+                .stream()
+                .filter(pass -> !pass.revoked() && pass.remaining() > 0)
+                .collect(Collectors.groupingBy(Pass::memberId));
+    }
+
+    /** Returns the names of all resources by id. */
+    public Map<UUID, Localized> resourceNames(Member reader) {
+        Access.toRead(reader);
+        return transactions.call(tx -> tx.resources().all()).stream()
+                .collect(Collectors.toMap(Resource::id, Resource::name));
     }
 
     /** Returns one batch of bookings in order of start time. The cursor is null for the first. */

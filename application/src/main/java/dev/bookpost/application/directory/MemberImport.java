@@ -47,7 +47,7 @@ public record MemberImport(Transactions transactions, Clock clock) {
                             row.email(),
                             row.phone(),
                             row.locale(),
-                            null))
+                            List.of()))
                     .toList();
             return new ImportFile(lines, nameColumn, emailColumn, true);
         }

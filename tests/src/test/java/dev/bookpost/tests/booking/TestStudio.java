@@ -148,7 +148,7 @@ public final class TestStudio implements AutoCloseable {
 
     public UUID resource(String fields) {
         return UUID.fromString(operator.client()
-                .post("/api/resources", "{'name': 'Room', " + fields + "}")
+                .post("/api/resources", (fields.contains("'name'") ? "{" : "{'name': 'Room', ") + fields + "}")
                 .expect(201)
                 .text("id"));
     }

@@ -78,7 +78,8 @@ class CsvReadingTest {
 
     private static Stream<ImportLine.Balance> balances(String rows) {
         byte[] file = ("Name;Phone;Visits left;Expires\n" + rows).getBytes(UTF_8);
-        return new MemberReader(new CsvTable(file)).read(null).lines().stream().map(ImportLine::balance);
+        return new MemberReader(new CsvTable(file))
+                .read(null).lines().stream().flatMap(line -> line.balances().stream());
     }
 
     @ParameterizedTest
@@ -91,7 +92,8 @@ class CsvReadingTest {
                 "46460.99", "2027-03-14T00:00:00Z", "3/14/2027 12:00:00 AM", "2027-03-14 오후 11:59", "２０２７-０３-１４"
             })
     void dates_are_read_as_spreadsheets_write_them(String date) {
-        assertThat(balances("Ann;1;5;" + date)).containsExactly(new ImportLine.Balance(5, LocalDate.of(2027, 3, 14)));
+        assertThat(balances("Ann;1;5;" + date))
+                .containsExactly(new ImportLine.Balance(5, null, LocalDate.of(2027, 3, 14), List.of(), ""));
     }
 
     @ParameterizedTest
@@ -105,7 +107,8 @@ class CsvReadingTest {
             ="007" | 7
             """)
     void visits_are_read_as_spreadsheets_write_them(String cell, int visits) {
-        assertThat(balances("Ann;1;" + cell + ";")).containsExactly(new ImportLine.Balance(visits, null));
+        assertThat(balances("Ann;1;" + cell + ";"))
+                .containsExactly(new ImportLine.Balance(visits, null, null, List.of(), ""));
     }
 
     @Test

@@ -5,19 +5,24 @@ import dev.bookpost.application.directory.internal.LineErrors;
 import java.math.BigDecimal;
 import java.text.Normalizer;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Reads remaining visits and expiry dates. All dates in a file must have their parts in the same order. */
+/** Reads remaining visits and their limits. A bar separates the values of several passes in one cell. All dates in a file must have their parts in the same order. */
 @NullMarked
 final class BalanceCells {
     private static final int MAX_VISITS = 10_000;
@@ -30,28 +35,32 @@ final class BalanceCells {
 
     private static final Pattern SCIENTIFIC = Pattern.compile("(?i)\\d(\\.\\d{1,15})?e\\+?0?[0-4]");
 
-    private final int visitsColumn;
-    private final int expiryColumn;
+    private static final int MAX_PASSES = 100;
+
+    private final ToIntFunction<ColumnMeaning> columns;
     private final Set<DateOrder> possible = EnumSet.allOf(DateOrder.class);
     private final Map<Set<DateOrder>, DateQuestion> ambiguous = new LinkedHashMap<>();
 
-    BalanceCells(int visitsColumn, int expiryColumn) {
-        this.visitsColumn = visitsColumn;
-        this.expiryColumn = expiryColumn;
+    BalanceCells(ToIntFunction<ColumnMeaning> columns) {
+        this.columns = columns;
     }
 
     /** Narrows down the order. Every date must have been surveyed before the first is read. */
-    void survey(long line, String expiry) {
-        if (expiry.isEmpty()) {
-            return;
-        }
-        Map<DateOrder, LocalDate> readings = SpreadsheetDate.readings(expiry);
+    void survey(long line, Function<ColumnMeaning, String> row) {
+        Stream.of(ColumnMeaning.EXPIRY, ColumnMeaning.FIRST_DAY)
+                .flatMap(meaning -> parts(row.apply(meaning)).stream())
+                .filter(text -> !text.isEmpty())
+                .forEach(text -> surveyDate(line, text));
+    }
+
+    private void surveyDate(long line, String text) {
+        Map<DateOrder, LocalDate> readings = SpreadsheetDate.readings(text);
         if (!Collections.disjoint(possible, readings.keySet())) {
             possible.retainAll(readings.keySet());
         }
         readings.forEach((one, date) -> readings.forEach((other, otherDate) -> {
             if (!date.equals(otherDate)) {
-                ambiguous.putIfAbsent(EnumSet.of(one, other), new DateQuestion(line, expiry, readings));
+                ambiguous.putIfAbsent(EnumSet.of(one, other), new DateQuestion(line, text, readings));
             }
         }));
     }
@@ -72,31 +81,75 @@ final class BalanceCells {
     /** Returns the order to read dates in, and adds an error if it has to be chosen and was not. */
     DateOrder order(@Nullable DateOrder chosen, LineErrors errors) {
         if (chosen == null) {
-            question().ifPresent(open -> errors.add(open.line(), expiryColumn, "fault.csv.order", open.text()));
+            int expiry = columns.applyAsInt(ColumnMeaning.EXPIRY);
+            int column = expiry > 0 ? expiry : columns.applyAsInt(ColumnMeaning.FIRST_DAY);
+            question().ifPresent(open -> errors.add(open.line(), column, "fault.csv.order", open.text()));
         }
         return chosen != null ? chosen : possible.iterator().next();
     }
 
-    @Nullable
-    Balance read(long line, String visits, String expiry, DateOrder order, LineErrors errors) {
-        LocalDate until = null;
-        if (!NOTHING.matcher(expiry).matches() && !UNLIMITED.matcher(expiry).matches()) {
-            until = SpreadsheetDate.readings(expiry).get(order);
-            if (until == null) {
-                errors.add(line, expiryColumn, "fault.csv.date", expiry);
+    List<Balance> read(long line, Function<ColumnMeaning, String> row, DateOrder order, LineErrors errors) {
+        List<String> visits = parts(row.apply(ColumnMeaning.VISITS));
+        List<Balance> balances = new ArrayList<>(0);
+        for (int index = 0; index < visits.size(); index++) {
+            Map<ColumnMeaning, String> cells = new EnumMap<>(ColumnMeaning.class);
+            for (ColumnMeaning meaning :
+                    List.of(ColumnMeaning.FIRST_DAY, ColumnMeaning.EXPIRY, ColumnMeaning.RESOURCES)) {
+                List<String> parts = parts(row.apply(meaning));
+                if (parts.size() != 1 && parts.size() != visits.size()) {
+                    errors.add(line, columns.applyAsInt(meaning), "fault.csv.passes", "");
+                }
+                cells.put(meaning, parts.get(Math.min(index, parts.size() - 1)));
+            }
+            LocalDate from = date(line, ColumnMeaning.FIRST_DAY, cells, order, errors);
+            LocalDate until = date(line, ColumnMeaning.EXPIRY, cells, order, errors);
+            List<String> resources = Stream.of(
+                            cells.getOrDefault(ColumnMeaning.RESOURCES, "").split(";", -1))
+                    .map(String::strip)
+                    .filter(name -> !name.isEmpty())
+                    .toList();
+            if (until != null || !NOTHING.matcher(visits.get(index)).matches()) {
+                balances.add(new Balance(
+                        visits(line, visits.get(index), errors),
+                        from,
+                        until,
+                        resources,
+                        row.apply(ColumnMeaning.STATUS)));
             }
         }
-        if (NOTHING.matcher(visits).matches()) {
-            return until == null ? null : new Balance(null, until);
+        return balances;
+    }
+
+    /** What exceeds the limit stays in the last part, which is then reported as unreadable. */
+    private static List<String> parts(String cell) {
+        return Stream.of(cell.split("\\|", MAX_PASSES))
+                .map(String::strip)
+                .map(part -> part.equals("-") ? "" : part)
+                .toList();
+    }
+
+    private @Nullable LocalDate date(
+            long line, ColumnMeaning meaning, Map<ColumnMeaning, String> cells, DateOrder order, LineErrors errors) {
+        String text = cells.getOrDefault(meaning, "");
+        if (NOTHING.matcher(text).matches() || UNLIMITED.matcher(text).matches()) {
+            return null;
         }
-        if (UNLIMITED.matcher(visits).matches()) {
-            return new Balance(null, until);
+        LocalDate date = SpreadsheetDate.readings(text).get(order);
+        if (date == null) {
+            errors.add(line, columns.applyAsInt(meaning), "fault.csv.date", text);
         }
-        int number = count(Normalizer.normalize(visits, Normalizer.Form.NFKC));
+        return date;
+    }
+
+    private @Nullable Integer visits(long line, String text, LineErrors errors) {
+        if (NOTHING.matcher(text).matches() || UNLIMITED.matcher(text).matches()) {
+            return null;
+        }
+        int number = count(Normalizer.normalize(text, Normalizer.Form.NFKC));
         if (number < 0 || number > MAX_VISITS) {
-            errors.add(line, visitsColumn, "fault.csv.visits", visits);
+            errors.add(line, columns.applyAsInt(ColumnMeaning.VISITS), "fault.csv.visits", text);
         }
-        return new Balance(number, until);
+        return number;
     }
 
     /** Returns -1 for anything but a whole number. */

@@ -13,5 +13,10 @@ public enum ColumnMeaning {
     PHONE,
     LANGUAGE,
     VISITS,
-    EXPIRY
+    EXPIRY,
+    FIRST_DAY,
+    /** The names of the resources that a pass is limited to. */
+    RESOURCES,
+    /** Whether a pass can still be used. Several columns can say so. */
+    STATUS
 }

@@ -7,6 +7,7 @@ import dev.bookpost.domain.outbox.EmailAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,6 +24,8 @@ public final class CsvTable {
     private static final int MAX_COLUMNS = 500;
     private static final int SAMPLE_LENGTH = 64 * 1024;
     private static final int SAMPLE_ROWS = 100;
+    private static final Set<ColumnMeaning> LIMITS =
+            EnumSet.of(ColumnMeaning.EXPIRY, ColumnMeaning.FIRST_DAY, ColumnMeaning.RESOURCES, ColumnMeaning.STATUS);
     private static final Pattern NOT_A_NAME =
             Pattern.compile("(?i)\\P{L}*|\\w{0,3}-?\\d+|y|n|yes|no|true|false|o|x|(in)?active|예|아니[오요]");
     private static final Pattern GENDER = Pattern.compile("(?i)[남여][성자]?|m|f");
@@ -35,7 +38,12 @@ public final class CsvTable {
      * @param samples its distinct values in the first rows
      * @param doubtful whether the guess rests on a heading that could mean something else
      */
-    public record Column(int number, String heading, List<String> samples, ColumnMeaning guess, boolean doubtful) {}
+    public record Column(int number, String heading, List<String> samples, ColumnMeaning guess, boolean doubtful) {
+        /** Whether it names the kind of pass, which the import does not use. */
+        public boolean namesProduct() {
+            return PassLimits.namesProduct(heading);
+        }
+    }
 
     private record Header(char delimiter, CsvLine line) {
         /** A certain heading counts twice. A row with an address or phone number is a member, not a header. */
@@ -56,6 +64,7 @@ public final class CsvTable {
     private final String text;
     private final Header header;
     private final List<Column> columns;
+    private final Set<Integer> mayLimit = new HashSet<>();
 
     /** Throws a refusal if the file is not a table. */
     public CsvTable(byte[] file) {
@@ -64,7 +73,42 @@ public final class CsvTable {
                 .unless(text.lines().allMatch(line -> line.length() <= CsvLine.MAX_LENGTH), "file", "fault.csv.long")
                 .refuse();
         header = findHeader(text.substring(0, Math.min(text.length(), SAMPLE_LENGTH)));
-        columns = guess(sample());
+        List<Column> found = withEndedPasses(sample());
+        columns = guess(found);
+        boolean hasExpiry = columns.stream().anyMatch(column -> column.guess() == ColumnMeaning.EXPIRY);
+        for (int index = 0; index < found.size(); index++) {
+            Column column = found.get(index);
+            boolean unknown = column.guess() == ColumnMeaning.IGNORED
+                    && !hasExpiry
+                    && PassLimits.mayBeExpiry(column.heading(), column.samples());
+            if (columns.get(index).guess() == ColumnMeaning.IGNORED && (unknown || LIMITS.contains(column.guess()))) {
+                mayLimit.add(column.number());
+            }
+        }
+    }
+
+    /** Whether a column that is not imported by default could limit the passes, so that the user must decide. */
+    public boolean mayLimitPasses(Column column) {
+        return mayLimit.contains(column.number());
+    }
+
+    /** A column with an unknown heading counts as a status if any row says something like "refunded" in it. */
+    private List<Column> withEndedPasses(List<Column> found) {
+        Set<Integer> unknown = found.stream()
+                .filter(column -> column.guess() == ColumnMeaning.IGNORED)
+                .map(Column::number)
+                .collect(Collectors.toCollection(HashSet::new));
+        read(new LineErrors(), line -> {
+            IntStream.rangeClosed(1, Math.min(line.cells().size(), MAX_COLUMNS))
+                    .filter(number -> unknown.contains(number) && PassLimits.saysEnded(line.cell(number)))
+                    .forEach(unknown::remove);
+            return !unknown.isEmpty();
+        });
+        return found.stream()
+                .map(column -> column.guess() == ColumnMeaning.IGNORED && !unknown.contains(column.number())
+                        ? new Column(column.number(), column.heading(), column.samples(), ColumnMeaning.STATUS, true)
+                        : column)
+                .toList();
     }
 
     public List<Column> columns() {
@@ -160,8 +204,9 @@ public final class CsvTable {
         boolean hasVisits = columns.stream().anyMatch(column -> column.guess() == ColumnMeaning.VISITS);
         List<Column> guessed = new ArrayList<>();
         for (Column column : columns) {
-            boolean dropped = (column.doubtful() && !taken.add(column.guess()))
-                    || (column.guess() == ColumnMeaning.EXPIRY && !hasVisits);
+            boolean dropped =
+                    (column.doubtful() && column.guess() != ColumnMeaning.STATUS && !taken.add(column.guess()))
+                            || (LIMITS.contains(column.guess()) && !hasVisits);
             guessed.add(
                     dropped || column.guess() == ColumnMeaning.IGNORED
                             ? new Column(

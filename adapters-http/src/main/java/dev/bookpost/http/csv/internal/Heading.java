@@ -38,8 +38,14 @@ record Heading(ColumnMeaning meaning, boolean certain) {
             Pattern.compile("remaining" + VISITS + "?|" + VISITS + "(left|remaining|balance)|credits|passbalance"
                     + "|(이용권|수강권)?(잔여|남은)(횟수|회차|회수|수업|이용권)|잔여"),
             ColumnMeaning.EXPIRY,
-            Pattern.compile("(pass|membership)?(expiry|expires|expiration)(date|on|at)?|valid(until|to|through)|enddate"
-                    + "|(이용권|수강권|회원권)?((만료|종료|만기)(일|일자|날짜)|유효기[간한])"));
+            Pattern.compile(
+                    "(pass|membership|package)?((exp|expiry|expires?|expiration|ends?)(date|on|at)?|lastday)"
+                            + "|(valid|good)(until|to|till|through|thru)|(이용권|수강권|회원권)?((만료|종료|만기)(예정)?(일|일자|날짜)?|(유효|사용)기한|유효기간)"),
+            ColumnMeaning.FIRST_DAY,
+            Pattern.compile(
+                    "(pass|membership|package)?starts?(date|on)|validfrom|firstday|(이용권|수강권|회원권)?(시작|개시)(일|일자|날짜)"),
+            ColumnMeaning.RESOURCES,
+            Pattern.compile("valid(only)?for|사용범위"));
     private static final Pattern PERSON = Pattern.compile("member|customer|client|student|회원");
 
     private static final Pattern REMARK = Pattern.compile("\\([^,;\t]*\\)");
@@ -68,6 +74,9 @@ record Heading(ColumnMeaning meaning, boolean certain) {
         String letters = NOT_LETTERS
                 .matcher(remark.replaceAll("").replaceAll("(?<=.)#", "no"))
                 .replaceAll("");
+        if (PassLimits.isStatus(text)) {
+            return new Heading(ColumnMeaning.STATUS, true);
+        }
         if (PERSON.matcher(letters).matches()) {
             return new Heading(ColumnMeaning.NAME, false);
         }

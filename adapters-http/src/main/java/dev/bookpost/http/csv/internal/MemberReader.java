@@ -28,6 +28,8 @@ public final class MemberReader {
 
     private static final Pattern BLANK = Pattern.compile("\\p{Pd}?");
     private static final Pattern ROUNDED_NUMBER = Pattern.compile("(?i)\\d([.,]\\d+)?e\\+?\\d+");
+    private static final Pattern MASKED_NUMBER = Pattern.compile("(?i)[*＊●•○x]{3}|[*＊●•○]{2}");
+    private static final Pattern MASKED_TEXT = Pattern.compile("[\\p{L}\\d][*＊●○]{2}|\\p{IsHangul}[*＊●○]\\p{IsHangul}");
     private static final Pattern WHOLE_NUMBER = Pattern.compile("(\\d{7,})[.,]00?");
     private static final Pattern KOREAN_MOBILE_WITHOUT_ZERO = Pattern.compile("10\\d{8}");
     private static final Pattern FOOTER = Pattern.compile(
@@ -54,6 +56,7 @@ public final class MemberReader {
     private final CsvTable table;
     private final Map<ColumnMeaning, Integer> columns = new EnumMap<>(ColumnMeaning.class);
     private final List<Integer> phoneColumns = new ArrayList<>();
+    private final List<Integer> statusColumns = new ArrayList<>();
     private final List<Row> rows = new ArrayList<>();
     private final NameCells names;
     private final BalanceCells balances;
@@ -74,7 +77,13 @@ public final class MemberReader {
         assign(meanings);
         names = new NameCells(
                 table.headings().cell(column(ColumnMeaning.NAME)), columns.containsKey(ColumnMeaning.FIRST_NAME));
-        balances = new BalanceCells(column(ColumnMeaning.VISITS), column(ColumnMeaning.EXPIRY));
+        balances = new BalanceCells(this::column);
+        for (CsvTable.Column column : table.columns()) {
+            boolean decided = reviewed && meanings.containsKey(column.number());
+            if (!decided && table.mayLimitPasses(column) && columns.containsKey(ColumnMeaning.VISITS)) {
+                errors.add(table.headings().number(), column.number(), "fault.csv.limit", column.heading());
+            }
+        }
         table.read(errors, line -> {
             if (!reviewed && !columns.containsKey(ColumnMeaning.EMAIL)) {
                 checkForAddress(line);
@@ -105,6 +114,8 @@ public final class MemberReader {
         new TreeMap<>(meanings).forEach((number, meaning) -> {
             if (meaning == ColumnMeaning.PHONE) {
                 phoneColumns.add(number);
+            } else if (meaning == ColumnMeaning.STATUS) {
+                statusColumns.add(number);
             } else if (meaning != ColumnMeaning.IGNORED && columns.putIfAbsent(meaning, number) != null) {
                 errors.add(headings.number(), number, "fault.csv.twice", column(meaning));
             }
@@ -142,11 +153,17 @@ public final class MemberReader {
                 ? Typed.line("%.100s".formatted(line.filled().findFirst().orElseThrow()), MAX_TEXT)
                         .orElse("")
                 : "";
+        statusColumns.stream()
+                .filter(number ->
+                        !cells.isEmpty() && PassLimits.rulesOut(table.headings().cell(number), line.cell(number)))
+                .findFirst()
+                .ifPresent(number ->
+                        cells.put(ColumnMeaning.STATUS, table.headings().cell(number) + ": " + line.cell(number)));
         boolean extra =
                 !line.cells().stream().skip(table.headings().cells().size()).allMatch(String::isBlank);
         Row row = new Row(line.number(), cells, phoneColumn, lone, extra);
         names.survey(row.get(ColumnMeaning.NAME), row.get(ColumnMeaning.LAST_NAME));
-        balances.survey(row.number(), row.get(ColumnMeaning.EXPIRY));
+        balances.survey(row.number(), row::get);
         loneRows += lone.isEmpty() ? 0 : 1;
         return rows.add(row);
     }
@@ -158,10 +175,11 @@ public final class MemberReader {
         }
         if (row.cells().isEmpty()
                 || (SECTION.matcher(row.lone()).find() && !row.lone().contains("@"))) {
-            return new ImportLine(number, ImportLine.Kind.HEADING, row.lone(), null, "", null, null);
+            return new ImportLine(number, ImportLine.Kind.HEADING, row.lone(), null, "", null, List.of());
         }
         String name = names.join(
                 row.get(ColumnMeaning.NAME), row.get(ColumnMeaning.FIRST_NAME), row.get(ColumnMeaning.LAST_NAME));
+        refuseMasked(row, name);
         EmailAddress email = email(row);
         if (name.length() > MAX_TEXT) {
             errors.add(number, nameColumn(), "fault.csv.name", "");
@@ -176,7 +194,20 @@ public final class MemberReader {
                 email,
                 phone(row),
                 locale(row),
-                balances.read(number, row.get(ColumnMeaning.VISITS), row.get(ColumnMeaning.EXPIRY), order, errors));
+                balances.read(number, row::get, order, errors));
+    }
+
+    /** Some programs export 010-****-2222 or 김*수 unless the user has a special permission. */
+    private void refuseMasked(Row row, String name) {
+        if (MASKED_TEXT.matcher(name).find()) {
+            errors.add(row.number(), nameColumn(), "fault.csv.masked", name);
+        }
+        if (MASKED_TEXT.matcher(row.get(ColumnMeaning.EMAIL)).find()) {
+            errors.add(row.number(), column(ColumnMeaning.EMAIL), "fault.csv.masked", row.get(ColumnMeaning.EMAIL));
+        }
+        if (MASKED_NUMBER.matcher(row.get(ColumnMeaning.PHONE)).find()) {
+            errors.add(row.number(), row.phoneColumn(), "fault.csv.masked", row.get(ColumnMeaning.PHONE));
+        }
     }
 
     private @Nullable EmailAddress email(Row row) {

@@ -2,6 +2,7 @@ package dev.bookpost.application.directory.internal;
 
 import dev.bookpost.domain.outbox.EmailAddress;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +16,7 @@ public record ImportLine(
         @Nullable EmailAddress email,
         String phone,
         @Nullable Locale locale,
-        @Nullable Balance balance) {
+        List<Balance> balances) {
 
     /** How likely the line is to describe a person. */
     public enum Kind {
@@ -26,7 +27,17 @@ public record ImportLine(
         HEADING
     }
 
-    /** What is left of a pass. The visits are null if the file gives no number, as for an unlimited membership. */
+    /**
+     * What is left of a pass.
+     *
+     * @param visits null if the file gives no number, as for an unlimited membership
+     * @param resources the names of those that it is limited to
+     * @param objection the cell that says that it cannot be used, or an empty string
+     */
     public record Balance(
-            @Nullable Integer visits, @Nullable LocalDate validUntil) {}
+            @Nullable Integer visits,
+            @Nullable LocalDate validFrom,
+            @Nullable LocalDate validUntil,
+            List<String> resources,
+            String objection) {}
 }

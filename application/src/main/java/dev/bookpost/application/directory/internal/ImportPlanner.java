@@ -6,6 +6,7 @@ import dev.bookpost.application.directory.internal.ImportChoices.Answer;
 import dev.bookpost.application.directory.internal.ImportChoices.Question;
 import dev.bookpost.application.directory.internal.ImportMatcher.Match;
 import dev.bookpost.application.directory.internal.ImportPlan.Status;
+import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.EmailAddress;
@@ -40,14 +41,18 @@ final class ImportPlanner {
         this.withPassword = withPassword;
     }
 
-    /** Takes all members, and a way to read the passes of some of them. */
-    ImportPlan plan(List<Member> members, Function<List<UUID>, List<Pass>> passesOf) {
+    /** Takes all members and resources, and a way to read the passes of some of them. */
+    ImportPlan plan(List<Member> members, List<Resource> resources, Function<List<UUID>, List<Pass>> passesOf) {
         List<Match> matches = new ImportMatcher(file, choices, members, this::ownsName, errors).match();
-        ImportedPasses passes = new ImportedPasses(passesOf.apply(matches.stream()
-                .filter(match -> match.lines().stream().anyMatch(line -> line.balance() != null))
-                .flatMap(match -> Stream.concat(Stream.ofNullable(match.known()), Stream.ofNullable(match.namesake())))
-                .map(Member::id)
-                .toList()));
+        ImportedPasses passes = new ImportedPasses(
+                resources,
+                passesOf.apply(matches.stream()
+                        .filter(match -> match.lines().stream()
+                                .anyMatch(line -> !line.balances().isEmpty()))
+                        .flatMap(match ->
+                                Stream.concat(Stream.ofNullable(match.known()), Stream.ofNullable(match.namesake())))
+                        .map(Member::id)
+                        .toList()));
         Stream<ImportPlan.Entry> skipped =
                 file.lines().stream().filter(line -> !choices.includes(line)).map(this::skipped);
         List<ImportPlan.Entry> entries = Stream.concat(matches.stream().map(match -> entry(match, passes)), skipped)

@@ -3,15 +3,19 @@ package dev.bookpost.application.directory.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.bookpost.application.directory.internal.ImportLine.Balance;
+import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.pass.Pass;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -22,40 +26,91 @@ import org.jspecify.annotations.NullMarked;
 final class ImportedPasses {
     private final Map<UUID, List<Pass>> stored;
 
-    ImportedPasses(List<Pass> passes) {
+    private final Map<String, Set<UUID>> resources = new HashMap<>();
+
+    ImportedPasses(List<Resource> known, List<Pass> passes) {
+        known.forEach(resource -> resource.name()
+                .byLanguage()
+                .values()
+                .forEach(name -> resources
+                        .computeIfAbsent(key(name), unused -> new HashSet<>())
+                        .add(resource.id())));
         stored = passes.stream().collect(Collectors.groupingBy(Pass::memberId));
     }
 
     /** Returns the passes to add for a member's lines, and adds a note for each balance that is left out. */
     List<Pass> toAdd(UUID memberId, List<ImportLine> lines, List<String> notes) {
-        Set<Balance> balances = new LinkedHashSet<>();
+        Set<List<Balance>> seen = new HashSet<>();
         List<Pass> passes = new ArrayList<>(0);
         for (ImportLine line : lines) {
-            Balance balance = line.balance();
-            if (balance == null) {
-                continue;
-            }
-            Integer visits = balance.visits();
-            if (!balances.add(balance)) {
+            if (!line.balances().isEmpty() && !seen.add(line.balances())) {
                 notes.add("import.note.repeated|" + line.number());
-            } else if (visits == null) {
-                notes.add("import.note.unlimited");
-            } else if (visits > 0) {
-                UUID id = id(memberId, passes.size());
-                passes.add(new Pass(id, memberId, visits, visits, null, balance.validUntil(), List.of(), false));
+            } else {
+                line.balances()
+                        .forEach(balance -> toPass(id(memberId, passes.size()), memberId, balance, notes)
+                                .ifPresent(passes::add));
             }
         }
         List<Pass> existing = stored.getOrDefault(memberId, List.of());
-        if (!wasImported(memberId)) {
-            if (!passes.isEmpty() && !existing.isEmpty()) {
-                notes.add("import.note.second");
-            }
-            return passes;
+        if (wasImported(memberId)) {
+            passes.stream()
+                    .filter(pass -> existing.stream()
+                            .noneMatch(other -> isSame(pass, other)
+                                    && (pass.visits() == other.visits() || pass.visits() == other.remaining())))
+                    .forEach(pass -> notes.add("import.note.imported|" + pass.visits()));
+            return List.of();
         }
-        passes.stream()
+        List<Pass> unknown = passes.stream()
                 .filter(pass -> existing.stream().noneMatch(other -> isSame(pass, other)))
-                .forEach(pass -> notes.add("import.note.imported|" + pass.visits()));
-        return List.of();
+                .toList();
+        if (unknown.size() < passes.size()) {
+            notes.add("import.note.known");
+        }
+        if (!unknown.isEmpty() && !existing.isEmpty()) {
+            notes.add("import.note.second");
+        }
+        return IntStream.range(0, unknown.size())
+                .mapToObj(position -> withId(unknown.get(position), id(memberId, position)))
+                .toList();
+    }
+
+    private Optional<Pass> toPass(UUID id, UUID memberId, Balance balance, List<String> notes) {
+        Integer visits = balance.visits();
+        Optional<String> unknown = balance.resources().stream()
+                .filter(name -> resources.getOrDefault(key(name), Set.of()).size() != 1)
+                .findFirst();
+        if (visits == null) {
+            notes.add("import.note.unlimited");
+        } else if (visits > 0 && !balance.objection().isEmpty()) {
+            notes.add("import.note.ended|" + LineErrors.shown(balance.objection()));
+        } else if (visits > 0 && unknown.isPresent()) {
+            notes.add("import.note.resource|" + LineErrors.shown(unknown.get()));
+        } else if (visits > 0) {
+            List<UUID> ids = balance.resources().stream()
+                    .flatMap(name -> resources.getOrDefault(key(name), Set.of()).stream())
+                    .distinct()
+                    .toList();
+            return Optional.of(
+                    new Pass(id, memberId, visits, visits, balance.validFrom(), balance.validUntil(), ids, false));
+        }
+        return Optional.empty();
+    }
+
+    private static Pass withId(Pass pass, UUID id) {
+        return new Pass(
+                id,
+                pass.memberId(),
+                pass.visits(),
+                pass.remaining(),
+                pass.validFrom(),
+                pass.validUntil(),
+                pass.resourceIds(),
+                false);
+    }
+
+    /** An export writes the characters that separate names and passes as spaces. */
+    private static String key(String resourceName) {
+        return PersonText.key(resourceName.replaceAll("[;|]", " "));
     }
 
     boolean wasImported(UUID memberId) {
@@ -63,8 +118,12 @@ final class ImportedPasses {
                 .anyMatch(pass -> pass.id().equals(id(memberId, 0)));
     }
 
-    private static boolean isSame(Pass one, Pass other) {
-        return one.visits() == other.visits() && Objects.equals(one.validUntil(), other.validUntil());
+    /** The file may be an export in which the stored pass had any balance. */
+    private static boolean isSame(Pass inFile, Pass stored) {
+        return inFile.visits() <= stored.visits()
+                && Objects.equals(inFile.validFrom(), stored.validFrom())
+                && Objects.equals(inFile.validUntil(), stored.validUntil())
+                && Set.copyOf(inFile.resourceIds()).equals(Set.copyOf(stored.resourceIds()));
     }
 
     private static UUID id(UUID memberId, int position) {

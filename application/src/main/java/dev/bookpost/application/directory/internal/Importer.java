@@ -63,7 +63,7 @@ public record Importer(Transactions transactions, Clock clock) {
         ZoneId zone = tx.resources().studio().zone();
         return new ImportPlanner(
                         file, choices, actor.locale(), zone, tx.members().withPassword(members))
-                .plan(members, repositories.passes()::ofAll);
+                .plan(members, tx.resources().all(), repositories.passes()::ofAll);
     }
 
     private void invite(Transaction tx, List<Member> members) {

@@ -1,0 +1,76 @@
+package dev.bookpost.http.csv.internal;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
+/** Recognises what a member list says against a pass, such as a refund, and the columns that might say so. */
+@NullMarked
+final class PassLimits {
+    private static final String ENDED_EN =
+            "refund(ed)?|expired|cancell?ed|terminated|frozen|suspended|paused|inactive|void(ed)?|revoked|transferred";
+    private static final String ENDED_KO = "환불|만료|정지|해지|취소|휴회|양도|탈퇴|종료|홀딩|중지";
+    private static final Pattern ENDED = Pattern.compile(
+            "(?i)(?<![\\w@.-])(" + ENDED_EN + "|on hold)(?![\\w@])|(" + ENDED_KO + ")(?! ?(예정|임박|일|불가))");
+    private static final Pattern ENDED_HEADING = Pattern.compile(
+            "(is)?(" + ENDED_EN + "|onhold)|refund(ed)?(date|on|amount)|(" + ENDED_KO + ")여부|(환불|해지|탈퇴|양도)(일|일자|금액)?");
+    private static final Pattern STATUS_HEADING =
+            Pattern.compile("(pass|member|membership|account|client)?status|(is)?active|(이용권|수강권|회원권|회원|이용)?상태");
+    private static final Pattern NO = Pattern.compile("(?i)n|no|false|x|n/a|none|아니[오요]|없음|[0.,\\p{Pd}]+");
+    private static final Pattern IN_USE = Pattern.compile(
+            "(?i)active|valid|current|ok|paid|new|in use|y|yes|true|o|1|예|정상|유효|활성|신규|(이용|사용|수강|진행) ?(중|가능)|만료 ?(예정|임박)");
+    private static final Pattern LIMIT_HEADING =
+            Pattern.compile("(?i)valid|\\bexp(ir|\\b)|until|period|duration|기간|기한|유효|만료|종료");
+    private static final Pattern HARMLESS_DATE = Pattern.compile(
+            "(?i)birth|\\bdob\\b|join|since|creat|regist|sign|updat|modif|added|last|first|purchas|생년|생일|가입|등록|최근|마지막|방문|결제|구매|수정");
+    private static final Pattern PRODUCT_HEADING =
+            Pattern.compile("(pass|package|plan|product|membership)(name|type)?|(이용권|수강권|회원권|상품)(명|이름|종류)?");
+    private static final int MAX_LENGTH = 500;
+
+    private PassLimits() {}
+
+    static boolean isStatus(String heading) {
+        String letters = letters(heading);
+        return STATUS_HEADING.matcher(letters).matches()
+                || ENDED_HEADING.matcher(letters).matches();
+    }
+
+    static boolean saysEnded(String cell) {
+        return cell.length() <= MAX_LENGTH && ENDED.matcher(cell).find();
+    }
+
+    /** Under a heading such as Status, a value that is not known to mean "in use" also counts. */
+    static boolean rulesOut(String heading, String cell) {
+        if (cell.isEmpty() || cell.equals("-")) {
+            return false;
+        }
+        String letters = letters(heading);
+        if (ENDED_HEADING.matcher(letters).matches()) {
+            return !NO.matcher(cell).matches();
+        }
+        return STATUS_HEADING.matcher(letters).matches() ? !IN_USE.matcher(cell).matches() : saysEnded(cell);
+    }
+
+    /** Whether a column that was not recognised could be when the passes end. */
+    static boolean mayBeExpiry(String heading, List<String> samples) {
+        long dates = samples.stream()
+                .filter(cell -> !cell.matches("[\\d.,]{1,7}")
+                        && !SpreadsheetDate.readings(cell.replaceFirst(".*~", ""))
+                                .isEmpty())
+                .count();
+        return !samples.isEmpty()
+                && (LIMIT_HEADING.matcher(heading).find()
+                        || (2 * dates > samples.size()
+                                && !HARMLESS_DATE.matcher(heading).find()));
+    }
+
+    /** Whether a column names the kind of pass, which may be for some resources only. */
+    static boolean namesProduct(String heading) {
+        return PRODUCT_HEADING.matcher(letters(heading)).matches();
+    }
+
+    private static String letters(String heading) {
+        return heading.toLowerCase(Locale.ROOT).replaceAll("\\P{L}", "");
+    }
+}

@@ -1,0 +1,167 @@
+package dev.bookpost.tests.studio;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.tests.Client;
+import dev.bookpost.tests.booking.TestStudio;
+import dev.bookpost.tests.booking.TestStudio.Person;
+import java.net.http.HttpRequest;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An imported pass is never more generous than its row, and an export keeps every balance. */
+class ImportLimitsTest extends StudioFixture {
+    private final String email = TestStudio.newEmail();
+
+    private static Client.Answer upload(Client client, String csv) {
+        return Client.send(client.request("/api/members/import")
+                .header("Content-Type", "text/csv")
+                .POST(HttpRequest.BodyPublishers.ofString(csv)));
+    }
+
+    private String file(String heading, String cell) {
+        return "Name,Email,Remaining visits," + heading + "\nAnn," + email + ",5," + cell + "\n";
+    }
+
+    private List<String> passes() {
+        return STUDIO.column("""
+                select concat_ws(' ', visits, 'from ' || valid_from, 'until ' || valid_until)
+                from member_pass join member on member.id = member_id where email = ?""", email);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "상태,환불",
+        "Status,Refunded",
+        "비고,3월 환불 완료",
+        "Notes,pass expired",
+        "Refunded,Y",
+        "환불 여부,O",
+        "Active,N",
+        "Pass status,In arrears",
+        "Valid for,No such class"
+    })
+    void a_row_that_limits_its_pass_adds_none_and_says_so(String heading, String cell) {
+        assertThat(upload(OWNER, file(heading, cell))
+                        .expect(200)
+                        .json()
+                        .path("warnings")
+                        .toString())
+                .contains(cell);
+        assertThat(passes()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "상태,이용중,5",
+        "Status,Active,5",
+        "비고,만료 예정,5",
+        "Refunded,N,5",
+        "Birthday,1990-05-17,5",
+        "Exp. Date,2026-01-31,5 until 2026-01-31",
+        "Valid thru,2026-01-31,5 until 2026-01-31",
+        "만료,2026-01-31,5 until 2026-01-31",
+        "Start date,2027-06-01,5 from 2027-06-01",
+        "시작일,2027-06-01,5 from 2027-06-01"
+    })
+    void other_rows_get_their_pass(String heading, String cell, String pass) {
+        upload(OWNER, file(heading, cell)).expect(200);
+        assertThat(passes()).containsExactly(pass);
+    }
+
+    @Test
+    void a_refund_is_found_however_far_down_it_is() {
+        String others = IntStream.range(0, 120)
+                .mapToObj(n -> "Bo," + n + email + ",0,\n")
+                .collect(Collectors.joining());
+        upload(OWNER, file("Memo", "refunded").replace("\nAnn", "\n" + others + "Ann"))
+                .expect(200);
+        assertThat(passes()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EXPIRY,5 until 2026-01-31", "IGNORED,5"})
+    void an_unknown_column_of_dates_is_asked_about(String answer, String pass) {
+        String csv = file("Lapses", "2026-01-31");
+        assertThat(upload(OWNER, csv).expect(400).json().toString()).contains("Lapses");
+        ImportBrowser page = new ImportBrowser(OWNER, csv).save();
+        assertThat(page.text()).contains("“Lapses” may limit");
+        assertThat(passes()).isEmpty();
+        page.choose("column4=" + answer).save();
+        assertThat(passes()).containsExactly(pass);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"Ann,,******2222", "Ann,,010-****-2222", "Ann,,xxx-xxx-2222", "김*수,,", "Ann,an***@mail.example,"
+            })
+    void masked_values_are_refused(String row) {
+        assertThat(upload(OWNER, "Name,Email,Phone\n" + row).expect(400).json().toString())
+                .contains("partly hidden");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"en", "ko"})
+    void an_export_imports_again_with_the_same_balances(String language) {
+        try (TestStudio source = new TestStudio("export_source_" + language);
+                TestStudio target = new TestStudio("export_target_" + language)) {
+            Client owner = source.operator.client();
+            String fields = "'name': 'Yoga; 1|2', 'requiresPass': true";
+            UUID yoga = source.resource(fields);
+            target.resource(fields);
+            Person regular = source.member("Regular");
+            String child = "/api/members/"
+                    + owner.post("/api/members", "{'name': 'Child'}")
+                            .expect(201)
+                            .text("id");
+            for (String terms : List.of(
+                    "10, 'validUntil': '2027-06-30'",
+                    "1",
+                    "1",
+                    "4, 'validFrom': '2027-07-01', 'resourceIds': ['" + yoga + "']")) {
+                owner.post(path(regular) + "/passes", "{'visits': " + terms + "}")
+                        .expect(201);
+                owner.post(child + "/passes", "{'visits': " + terms + "}").expect(201);
+            }
+            owner.send(
+                            "DELETE",
+                            child + "/passes/"
+                                    + owner.post(child + "/passes", "{'visits': 7}")
+                                            .text("id"),
+                            "")
+                    .expect(204);
+            book(regular, yoga, 40);
+            String csv = source.operator.page("/studio/members/export?language=" + language);
+
+            assertThat(upload(owner, csv).expect(200).text("passes")).isEqualTo("0");
+            assertThat(upload(target.operator.client(), csv).expect(200).text("passes"))
+                    .isEqualTo("8");
+            assertThat(balancesByName(target))
+                    .isEqualTo(balancesByName(source))
+                    .contains("Regular 9 null 2027-06-30 0");
+        }
+    }
+
+    private static List<String> balancesByName(TestStudio studio) {
+        Member owner = studio.operator.member();
+        return studio.useCases.exports().members(owner).stream()
+                .flatMap(member -> studio.useCases.passes().of(owner, member.id()).stream()
+                        .filter(pass -> !pass.revoked())
+                        .map(pass -> "%s %d %s %s %d"
+                                .formatted(
+                                        member.name(),
+                                        pass.remaining(),
+                                        pass.validFrom(),
+                                        pass.validUntil(),
+                                        pass.resourceIds().size())))
+                .sorted()
+                .toList();
+    }
+}
