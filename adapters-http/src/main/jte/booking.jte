@@ -37,7 +37,7 @@
             <div><dt>${page.text("group.member")}</dt><dd><a href="${page.link(member)}"><strong>${page.name(member)}</strong></a><br>${member.emailText()}<br>${member.phone()}</dd></div>
           @endif
           @if(state.isLive())
-            !{var place = page.text(resource.location());}
+            !{var place = resource.place(page.texts().locale());}
             !{var address = page.letterhead().address();}
             @if(!(place + address).isEmpty())
               <div><dt>${page.text("mail.where")}</dt><dd>${place}@if(!place.isEmpty())<br>@endif${address}@if(!address.isEmpty())<br><a href="https://www.google.com/maps/search/?api=1&amp;query=${URLEncoder.encode(address, StandardCharsets.UTF_8)}">${page.text("booking.map")}</a>@endif</dd></div>
@@ -57,9 +57,10 @@
         </dl>
       </div>
       @if(!status.isEmpty())
-        !{var more = !own ? request : booked.look() == Look.CLOSED ? "" : summary.cost();}
+        !{var more = !own ? request : booked.look().isCalledOff() ? "" : summary.cost();}
         <div class="stack tight"><p>${status}</p>@if(!more.isEmpty())<p>${more}</p>@endif</div>
       @endif
+      @if(!own)@template.calls(page = page, filter = Reach.of(booking), back = "/bookings/" + id)@endif
       @template.attendance(booked = booked, target = base + "/bookings/" + id)
       @if(booked.canBeApproved())
         @template.decide(booked = booked)
@@ -104,7 +105,7 @@
             <div><dt>${page.text("attendance")}</dt><dd>${booked.attendanceText()}</dd></div>
           @endif
           @if(!own && summary.pass().isPresent())
-            <div><dt>${page.text("booking.pass")}</dt><dd>${page.text("booking.pass.left", summary.pass().get().remaining(), summary.pass().get().visits())}</dd></div>
+            <div><dt>${page.text("booking.pass")}</dt><dd>${summary.pass().get().describe(page.texts(), page.today())}</dd></div>
           @endif
           @if(!own && (resource.isClass() || resource.requirements().isShared()))
             <div><dt>${page.text("schedule")}</dt><dd><a href="${booked.classLink()}">${page.text("group.open")}</a></dd></div>

@@ -57,7 +57,7 @@
           <form class="stack mid" method="post" action="#look" enctype="multipart/form-data" data-unsaved="${form.fields().containsKey("colour") ? "" : null}">
             @template.field(id = "colour", label = page.text("look.colour"), type = "color", value = form.typedOr("colour", brand.colour().code()), autocomplete = "off", hint = page.text("look.colour.hint", brand.colour().contrast(Colour.WHITE)), fault = form.fault("colour"))
             <div class="field"><label for="logo">${page.text("look.logo")}</label><div class="line"><img src="${page.logo()}" alt="${page.text("look.logo.now")}" height="40"></div>
-              <input id="logo" name="logo" type="file" accept="image/png" data-most="${Branding.LARGEST_LOGO}" aria-invalid="${logoFault == null ? null : "true"}" aria-describedby="logo-hint">
+              <input id="logo" name="logo" type="file" accept="image/png" data-most="${Branding.LARGEST_LOGO}" aria-invalid="${logoFault == null ? null : "true"}" autofocus="${logoFault != null}" aria-describedby="logo-hint">
               <p class="${logoFault == null ? "hint" : "err"}" id="logo-hint">${logoFault == null ? page.text("look.logo.hint") : logoFault}</p></div>
             @if(brand.logo() != null)
               <label class="check"><input type="checkbox" name="noLogo" value="1">${page.text("look.logo.remove")}</label>

@@ -15,10 +15,11 @@
     <h1>${title}</h1>
     @template.chosen(page = page, resource = booked.resource(), slot = booking.slot())
     @template.problem(form = booked.form())
-    <p>@if(own && booked.look() == Look.CONFIRMED)${page.text(cancelUntil.isAfter(page.now()) ? "cancel.free" : "cancel.late", booked.times().moment(cancelUntil, page.now()))} @endif${page.text(booked.look() == Look.CLOSED ? "cancel.closed" : "cancel.others")}</p>
+    <p>@if(own && booked.look() == Look.CONFIRMED)${page.text(cancelUntil.isAfter(page.now()) ? "cancel.free" : "cancel.late", booked.times().moment(cancelUntil, page.now()))} @endif${page.text(booked.look().isCalledOff() ? "cancel.closed" : "cancel.others")}</p>
     @if(own && late)
       <p class="panel wait">${page.text("cancel.recorded")} @if(booking.details().passId() != null)${page.text("cancel.charged")}@endif</p>
     @endif
+    @if(!own)@template.unreachable(page = page, filter = Reach.of(booking))@endif
     <form class="stack mid" method="post">
       @if(!own)
         @template.field(id = "reason", label = page.text("group.cancel.reason"), value = booked.form().typed("reason"), autocomplete = "off", fault = booked.form().fault("reason"))

@@ -38,7 +38,7 @@
       <label for="who">${page.text("group.who")}</label>
       <input id="who" name="who" type="search" value="${asking ? "" : form.typed("who")}" maxlength="254" autocomplete="off"
           hx-get="${group.link()}" hx-trigger="input changed delay:250ms" hx-sync="this:replace" hx-select="#matches > *"
-          hx-target="#matches" aria-invalid="${form.fault("who") == null ? null : "true"}" aria-describedby="matches">
+          hx-target="#matches" aria-invalid="${form.fault("who") == null ? null : "true"}" autofocus="${form.fault("who") != null}" aria-describedby="matches">
     </div>
     @if(group.takesNames())
       <button class="go">${page.text(group.isFull() ? "waitlist.add" : "group.add")}</button>

@@ -22,6 +22,7 @@
         </details>
       @endif
     </div>
+    <div id="calls">@template.calls(page = page, filter = Reach.anyTime(null), back = "/studio/day?day=" + date)</div>
     <section class="stack" id="requests">
       @if(!day.requests().shown().isEmpty())
         <h2>${day.requests().title()}</h2>
@@ -44,12 +45,23 @@
     </section>
     <section class="stack">
       <div class="line"><h2>${page.text("schedule")}</h2><span class="soft small end">${page.text("schedule.count", day.agendas().stream().mapToInt(agenda -> agenda.visits().size()).sum())}</span></div>
-      @if(hours.isEmpty())
-        <p>${page.text("resource.closed")}</p>
-      @else
+      <div id="classes" hx-get="" hx-trigger="every 60s" hx-select="#classes > *" hx-select-oob="#outage,#calls,#requests,#columns:innerHTML">
+        @if(!day.classes().isEmpty())
+          <ol class="classes">
+            @for(var row : day.classes())
+              <li><a id="${row.resource().id().toString()}-${row.slot().start().toString()}-${row.slot().length().toMinutes()}" class="${row.tone()}" href="${base}${ClassListPage.path(row.resource().id(), row.slot())}" aria-current="${row.isRunning(page.now()) ? "time" : null}">
+                <span>${times.clock(row.slot().start())}</span> <b>${row.status()}</b> <strong>${page.text(row.resource().name())}</strong> <small>${row.details()}</small> <em>${row.notes()}</em>
+              </a></li>
+            @endfor
+          </ol>
+        @elseif(hours.isEmpty())
+          <p>${page.text("resource.closed")}</p>
+        @endif
+      </div>
+      @if(!hours.isEmpty())
         !{var from = hours.getFirst();}
         !{var to = hours.getLast().plusSeconds(3600);}
-        <div class="sched" tabindex="0" role="region" aria-label="${page.text("schedule.resources")}" hx-get="" hx-trigger="every 60s" hx-select=".sched > *" hx-select-oob="#requests">
+        <div class="sched" id="columns" tabindex="0" role="region" aria-label="${page.text("schedule.resources")}">
           @if(!page.now().isBefore(from) && page.now().isBefore(to))
             <div class="now ${day.height(from, page.now())}"></div>
           @endif
@@ -58,24 +70,19 @@
               <li>${times.clock(hour)}</li>
             @endfor
           </ul>
-          @for(var column : day.columns())
-            !{var agenda = column.agenda();}
+          @for(var agenda : day.columns())
             !{var resource = agenda.resource();}
-            <section><h3><a id="${column.id()}" href="${base}/studio/bookings?resource=${resource.id().toString()}&from=${agenda.day().start().toString()}&to=${agenda.day().end().toString()}">${page.text(resource.name())}</a><br><span class="soft small">${column.subtitle(page)}</span></h3>
+            <section><h3><a id="${resource.id().toString()}" href="${base}/studio/bookings?resource=${resource.id().toString()}&from=${agenda.day().start().toString()}&to=${agenda.day().end().toString()}">${page.text(resource.name())}</a><br><span class="soft small">${page.join(page.text(resource.location()), resource.requirements().teacher())}</span></h3>
               <ol>
-                @for(var piece : column.pieces(from, to))
+                @for(var piece : agenda.pieces(from, to))
                   !{var height = day.height(piece.from(), piece.to());}
-                  !{var id = column.id() + "-" + piece.from();}
+                  !{var id = resource.id() + "-" + piece.from();}
                   !{var current = piece.contains(page.now()) ? "time" : null;}
                   !{var cell = day.cell(agenda, piece);}
                   @if(piece.kind() == Kind.BOOKED)
                     <li class="${height}"><a id="${id}" href="${cell.link()}" class="${cell.tone()}" aria-current="${current}"><span>${times.clock(piece.from())}</span> <b>${cell.title()}</b>@if(cell.isFull())<b>${page.text("full")}</b>@endif<small>${cell.details()}</small></a></li>
-                  @elseif(piece.kind() == Kind.CLOSED && cell.isCancelledClass())
-                    <li class="${height}"><a id="${id}" class="off" href="${cell.link()}"><span>${times.clock(piece.from())}</span> <b>${page.text("schedule.cancelled")}</b><small>${piece.reason()}</small></a></li>
                   @elseif(piece.kind() == Kind.CLOSED)
                     <li class="${height}"><a id="${id}" class="off"><span>${times.clock(piece.from())}</span> <b>${piece.reason() == null ? page.text("resource.closed") : piece.reason()}</b>@if(piece.to().isBefore(to))<small>${page.text("until", times.clock(piece.to()))}</small>@endif</a></li>
-                  @elseif(piece.kind() == Kind.FREE && resource.isClass())
-                    <li class="${height}"><a id="${id}" class="vacant" href="${cell.link()}"><span>${times.clock(piece.from())}</span> <b>${cell.title()}</b><small>${cell.details()}</small></a></li>
                   @elseif(piece.kind() == Kind.FREE)
                     <li class="free ${height}"><a id="${id}" href="${page.runsDesk() ? "?day=" + date + "&resource=" + resource.id() + "&start=" + piece.from().atZone(times.zone()).toLocalDateTime() + "#new" : null}">${page.text("schedule.free", times.clock(piece.from()), times.clock(piece.to()))}</a></li>
                   @else

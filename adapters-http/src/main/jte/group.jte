@@ -19,6 +19,7 @@
         <p class="panel ok" role="status">${page.text("group.cancelled", Integer.valueOf(group.form().typed("cancelled")))}</p>
       @endif
     </div>
+    @template.calls(page = page, filter = group.filter(), back = group.path())
     @if(group.closedBookings() > 0 && page.runsDesk())@template.closedoffer(group = group)@endif
     @if(group.wasRescheduled())
       <p class="panel wait">${page.text("moves.title")}. <a href="${page.base()}/studio/resources/${resource.id().toString()}">${page.text("moves.open")}</a></p>

@@ -25,7 +25,7 @@
       @endif
       @for(var section : home.sections().entrySet())
         <section class="stack">
-          <div class="line"><h2>${section.getKey()}</h2><span class="soft small end">${page.text("home.next.free")}</span></div>
+          <div class="line">@if(!section.getKey().isEmpty())<h2>${section.getKey()}</h2>@endif<span class="soft small end">${page.text("home.next.free")}</span></div>
           <ul class="rows">
             @for(var offer : section.getValue())
               !{var resource = offer.resource();}

@@ -9,7 +9,7 @@
     <label for="${id}">${page.text("setting." + id)}</label>
     <div class="stack tight">
       <input id="${id}" name="${id}" value="${form.typed(id)}" placeholder="${page.text("resource.closed")}"
-          aria-invalid="${fault == null ? null : "true"}" aria-describedby="${fault == null ? "hours-hint" : id + "-hint"}">
+          aria-invalid="${fault == null ? null : "true"}" autofocus="${fault != null}" aria-describedby="${fault == null ? "hours-hint" : id + "-hint"}">
       @if(fault != null)<p class="err" id="${id}-hint">${fault}</p>@endif
     </div>
   </div>

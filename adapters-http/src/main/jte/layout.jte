@@ -66,6 +66,10 @@
         @endif
     </div></header>
     <main id="main" class="${width}">
+      @if(page.isOfStudio())
+        !{var outage = page.reach().outage();}
+        <div id="outage">@if(outage.isPresent())<p class="outage bad"><span class="state">@template.icon(name = "alert")${outage.get()}</span> <a id="outage-link" href="${base}/console">${page.text("outage.open")}</a></p>@endif</div>
+      @endif
       ${content}
     </main>
     <footer class="foot"><div class="${width} line"><span>${studio.address()}</span><span>${studio.phone()}</span>

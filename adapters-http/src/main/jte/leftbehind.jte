@@ -1,4 +1,5 @@
 @import dev.bookpost.domain.booking.Resource
+@import dev.bookpost.domain.booking.Slot
 @import gg.jte.Content
 @param Page page
 @param Resource resource
@@ -12,21 +13,26 @@
     @if(!visit.member().hasEmail())<small>${page.join(page.text("group.noEmail"), visit.member().phone())}</small>@endif
   @endfor
 `;}
-@if(!left.result().isEmpty())
-  <div class="panel stack" role="status">
-    <p>${left.result()}</p>
-    @if(!left.toContact().isEmpty())
-      <p><strong>${page.text("moves.contact")}</strong></p>
-      <ul class="rows">
-        @for(var member : left.toContact())
-          <li><a class="name" href="${page.link(member)}">${page.name(member)}</a><span>${member.phone()}</span></li>
-        @endfor
-      </ul>
-    @endif
-  </div>
+!{var path = "/studio/resources/" + resource.id();}
+!{var calledOff = left.visits().stream().map(visit -> visit.booking().slot()).filter(resource::isCalledOff).toList();}
+!{Content cancel = @`
+  @if(!calledOff.isEmpty())
+    !{var span = new Slot(calledOff.getFirst().start(), calledOff.getLast().end());}
+    <a href="${page.base()}${ClassListPage.path(resource.id(), span)}">${page.text("settings.closures.look")}</a>
+  @endif
+`;}
+@if(!left.result().isEmpty())<p class="panel" role="status">${left.result()}</p>@endif
+@if(resource.id() != null)@template.calls(page = page, filter = Reach.anyTime(resource.id()), back = path)@endif
+@if(left.toTell() > 0 && page.isForOperator())
+  <form class="panel wait stack" method="post" action="${page.base()}${path}/details">
+    <h2>${page.text("details.title")}</h2>
+    <p>${page.text("details.text", left.toTell())}</p>
+    @template.unreachable(page = page, filter = Reach.anyTime(resource.id()))
+    <div class="line"><button name="send" value="1">${page.text("details.send")}</button><button class="plain">${page.text("details.skip")}</button></div>
+  </form>
 @endif
 @if(!left.times().isEmpty() && page.isForOperator())
-  <form class="panel wait stack" method="post" action="${page.base()}/studio/resources/${resource.id().toString()}/moves">
+  <form class="panel wait stack" method="post" action="${page.base()}${path}/moves">
     <h2>${page.text("moves.title")}</h2>
     <p>${page.text("moves.text")}</p>
     <div class="fields moves">
@@ -44,9 +50,10 @@
         </div>
       @endfor
     </div>
-    <div><button class="go">${page.text("moves.button")}</button></div>
-    <details open="${left.visits().stream().anyMatch(visit -> !visit.member().hasEmail())}"><summary class="plain">${page.text("moves.each")}</summary><div class="stack tight">${bookings}</div></details>
+    @template.unreachable(page = page, filter = Reach.anyTime(resource.id()), times = slot -> !resource.rules().isScheduled(slot))
+    <div class="line"><button class="go">${page.text("moves.button")}</button>${cancel}</div>
+    <details><summary class="plain">${page.text("moves.each")}</summary><div class="stack tight">${bookings}</div></details>
   </form>
 @elseif(!left.visits().isEmpty())
-  <div class="panel wait stack tight" role="status">${bookings}</div>
+  <div class="panel wait stack tight" role="status">${bookings}<p>${cancel}</p></div>
 @endif

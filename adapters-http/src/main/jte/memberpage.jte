@@ -71,6 +71,7 @@
           <summary class="btn">${page.text("account.erase")}</summary>
           <form class="panel bad stack" method="post">
             <p>${page.text("members.erase.text", history.upcoming().size())}</p>
+            @if(PassRow.unused(view.passes()) > 0)<p><strong>${page.text("members.erase.visits", PassRow.unused(view.passes()))}</strong></p>@endif
             <div><button class="danger" name="action" value="erase">${page.text("members.erase")}</button></div>
           </form>
         </details>

@@ -8,8 +8,7 @@
     @for(var pass : passes)
       <li id="pass-${pass.id()}">
         <div>
-          <strong>${pass.balance()}</strong><p class="soft small">${pass.terms()}</p>
-          @if(!pass.active())<p class="state off small">@template.icon(name = "x")${page.text("pass.ended")}</p>@endif
+          <strong class="${pass.active() ? null : "soft"}">${pass.balance()}</strong><p class="soft small">${pass.terms()}</p>
         </div>
         @if(actions != null)${actions.apply(pass)}@endif
       </li>

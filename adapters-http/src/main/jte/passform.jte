@@ -2,6 +2,7 @@
 !{var form = view.newPassForm();}
 !{var page = form.page();}
 <form class="panel stack" method="post" action="?">
+  <h3>${page.text("pass.new")}</h3>
   <input type="hidden" name="key" value="${form.key()}">
   @template.passterms(form = form, visits = page.text("pass.visits"))
   @if(view.passResources().isEmpty())

@@ -2,5 +2,5 @@
 @param Form form
 !{var problem = form.problem() == null ? form.fault("key") : form.problem();}
 @if(problem != null)
-  <p class="panel bad" role="alert">${problem}</p>
+  <p class="panel bad" role="alert" tabindex="-1" autofocus>${problem}</p>
 @endif

@@ -15,6 +15,7 @@
             @endfor
           </dl>
           @if(view.available() > 0)
+            @if(view.resource().requirements().pass())<p>${page.text("series.skip.visits", view.available())}</p>@endif
             <input type="hidden" name="weeks" value="${form.typed("weeks")}">
             <button class="go" name="skip" value="1">${page.text("series.skip", view.available())}</button>
           @endif
@@ -24,6 +25,7 @@
         <p>${page.text("group.member")}: <strong>${view.member().name()}</strong></p>
         @template.input(form = form, id = "weeks", label = page.text("series.weeks"), type = "number", value = "4",
             hint = page.text("series.hint"))
+        @if(view.resource().requirements().pass())<p>${page.text("series.visits", view.visitsLeft())}</p>@endif
         <button class="${view.conflicts().isEmpty() ? "go" : null}">${page.text("series.book")}</button>
       </form>
     </div>

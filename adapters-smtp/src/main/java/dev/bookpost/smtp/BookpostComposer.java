@@ -9,6 +9,7 @@ import dev.bookpost.domain.booking.BookingMails;
 import dev.bookpost.domain.booking.CalendarEntry;
 import dev.bookpost.domain.member.MemberMails;
 import dev.bookpost.domain.notice.Notice;
+import dev.bookpost.domain.notice.internal.DetailsNotice;
 import dev.bookpost.domain.notice.internal.SummaryNotice;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
@@ -82,7 +83,8 @@ public record BookpostComposer(
                     Notice.SERIES_CANCELLED, Notice.TEACHER_CHANGED, Notice.STAFF_BOOKING,
                     Notice.STAFF_LATE_CANCELLATION, Notice.STAFF_LATE_MOVE -> message(
                     mail, texts.notice(mail.kind(), JSON.readValue(mail.contents(), Notice.class), mail.locale()));
-            case SummaryNotice.SERIES_FAILED, SummaryNotice.CLASS_MOVED, SummaryNotice.CANCELLATION_EXCUSED ->
+            case SummaryNotice.SERIES_FAILED, SummaryNotice.CLASS_MOVED, SummaryNotice.CANCELLATION_EXCUSED,
+                    DetailsNotice.KIND ->
                 summary(mail, texts, JSON.readValue(mail.contents(), SummaryNotice.class));
             default -> throw new IOException("There is no text for mails of kind " + mail.kind());
         };

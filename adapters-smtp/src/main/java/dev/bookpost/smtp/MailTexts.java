@@ -9,6 +9,7 @@ import dev.bookpost.domain.booking.MailWords;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.MemberMails;
 import dev.bookpost.domain.notice.Notice;
+import dev.bookpost.domain.notice.internal.DetailsNotice;
 import dev.bookpost.domain.notice.internal.SummaryNotice;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.domain.text.Times;
@@ -71,8 +72,13 @@ record MailTexts(String publicUrl) {
                         : look == Look.GONE ? "/"
                         : "/bookings/" + booking.bookingId()),
                 facts(look == Look.GONE, kind, booking, texts, times),
-                texts.get(kind.equals(BookingMails.TO_APPROVE) ? "mail.why.operator" : "mail.why.booking"),
+                texts.get(kind.equals(BookingMails.TO_APPROVE) ? "mail.why.operator" : why(look)),
                 kind.equals(BookingMails.REMINDER) ? publicUrl + "/unsubscribe?token=" + booking.token() : null);
+    }
+
+    /** Someone whose booking is pending, declined or cancelled does not have one. */
+    private static String why(Look look) {
+        return look == Look.GONE || look == Look.WAIT ? "mail.why.request" : "mail.why.booking";
     }
 
     /** @param gone the booking does not take place */
@@ -101,7 +107,7 @@ record MailTexts(String publicUrl) {
         }
         String when = exactTime(state.fixedAt(), texts, times);
         if (state.cancelledBy() == null) {
-            facts.put(texts.get("mail.status." + state.status()), when);
+            facts.put(texts.get("mail.status." + requireNonNullElse(state.failure(), state.status())), when);
         } else {
             facts.put(texts.get("mail.cancelled"), texts.get("mail.cancelled.by." + state.cancelledBy(), when));
         }
@@ -128,21 +134,22 @@ record MailTexts(String publicUrl) {
         Slot first = notice.slots().getFirst();
         Look look = switch (kind) {
             case Notice.WAITLIST_OFFER, Notice.SERIES_REQUESTED -> Look.WAIT;
-            case Notice.TEACHER_CHANGED, Notice.STAFF_LATE_MOVE, SummaryNotice.CLASS_MOVED -> Look.NEW;
+            case Notice.TEACHER_CHANGED, Notice.STAFF_LATE_MOVE, SummaryNotice.CLASS_MOVED, DetailsNotice.KIND ->
+                Look.NEW;
             case Notice.WAITLIST_ENDED, Notice.SERIES_CANCELLED, Notice.STAFF_LATE_CANCELLATION,
                     SummaryNotice.SERIES_FAILED, SummaryNotice.CANCELLATION_EXCUSED -> Look.GONE;
             default -> Look.DONE;
         };
         String title = texts.get(kind + ".title");
         MailWords words = new MailWords(
-                title + ": " + times.dayAndClock(first.start()), texts.get(kind + ".text", notice.detail()).strip(),
+                title + ": " + times.dayAndClock(first.start()) + " · " + notice.resource(), texts.get(kind + ".text", notice.detail()).strip(),
                 texts.has(kind + ".more") ? texts.get(kind + ".more") : "");
         return new MailText(
                 texts, notice.studio(), look, words, notice.resource(), title,
                 List.of(times.format("day.headline", first.start().atZone(notice.zone())), times.span(first)),
                 notice.resource(), texts.get(kind + ".button"), publicUrl + notice.path(),
                 facts(kind, notice, texts, times),
-                texts.get(BookingMails.isForStaff(kind) ? "mail.why.subscribed" : "mail.why.booking"), null);
+                texts.get(BookingMails.isForStaff(kind) ? "mail.why.subscribed" : why(look)), null);
     }
 
     private static Map<String, String> facts(String kind, Notice notice, Texts texts, Times times) {

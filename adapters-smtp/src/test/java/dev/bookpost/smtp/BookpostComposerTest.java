@@ -101,7 +101,8 @@ class BookpostComposerTest {
     void each_mail_says_the_same_in_html_and_plain_text(String name, Locale locale, String subject, String text)
             throws Exception {
         Email email = compose(mail(name, member(locale, locale.equals(Locale.KOREAN) ? "민지" : "Min-ji")));
-        assertThat(email.getSubject()).isEqualTo(subject);
+        boolean aboutBooking = subject.contains("19:00");
+        assertThat(email.getSubject()).isEqualTo(subject + (aboutBooking ? " · Private lesson with Kim Seo-yeon" : ""));
         assertThat(email.getPlainText()).contains(text);
         assertThat(email.getHTMLText()).contains(text);
 

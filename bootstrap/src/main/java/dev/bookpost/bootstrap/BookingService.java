@@ -13,6 +13,7 @@ import dev.bookpost.application.desk.Mails;
 import dev.bookpost.application.member.Accounts;
 import dev.bookpost.application.member.Members;
 import dev.bookpost.application.member.Staff;
+import dev.bookpost.application.notice.internal.Calls;
 import dev.bookpost.application.outbox.internal.Running;
 import dev.bookpost.application.studio.StudioLifecycle;
 import dev.bookpost.domain.Transactions;
@@ -74,6 +75,7 @@ final class BookingService {
         running.every(Duration.ofSeconds(5), useCases.waitlists()::review);
         running.every(Duration.ofMinutes(1), useCases.resources()::returnClosedVisits);
         running.every(Duration.ofHours(1), useCases.accounts()::forget);
+        running.every(Duration.ofHours(1), new Calls(transactions, clock)::cleanUp);
     }
 
     UseCases useCases() {

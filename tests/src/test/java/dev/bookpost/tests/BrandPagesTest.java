@@ -51,7 +51,7 @@ class BrandPagesTest {
         String usual = "{name} 님, 예약을 취소했어요.";
         assertThat(operator.send(PAGE, "do=reset", "first=" + written)).contains(usual + "</textarea>");
         assertThat(operator.open(PAGE)).contains("$1 {what}</textarea>");
-        operator.send(PAGE, "do=save", "subject=예약 취소: {when}", "first=" + usual, "second=다른 날에 또 만나요.");
+        operator.send(PAGE, "do=save", "subject=예약 취소: {when} · {what}", "first=" + usual, "second=다른 날에 또 만나요.");
         assertThat(Program.DB.fetchValue("select mail_words::text from studio")).isEqualTo("{}");
     }
 

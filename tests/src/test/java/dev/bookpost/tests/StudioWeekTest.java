@@ -150,7 +150,7 @@ class StudioWeekTest {
         assertThat(service.get(link.substring(link.indexOf("/calendar.ics")))
                         .response()
                         .body())
-                .contains("Guest 101");
+                .contains("Reformer · 1/3", "Guest 200");
         finished("subscribe to a feed", 3, "Open in calendar app");
 
         openMember("Guest 101");

@@ -37,7 +37,8 @@ public record AccountPages(Pages pages, LimitedMembers limited) {
      * @param ahead how many bookings would go with the account
      */
     record Account(
-            Form form, Member member, boolean refusedByMailbox, String done, long ahead, List<Login> logins) {
+            Form form, Member member, boolean refusedByMailbox, String done, long ahead, int unusedVisits,
+            List<Login> logins) {
 
         /** Such as {@code Chrome on Windows}. */
         String device(Login login) {
@@ -65,7 +66,8 @@ public record AccountPages(Pages pages, LimitedMembers limited) {
                 .equals(Optional.of(Look.REFUSED));
         String done = form.refusal() != null ? "" : requireNonNullElse(ctx.queryParam("done"), "");
         List<Login> logins = pages.useCases().accounts().logins(member, pages.session(ctx));
-        pages.render(ctx, "account.jte", new Account(form, member, refused, done, ahead, logins));
+        int unusedVisits = PassRow.unused(PassRow.of(pages, form.page(), member));
+        pages.render(ctx, "account.jte", new Account(form, member, refused, done, ahead, unusedVisits, logins));
     }
 
     private void change(Context ctx) {

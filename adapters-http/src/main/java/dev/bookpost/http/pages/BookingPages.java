@@ -62,8 +62,13 @@ public record BookingPages(Pages pages) {
         static Booked of(Pages pages, Form form, Visit visit, List<Deliveries.Entry> mails) {
             boolean unproved = pages.useCases().approvals().waitsForAddress(visit.member());
             Booking booking = visit.booking();
-            boolean closed = booking.isAhead(form.page().now()) && visit.resource().rules().isClosed(booking.slot());
-            Look look = closed ? Look.CLOSED : Look.of(booking, form.page().now(), unproved);
+            Look look = Look.of(booking, form.page().now(), unproved);
+            if (booking.isAhead(form.page().now()) && visit.resource().rules().isClosed(booking.slot())) {
+                look = Look.CLOSED;
+            } else if (booking.isAhead(form.page().now()) && visit.resource().isCalledOff(booking.slot())
+                    && look != Look.OFFERED && !ChangePolicy.isAttended(booking)) {
+                look = Look.DROPPED;
+            }
             return new Booked(
                     form, booking, visit.resource(), visit.member(), unproved, look, mails, summariesOf(pages));
         }
@@ -251,7 +256,7 @@ public record BookingPages(Pages pages) {
                 booking.id(), booking.revision(), booking.state(), booking.slot(),
                 CalendarEntry.title(booked.page().text(booked.resource().name()), booked.page().letterhead().name()),
                 CalendarEntry.place(
-                        booked.page().text(booked.resource().location()), booked.page().letterhead().address()),
+                        booked.resource().place(booked.page().texts().locale()), booked.page().letterhead().address()),
                 pages.settings().publicUrl() + "/bookings/" + booking.id()).text());
     }
 

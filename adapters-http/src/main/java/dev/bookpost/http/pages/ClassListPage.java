@@ -11,6 +11,7 @@ import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.BookingWindow;
 import dev.bookpost.domain.booking.Closure;
+import dev.bookpost.domain.booking.Occupancy;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.Studio;
@@ -56,14 +57,14 @@ record ClassListPage(Pages pages) {
             }
             Pass pass = balance.pass();
             return page.join(
-                    page.text("pass.balance", pass.remaining(), pass.visits()),
+                    pass.describe(page.texts(), page.today()),
                     pass.validUntil() == null || !isRunningOut()
                             ? ""
                             : page.text("until", booked.times().format("day.month", pass.validUntil())));
         }
     }
 
-    /** {@code closedBookings} counts the bookings that lie in a closure and have yet to be cancelled. */
+    /** {@code closedBookings} counts the bookings that are called off and have yet to be cancelled. */
     record View(
             DeskForm desk,
             @Nullable Resource resource,
@@ -71,6 +72,7 @@ record ClassListPage(Pages pages) {
             Rosters.Roster roster,
             int closedBookings,
             boolean isFull,
+            int held,
             List<Row> rows,
             List<Waitlists.WaitingMember> waiting,
             String teacher) {
@@ -78,8 +80,21 @@ record ClassListPage(Pages pages) {
             return desk.form();
         }
 
+        String path() {
+            return ClassListPage.path(resource == null ? null : resource.id(), span);
+        }
+
         String link() {
-            return form().page().base() + path(resource == null ? null : resource.id(), span);
+            return form().page().base() + path();
+        }
+
+        Filter filter() {
+            return Reach.of(resource == null ? null : resource.id(), span);
+        }
+
+        /** A period of all resources is opened from a closure of the studio, which covers all of it. */
+        boolean isCalledOff(Slot slot) {
+            return resource == null || resource.isCalledOff(slot);
         }
 
         String headCount() {
@@ -94,6 +109,7 @@ record ClassListPage(Pages pages) {
             return page.join(
                     page.text("timetable.booked", roster.atThisTime(), resource.capacity()),
                     waitingText(inLine),
+                    held == 0 ? "" : page.text("group.held", held),
                     overlapping <= 0 ? "" : page.text("group.overlapping", overlapping));
         }
 
@@ -194,23 +210,22 @@ record ClassListPage(Pages pages) {
         Filter filter = new Filter(null, id, null, span.start(), span.end());
         Rosters.Roster roster = pages.rosters().read(reader, filter, ctx.queryParam("cursor"));
         boolean oneDay = span.length().compareTo(LONGEST_DAY) <= 0;
+        Optional<Occupancy> seats = Optional.ofNullable(oneDay ? resource : null)
+                .map(one -> useCases.resources().occupancy(one.id(), one.rules().withBreak(span)));
         return new View(
                 new DeskForm(useCases, reader, form),
                 resource,
                 span,
                 roster,
                 pages.closedBookings().count(reader, id, span),
-                oneDay && resource != null && isFull(resource, span),
+                seats.filter(known -> !known.fits(span)).isPresent(),
+                (int) seats.stream()
+                        .flatMap(known -> known.taken().stream())
+                        .filter(Occupancy.Taken::isHeld)
+                        .count(),
                 rows(form, reader, roster.visits()),
                 oneDay ? useCases.waitlists().list(reader, filter) : List.of(),
                 oneDay && resource != null ? useCases.timetable().teacher(resource, span) : "");
-    }
-
-    private boolean isFull(Resource resource, Slot span) {
-        return !pages.useCases()
-                .resources()
-                .occupancy(resource.id(), resource.rules().withBreak(span))
-                .fits(span);
     }
 
     private List<Row> rows(Form form, Member reader, List<Visit> visits) {

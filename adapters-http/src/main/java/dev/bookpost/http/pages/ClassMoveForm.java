@@ -1,19 +1,19 @@
 package dev.bookpost.http.pages;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.bookpost.application.timetable.internal.ClassMoves;
 import dev.bookpost.application.timetable.internal.ClassMoves.WeeklyTime;
 import dev.bookpost.domain.member.Member;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.time.format.TextStyle;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
-/** The offer, on a class's settings page, to move the bookings that a change of its times left behind. */
+/** The offers on a resource's settings page: to move the bookings at its old times, and to email its new details. */
 @NullMarked
 record ClassMoveForm(Pages pages) {
     /** Prefixes an old time to name the field that holds its new one. */
@@ -21,6 +21,7 @@ record ClassMoveForm(Pages pages) {
 
     void addTo(RoutesConfig routes) {
         routes.post("/studio/resources/{id}/moves", this::move);
+        routes.post("/studio/resources/{id}/details", this::announce);
     }
 
     private void move(Context ctx) {
@@ -34,26 +35,20 @@ record ClassMoveForm(Pages pages) {
                         field -> WeeklyTime.parse(form.typed(field)),
                         (first, repeated) -> first));
         ClassMoves.Result result = pages.classMoves().move(actor, id, moves);
-        String newTimes = moves.values().stream()
-                .map(time -> "&to=" + Pages.encode(time.toString()))
-                .collect(Collectors.joining());
-        pages.go(ctx, "/studio/resources/" + id + "?moved=" + result.moved() + "&left=" + result.left() + newTimes);
+        pages.go(ctx, "/studio/resources/" + id + "?moved=" + result.moved() + "&left=" + result.left());
     }
 
-    /** Returns whom staff have to tell about the move that redirected to this page. */
-    List<Member> toContact(Form query, UUID resourceId) {
-        if (!query.has("moved") || query.count("moved") == 0) {
-            return List.of();
-        }
-        Set<WeeklyTime> newTimes =
-                query.all("to").stream().map(WeeklyTime::parse).collect(Collectors.toSet());
-        return pages.classMoves().withoutEmail(pages.member(query.page()), resourceId, newTimes);
+    private void announce(Context ctx) {
+        Form form = Form.of(pages.page(ctx), ctx);
+        UUID id = ResourcePages.id(ctx);
+        pages.detailsEmails().decide(pages.member(form.page()), id, form.has("send"));
+        pages.go(ctx, "/studio/resources/" + id + (form.has("send") ? "?done=announced" : ""));
     }
 
-    /** Describes the move that redirected to this page, or returns an empty string. */
+    /** Describes the move or email that redirected to this page, or returns an empty string. */
     static String result(Form query) {
         if (!query.has("moved")) {
-            return "";
+            return requireNonNullElse(query.done(), "");
         }
         Page page = query.page();
         int left = query.count("left");

@@ -6,13 +6,12 @@ import dev.bookpost.application.waitlist.Waitlists.WaitingMember;
 import dev.bookpost.domain.booking.BookingWindow;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
-import dev.bookpost.domain.booking.TimeRules;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** What the Day page says about one period of one resource. */
+/** What the Day page says about one period of a resource that is not a class. */
 @NullMarked
 record DayCell(Page page, Agenda agenda, Agenda.Piece piece, List<WaitingMember> waiting) {
     private Resource resource() {
@@ -46,29 +45,22 @@ record DayCell(Page page, Agenda agenda, Agenda.Piece piece, List<WaitingMember>
     String details() {
         long inLine = waiting.stream()
                 .filter(row -> row.resource().id().equals(resource().id())
-                        && isForThisPeriod(row.entry().slot()))
+                        && row.entry().slot().overlaps(slot()))
                 .count();
         return page.join(
                 isStranded() ? page.text("schedule.stranded") : "",
                 teacher(),
                 inLine == 0 ? "" : page.text("waitlist.count", inLine),
                 isUnconfirmed() ? page.text("schedule.waits") : "",
-                resource().isClass() ? "" : page.text("minutes", slot().length().toMinutes()));
+                page.text("minutes", slot().length().toMinutes()));
     }
 
-    /** A class's old time and its new one can overlap, and each has its own waitlist. */
-    private boolean isForThisPeriod(Slot wanted) {
-        return wanted.overlaps(slot())
-                && (!resource().isClass() || wanted.intersection(slot()).equals(wanted));
-    }
-
-    /** The column's heading names the regular teacher of anything but a class. */
+    /** The column's heading names the regular teacher . */
     private String teacher() {
         String teacher = agenda.shared().teacherAt(resource(), piece.from());
-        if (!teacher.equalsIgnoreCase(resource().requirements().teacher())) {
-            return page.text("timetable.substitute", teacher);
-        }
-        return resource().isClass() ? teacher : "";
+        return teacher.equalsIgnoreCase(resource().requirements().teacher())
+                ? ""
+                : page.text("timetable.substitute", teacher);
     }
 
     @Nullable
@@ -101,15 +93,5 @@ record DayCell(Page page, Agenda agenda, Agenda.Piece piece, List<WaitingMember>
 
     boolean isOutsideHours() {
         return agenda.hours().stream().noneMatch(slot()::overlaps);
-    }
-
-    /** A class's own closure cancels its sessions. One of the whole studio is a holiday. */
-    boolean isCancelledClass() {
-        TimeRules own = resource().ownRules();
-        return resource().isClass()
-                && !isOutsideHours()
-                && new ClosureLookup(own.closures(), own.zone())
-                        .covering(slot())
-                        .isPresent();
     }
 }

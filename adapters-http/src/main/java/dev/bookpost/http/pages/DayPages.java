@@ -40,19 +40,21 @@ public record DayPages(Pages pages) {
 
     /**
      * @param desk for a new booking; links to free times fill it in
-     * @param hours in which anything is open or booked
+     * @param hours in which anything but a class is open or booked
      * @param requests that wait for the studio, of any day
      * @param waiting the waitlists of this day
      */
     record Day(
-            DeskForm desk, LocalDate date, List<Instant> hours, List<Agenda> agendas, OpenRequests requests,
+            DeskForm desk, LocalDate date, List<Instant> hours, List<Agenda> agendas, List<DayClass> classes,
+            OpenRequests requests,
             List<WaitingMember> waiting, List<Member> callers, Optional<Member> chosen, Optional<Member> withoutPass) {
         Form form() {
             return desk.form();
         }
 
-        List<DayColumn> columns() {
-            return agendas.stream().filter(agenda -> !agenda.hours().isEmpty()).flatMap(DayColumn::of).toList();
+        /** Classes are listed by time, so only the other resources have a column. */
+        List<Agenda> columns() {
+            return agendas.stream().filter(agenda -> !agenda.resource().isClass() && !agenda.hours().isEmpty()).toList();
         }
 
         DayCell cell(Agenda agenda, Agenda.Piece piece) {
@@ -100,7 +102,10 @@ public record DayPages(Pages pages) {
                         .filter(visit -> visit.resource().id().equals(resource.id()))
                         .toList(), day, page.now(), shared))
                 .toList();
-        List<Slot> busy = agendas.stream().flatMap(agenda -> agenda.hours().stream()).toList();
+        List<Slot> busy = agendas.stream()
+                .filter(agenda -> !agenda.resource().isClass())
+                .flatMap(agenda -> agenda.hours().stream())
+                .toList();
         List<Instant> hours = Stream.iterate(day.start(), day.end()::isAfter, hour -> hour.plus(HOUR))
                 .dropWhile(hour -> busy.stream().noneMatch(Slot.of(hour, HOUR)::overlaps))
                 .takeWhile(hour -> busy.stream().anyMatch(slot -> slot.end().isAfter(hour)))
@@ -108,7 +113,9 @@ public record DayPages(Pages pages) {
         OpenRequests requests = OpenRequests.read(pages, form);
         DeskForm desk = new DeskForm(pages.useCases(), reader, form);
         List<WaitingMember> waiting = pages.useCases().waitlists().list(reader, wholeDay);
-        return new Day(desk, date, hours, agendas, requests, waiting, desk.suggestions(), desk.chosen(), desk.withoutPass());
+        List<DayClass> classes =
+                DayClass.list(page, pages.useCases().timetable().withCancelled(date, 1), visits, waiting);
+        return new Day(desk, date, hours, agendas, classes, requests, waiting, desk.suggestions(), desk.chosen(), desk.withoutPass());
     }
 
     private void book(Context ctx) {

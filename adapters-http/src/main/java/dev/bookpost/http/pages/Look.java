@@ -10,7 +10,8 @@ import java.util.Set;
 /** How people see the state of a booking or mail: a colour and an icon, and words that the catalogue has. */
 enum Look {
     CONFIRMED("ok", "ok"), PAST("off", "clock"), WAITING("wait", "clock"), UNPROVED("wait", "mail"),
-    OFFERED("wait", "clock"), CLOSED("bad", "alert"),
+    OFFERED("wait", "clock"), CLOSED("bad", "alert"), DROPPED("bad", "alert"),
+   
     FAILED("bad", "x"), CANCELLED("off", "x"),
 
     SENT("ok", "ok"), ON_ITS_WAY("off", "mail"), LATER("off", "clock"), REFUSED("bad", "alert"), NOT_SENT("off", "x");
@@ -24,6 +25,10 @@ enum Look {
     Look(String tone, String icon) {
         this.tone = tone;
         this.icon = icon;
+    }
+
+    boolean isCalledOff() {
+        return this == CLOSED || this == DROPPED;
     }
 
     /** @param waitsForAddress if it waits: for the member, not for the studio */

@@ -23,7 +23,7 @@ record OpenRequests(Page page, List<Booked> shown, boolean hasMore) {
             Rosters.Roster roster = pages.rosters().read(pages.member(page), pending, cursor);
             Stream<Visit> answerable = roster.visits().stream()
                     .filter(visit ->
-                            !visit.resource().rules().isClosed(visit.booking().slot()))
+                            !visit.resource().isCalledOff(visit.booking().slot()))
                     .filter(visit -> visit.booking().details().offered()
                             || !pages.useCases().approvals().waitsForAddress(visit.member()));
             found = pages.useCases()

@@ -13,6 +13,7 @@ import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.text.Localized;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.domain.text.Times;
+import dev.bookpost.http.UseCases;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -31,7 +32,7 @@ import java.util.stream.Stream;
  */
 record Page(
         Studio studio, Optional<Member> member, Texts texts, Instant now, String base, String path,
-        String inOtherLanguage, boolean consoleOnly) {
+        String inOtherLanguage, boolean consoleOnly, UseCases useCases) {
 
     String text(String key, Object... arguments) {
         return texts.get(key, arguments);
@@ -52,7 +53,7 @@ record Page(
     }
 
     Page with(Member signedIn) {
-        return new Page(studio, Optional.of(signedIn), texts, now, base, path, inOtherLanguage, consoleOnly);
+        return new Page(studio, Optional.of(signedIn), texts, now, base, path, inOtherLanguage, consoleOnly, useCases);
     }
 
     /** @param form of its name: a newer program beside this one may send kinds that have none here */
@@ -68,7 +69,7 @@ record Page(
 
     /** For what staff see in place of a member. */
     Page ofStudio() {
-        return new Page(studio, member, texts, now, base, "/studio" + path, inOtherLanguage, consoleOnly);
+        return new Page(studio, member, texts, now, base, "/studio" + path, inOtherLanguage, consoleOnly, useCases);
     }
 
     /** On these pages staff see a menu of their own. */
@@ -155,6 +156,11 @@ record Page(
     /** Joins the parts that are not empty with a middle dot. */
     String join(String... parts) {
         return Stream.of(parts).filter(part -> !part.isEmpty()).collect(Collectors.joining(" · "));
+    }
+
+    /** Only for pages that staff see. */
+    Reach reach() {
+        return new Reach(useCases, this);
     }
 
     String advice(ProviderCheck check) {

@@ -6,6 +6,7 @@ import dev.bookpost.application.member.Members.Session;
 import dev.bookpost.application.member.Profile;
 import dev.bookpost.application.timetable.internal.ClassMoves;
 import dev.bookpost.application.timetable.internal.ClosedBookings;
+import dev.bookpost.application.timetable.internal.DetailsEmails;
 import dev.bookpost.application.timetable.internal.Rosters;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
@@ -98,6 +99,11 @@ public record Pages(UseCases useCases, HttpSettings settings, LimitedMembers lim
         return new ClassMoves(useCases.bookings().transactions(), useCases.approvals().lifecycle(), useCases.clock());
     }
 
+    DetailsEmails detailsEmails() {
+        return new DetailsEmails(
+                useCases.bookings().transactions(), useCases.approvals().lifecycle(), useCases.clock());
+    }
+
     static String encode(String parameter) {
         return URLEncoder.encode(parameter, StandardCharsets.UTF_8);
     }
@@ -152,7 +158,7 @@ public record Pages(UseCases useCases, HttpSettings settings, LimitedMembers lim
         return new Page(
                 studio, member, texts, useCases.clock().instant(), settings.basePath(), ctx.path(),
                 "?" + (query.isEmpty() ? "" : query + "&") + "language=" + texts.get("other.language.code"),
-                ctx.attribute(ConsoleOnly.ATTRIBUTE) != null);
+                ctx.attribute(ConsoleOnly.ATTRIBUTE) != null, useCases);
     }
 
     void signIn(Context ctx, Session session) {

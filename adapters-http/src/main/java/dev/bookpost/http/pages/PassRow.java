@@ -25,12 +25,20 @@ record PassRow(Page page, Pass pass, String resources) {
         return new PassRow(page, pass, resources);
     }
 
+    /** Counts the visits that deleting the member would take away. */
+    static int unused(List<PassRow> passes) {
+        return passes.stream()
+                .filter(PassRow::active)
+                .mapToInt(row -> row.pass().remaining())
+                .sum();
+    }
+
     String id() {
         return pass.id().toString();
     }
 
     String balance() {
-        return page.text("pass.balance", pass.remaining(), pass.visits());
+        return pass.describe(page.texts(), page.today());
     }
 
     String terms() {

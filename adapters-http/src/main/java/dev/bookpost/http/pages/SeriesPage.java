@@ -8,6 +8,7 @@ import dev.bookpost.domain.booking.BookingWindow;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.pass.Pass;
 import dev.bookpost.http.Limits;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
@@ -19,9 +20,15 @@ import org.jspecify.annotations.NullMarked;
 /** Booking the same time every week, for oneself or for a member. */
 @NullMarked
 record SeriesPage(Pages pages, Limits limits) {
-    record View(Form form, Resource resource, Slot slot, Member member, List<SeriesConflicts.Conflict> conflicts) {
+    record View(
+            Form form,
+            Resource resource,
+            Slot slot,
+            Member member,
+            int visitsLeft,
+            List<SeriesConflicts.Conflict> conflicts) {
         View refused(Form answer, List<SeriesConflicts.Conflict> dates) {
-            return new View(answer, resource, slot, member, dates);
+            return new View(answer, resource, slot, member, visitsLeft, dates);
         }
 
         int available() {
@@ -48,7 +55,17 @@ record SeriesPage(Pages pages, Limits limits) {
                 .slotAt(ctx.queryParamAsClass("start", Instant.class).get(), (int)
                         query.minutes(resource.rules().shortestLength()).toMinutes());
         Member member = query.has("member") ? pages.useCases().accounts().get(actor, query.id("member")) : actor;
-        return new View(Form.of(query.has("member") ? page.ofStudio() : page, ctx), resource, slot, member, List.of());
+        int visitsLeft = pages.useCases().passes().of(actor, member.id()).stream()
+                .filter(pass -> pass.covers(resource, slot))
+                .mapToInt(Pass::remaining)
+                .sum();
+        return new View(
+                Form.of(query.has("member") ? page.ofStudio() : page, ctx),
+                resource,
+                slot,
+                member,
+                visitsLeft,
+                List.of());
     }
 
     private void book(Context ctx) {

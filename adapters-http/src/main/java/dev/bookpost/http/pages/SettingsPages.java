@@ -59,12 +59,12 @@ public record SettingsPages(Pages pages) {
      * @param visits the first of them
      * @param times the old weekly times of a class, whose bookings can be moved together
      * @param result of the move that was just made; empty if none was
-     * @param toContact who got no email about that move
+     * @param toTell how many members booked before its place or teacher changed, and have not been emailed
      */
     record LeftBehind(
             List<Bookings.Visit> visits, int total, List<ClassMoves.OldTime> times, String result,
-            List<Member> toContact) {
-        static final LeftBehind NOTHING = new LeftBehind(List.of(), 0, List.of(), "", List.of());
+            int toTell) {
+        static final LeftBehind NOTHING = new LeftBehind(List.of(), 0, List.of(), "", 0);
     }
 
     /**
@@ -137,7 +137,7 @@ public record SettingsPages(Pages pages) {
                 pages.useCases().timetable().offSchedule(reader, resource),
                 pages.useCases().timetable().countOffSchedule(reader, resource),
                 pages.classMoves().list(reader, resource.id()), ClassMoveForm.result(query),
-                new ClassMoveForm(pages).toContact(query, resource.id()));
+                pages.detailsEmails().count(reader, resource.id()));
     }
 
     /** @param save does it, and returns the address of the result */

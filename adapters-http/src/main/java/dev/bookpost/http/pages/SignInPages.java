@@ -64,11 +64,11 @@ public record SignInPages(Pages pages, LimitedMembers limited) {
                 if (refusal.code() != Code.EMAIL_TAKEN) {
                     throw refusal;
                 } // who pressed the button twice has an account by now, with this password
-                if (pages.useCases().members().hasNoPassword(email)) {
-                    limited.offerFirstPassword(ctx, email, returnPath(ctx));
-                    throw new Refusal(Map.of("email", "fault.email.invited"));
-                }
             }
+        }
+        if (!form.page().consoleOnly() && pages.useCases().members().hasNoPassword(email)) {
+            limited.offerFirstPassword(ctx, email, returnPath(ctx));
+            throw new Refusal(Map.of("email", "fault.email.invited"));
         }
         Session session = limited.signIn(ctx, email, password);
         pages.signIn(ctx, session);

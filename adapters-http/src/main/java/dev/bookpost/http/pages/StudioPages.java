@@ -15,6 +15,7 @@ public record StudioPages(Pages pages, Limits limits) {
         new MemberListPage(pages).addTo(routes);
         new MemberPage(pages).addTo(routes);
         new ClassMoveForm(pages).addTo(routes);
+        new CallForm(pages).addTo(routes);
         new PassListPage(pages).addTo(routes);
         new StaffPage(pages).addTo(routes);
         new SeriesPage(pages, limits).addTo(routes);

@@ -5,6 +5,7 @@ import dev.bookpost.application.member.Access;
 import dev.bookpost.application.timetable.Timetable;
 import dev.bookpost.application.timetable.Timetable.Lesson;
 import dev.bookpost.application.timetable.internal.Rosters;
+import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.SharedSchedule;
 import dev.bookpost.domain.booking.Slot;
@@ -59,15 +60,53 @@ record TimetablePages(Pages pages) {
 
     private void show(Context ctx, Page page) {
         LocalDate first = ctx.queryParamAsClass("week", LocalDate.class).getOrDefault(page.today());
-        List<Lesson> lessons = pages.useCases().timetable().week(first);
-        List<Entry> entries = page.isOfStudio()
-                ? forStaff(page, first, lessons)
-                : lessons.stream().map(lesson -> forMember(page, lesson)).toList();
+        List<Lesson> lessons = pages.useCases().timetable().withCancelled(first, 7);
+        List<Entry> entries = page.isOfStudio() ? forStaff(page, first, lessons) : forMember(page, lessons);
         pages.render(ctx, "timetable.jte", new View(page, first, entries));
+    }
+
+    private List<Entry> forMember(Page page, List<Lesson> lessons) {
+        List<Booking> own = page.member().stream()
+                .flatMap(member -> pages.useCases().bookings().upcoming(member).stream())
+                .map(Visit::booking)
+                .toList();
+        return lessons.stream()
+                .map(lesson -> own.stream()
+                        .filter(booking -> !lesson.isCancelled()
+                                && booking.resourceId().equals(lesson.resource().id())
+                                && booking.slot().start().equals(lesson.slot().start()))
+                        .findFirst()
+                        .map(booking -> ownEntry(page, lesson, booking))
+                        .orElseGet(() -> forMember(page, lesson)))
+                .toList();
+    }
+
+    private static Entry ownEntry(Page page, Lesson lesson, Booking booking) {
+        boolean pending = booking.state().holdUntil() != null;
+        return new Entry(
+                lesson.resource(),
+                lesson.slot(),
+                teacher(page, lesson),
+                page.text(pending ? "timetable.requested" : "timetable.own"),
+                pending ? "own wait" : "own ok",
+                page.base() + "/bookings/" + booking.id());
+    }
+
+    /** A class's own closure cancels it. One of the whole studio is a holiday. */
+    static String cancelledText(Page page, Lesson lesson) {
+        return page.text(
+                lesson.resource().ownRules().isClosed(lesson.slot()) ? "schedule.cancelled" : "resource.closed");
+    }
+
+    static String teacher(Page page, Lesson lesson) {
+        return lesson.hasSubstitute() ? page.text("timetable.substitute", lesson.teacher()) : lesson.teacher();
     }
 
     private static Entry forMember(Page page, Lesson lesson) {
         Slot slot = lesson.slot();
+        if (lesson.isCancelled()) {
+            return entry(page, lesson, cancelledText(page, lesson), null);
+        }
         if (!lesson.bookable()) {
             return entry(page, lesson, page.text("timetable.unavailable"), null);
         }
@@ -102,16 +141,26 @@ record TimetablePages(Pages pages) {
                         page,
                         time,
                         shared.teacherAt(time.resource(), time.slot().start())));
-        return Stream.of(offSchedule.stream(), lessons.stream().map(lesson -> forStaff(page, lesson)), appointments)
+        return Stream.of(
+                        offSchedule.stream(),
+                        lessons.stream()
+                                .map(lesson -> forStaff(page, lesson))
+                                .filter(entry -> !flagged.contains(entry.link())),
+                        appointments)
                 .flatMap(Function.identity())
                 .toList();
     }
 
     private static Entry forStaff(Page page, Lesson lesson) {
-        String status = page.join(
-                page.text("timetable.booked", lesson.booked(), lesson.resource().capacity()),
-                lesson.waiting() == 0 ? "" : page.text("waitlist.count", lesson.waiting()),
-                lesson.clashes() ? page.text("timetable.clash") : "");
+        String status = lesson.isCancelled()
+                ? cancelledText(page, lesson)
+                : page.join(
+                        page.text(
+                                "timetable.booked",
+                                lesson.booked(),
+                                lesson.resource().capacity()),
+                        lesson.waiting() == 0 ? "" : page.text("waitlist.count", lesson.waiting()),
+                        lesson.clashes() ? page.text("timetable.clash") : "");
         return entry(page, lesson, status, classLink(page, lesson.resource(), lesson.slot()));
     }
 
@@ -129,10 +178,14 @@ record TimetablePages(Pages pages) {
     }
 
     private static Entry entry(Page page, Lesson lesson, String status, @Nullable String link) {
-        String teacher =
-                lesson.hasSubstitute() ? page.text("timetable.substitute", lesson.teacher()) : lesson.teacher();
         String tone = lesson.free() == 0 ? "wait" : "";
-        return new Entry(lesson.resource(), lesson.slot(), teacher, status, lesson.bookable() ? tone : "off", link);
+        return new Entry(
+                lesson.resource(),
+                lesson.slot(),
+                teacher(page, lesson),
+                status,
+                lesson.bookable() ? tone : "off",
+                link);
     }
 
     private static String classLink(Page page, Resource resource, Slot slot) {

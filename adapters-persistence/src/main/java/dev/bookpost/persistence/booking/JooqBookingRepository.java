@@ -37,6 +37,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
@@ -56,6 +57,14 @@ public record JooqBookingRepository(DSLContext db) implements BookingRepository 
     @Override
     public void move(Booking booking, Resource resource) {
         db.executeUpdate(toRow(booking, resource.rules().withBreak(booking.slot()).end()));
+    }
+
+    @Override
+    public void revise(UUID resourceId, Instant now) {
+        db.update(BOOKING)
+                .set(BOOKING.REVISION, BOOKING.REVISION.plus(1))
+                .where(BOOKING.RESOURCE_ID.eq(resourceId), IS_LIVE, BOOKING.FREE_AGAIN_AT.gt(now))
+                .execute();
     }
 
     @Override
@@ -236,8 +245,11 @@ public record JooqBookingRepository(DSLContext db) implements BookingRepository 
                         Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
         boolean anyShared = resources.stream().anyMatch(resource -> resource.requirements().isShared());
         SharedSchedule shared = anyShared ? sharedSchedule(span) : SharedSchedule.EMPTY;
+        Map<UUID, List<Taken>> held = new HeldSeats(db).during(resources, span);
         return resources.stream()
-                .map(resource -> new Occupancy(resource, taken.getOrDefault(resource.id(), List.of()), shared))
+                .map(resource -> new Occupancy(resource, Stream.of(taken, held)
+                        .flatMap(seats -> seats.getOrDefault(resource.id(), List.of()).stream())
+                        .toList(), shared))
                 .toList();
     }
 

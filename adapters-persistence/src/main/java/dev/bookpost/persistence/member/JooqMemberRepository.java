@@ -176,6 +176,7 @@ public record JooqMemberRepository(DSLContext db) implements MemberRepository {
                 member.id(), nowhere, false, "", "", member.locale(), member.zone(), Role.MEMBER, false);
         db.executeUpdate(toRow(nobody, null));
         db.deleteFrom(CALENDAR_FEED).where(CALENDAR_FEED.OWNER_ID.eq(member.id())).execute();
+        db.deleteFrom(MEMBER_CALL).where(MEMBER_CALL.MEMBER_ID.eq(member.id())).execute();
         db.deleteFrom(MEMBER_PASS).where(MEMBER_PASS.MEMBER_ID.eq(member.id())).execute();
         db.deleteFrom(STAFF_SUBSCRIPTION).where(STAFF_SUBSCRIPTION.MEMBER_ID.eq(member.id())).execute();
         db.deleteFrom(MEMBER_TOKEN).where(MEMBER_TOKEN.MEMBER_ID.eq(member.id())).execute();

@@ -7,6 +7,8 @@ import dev.bookpost.domain.pass.PassLedger;
 import dev.bookpost.domain.pass.PassRepository;
 import dev.bookpost.domain.report.ReportRepository;
 import dev.bookpost.domain.studio.StudioRepositories;
+import dev.bookpost.domain.studio.internal.CallRepository;
+import dev.bookpost.domain.studio.internal.ScheduleRepository;
 import dev.bookpost.domain.studio.internal.TermsRepository;
 import dev.bookpost.domain.timetable.SubstitutionRepository;
 import dev.bookpost.domain.waitlist.WaitlistRepository;
@@ -16,7 +18,8 @@ import org.jspecify.annotations.NullMarked;
 
 /** The studio repositories in PostgreSQL. */
 @NullMarked
-record JooqStudioRepositories(DSLContext db) implements StudioRepositories, TermsRepository.Provider {
+record JooqStudioRepositories(DSLContext db)
+        implements StudioRepositories, TermsRepository.Provider, ScheduleRepository.Provider, CallRepository.Provider {
 
     @Override
     public DirectoryRepository directory() {
@@ -61,5 +64,15 @@ record JooqStudioRepositories(DSLContext db) implements StudioRepositories, Term
     @Override
     public TermsRepository terms() {
         return new JooqTermsRepository(db);
+    }
+
+    @Override
+    public ScheduleRepository schedules() {
+        return new JooqScheduleRepository(db);
+    }
+
+    @Override
+    public CallRepository calls() {
+        return new JooqCallRepository(db);
     }
 }

@@ -68,6 +68,7 @@ record JooqTermsRepository(DSLContext db) implements TermsRepository {
             case MOVED_BY_STUDIO -> BOOKING_TERMS.MOVED_BY_STUDIO;
             case CANCELLED_BY_DESK -> BOOKING_TERMS.CANCELLED_BY_DESK;
             case OFFER_EXPIRED -> BOOKING_TERMS.OFFER_EXPIRED;
+            case RETAKEN -> BOOKING_TERMS.RETAKEN;
             case EMAILED_SEPARATELY -> BOOKING_TERMS.EMAILED_SEPARATELY;
         };
     }

@@ -9,14 +9,16 @@ import dev.bookpost.domain.booking.BookingDetails;
 import dev.bookpost.domain.booking.BookingState;
 import org.jspecify.annotations.NullMarked;
 
-/** Records that a member cancelled after the deadline. */
+/** Records that a member cancelled after the deadline. Letting an offer expire is late only for a retaken seat. */
 @NullMarked
 public record LateCancellations() implements BookingListener {
     @Override
     public BookingDetails beforeWrite(BookingEvent event, BookingLocks locks) {
         Booking booking = event.booking();
         boolean late = event instanceof BookingEvent.StatusChanged changed
-                && booking.state().cancelledBy() == BookingState.Actor.MEMBER
+                && (booking.state().cancelledBy() == BookingState.Actor.MEMBER
+                        || (changed.before().details().offered()
+                                && booking.state().failure() == BookingState.Failure.HOLD_EXPIRED))
                 && new BookingFacts(locks.tx())
                         .policy(changed.before(), locks.resource(booking.resourceId()))
                         .isLate(booking.state().fixedAt());

@@ -161,7 +161,7 @@ public record Approvals(
                     || !booking.state().holdUntil().isAfter(clock.instant())) {
                 throw new Refusal(Code.WRONG_STATE);
             }
-            if (wanted.isLive() && locks.resource(booking.resourceId()).rules().isClosed(booking.slot())) {
+            if (wanted.isLive() && locks.resource(booking.resourceId()).isCalledOff(booking.slot())) {
                 throw new Refusal(Code.OUTSIDE_HOURS);
             }
             return lifecycle.decide(locks, booking, wanted);

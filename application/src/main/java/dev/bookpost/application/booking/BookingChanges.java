@@ -2,6 +2,7 @@ package dev.bookpost.application.booking;
 
 import dev.bookpost.application.booking.internal.BookingFacts;
 import dev.bookpost.application.booking.internal.Cancellation;
+import dev.bookpost.application.booking.internal.PassExtension;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
@@ -123,7 +124,11 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
         }
         ChangePolicy policy = new BookingFacts(locks.tx()).policy(before, locks.resource(before.resourceId()));
         boolean late = !actor.role().runsDesk() && policy.isLate(clock.instant());
+        if (policy.isChangedByStudio()) {
+            new PassExtension(locks.tx()).keepUsable(before, policy.resource());
+        }
         terms.unmark(before.id(), BookingTerms.Mark.MOVED_BY_STUDIO);
+        terms.unmark(before.id(), BookingTerms.Mark.RETAKEN);
         return moved.withDetails(
                 late ? moved.details().asMovedLate() : moved.details().withoutLateMove());
     }

@@ -184,6 +184,11 @@ public final class BookingLifecycle {
         locks.tx().bookings().save(changed);
         return changed;
     }
+    /** Gives a resource's upcoming bookings a new revision, so that calendars accept its new details. */
+    void revise(BookingLocks locks, UUID resourceId) {
+        locks.tx().bookings().revise(locks.resource(resourceId).id(), clock.instant());
+    }
+
     /** Tells the listeners that seats may have become free. The locks must come from {@link #lockToChange}. */
     public void availabilityChanged(BookingLocks locks) {
         listeners.forEach(listener -> listener.onAvailabilityChanged(locks));

@@ -31,6 +31,7 @@ public final class BookingLocks {
     private final Map<UUID, Resource> resources = new HashMap<>();
     private final Map<UUID, Optional<Member>> members = new HashMap<>();
     private final Set<UUID> summarized = new HashSet<>();
+    private final Set<UUID> retaken = new HashSet<>();
 
     BookingLocks(Transaction tx, BookingLifecycle lifecycle) {
         this.lifecycle = lifecycle;
@@ -108,6 +109,15 @@ public final class BookingLocks {
     /** Whether the caller reports this booking's move in a summary, so that listeners must send no email about it. */
     public boolean isMoveSummarized(UUID bookingId) {
         return summarized.contains(bookingId);
+    }
+
+    void markRetaken(UUID bookingId) {
+        retaken.add(bookingId);
+    }
+
+    /** Whether this transaction let the booking take over the visit of a late cancellation. */
+    public boolean isRetaken(UUID bookingId) {
+        return retaken.contains(bookingId);
     }
 
     /** A new booking has its resource's terms, which saves it a query. */

@@ -12,9 +12,14 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.NewMail;
+import dev.bookpost.domain.studio.internal.BookingTerms;
+import dev.bookpost.domain.studio.internal.CallRepository;
+import dev.bookpost.domain.studio.internal.CallRepository.Change;
+import dev.bookpost.domain.studio.internal.CallRepository.Topic;
 import java.time.Clock;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +50,32 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
                         .outbox()
                         .withdraw(BookingMails.TO_APPROVE, erased.booking().id());
         }
+        changeByStudio(event, locks)
+                .ifPresent(change -> CallRepository.follow(
+                        locks.tx(),
+                        locks.member(event.booking().memberId()),
+                        event.booking().id(),
+                        List.of(change)));
+    }
+
+    /** Returns what the member did not do themselves, unless a summary reports it. */
+    private static Optional<Change> changeByStudio(BookingEvent event, BookingLocks locks) {
+        Booking booking = event.booking();
+        return switch (event) {
+            case BookingEvent.Created created
+            when created.fromWaitlist() -> Optional.of(Change.of(Topic.PROMOTED, booking));
+            case BookingEvent.StatusChanged changed when changed.notifyMember() -> Change.ofEnded(booking);
+            case BookingEvent.Moved moved
+            when !locks.isMoveSummarized(booking.id())
+                    && !moved.before().slot().start().equals(booking.slot().start())
+                    && locks.policyAfter(event).terms().has(BookingTerms.Mark.MOVED_BY_STUDIO) ->
+                Optional.of(new Change(
+                        Topic.MOVED,
+                        booking.resourceId(),
+                        booking.slot(),
+                        moved.before().slot().start()));
+            default -> Optional.empty();
+        };
     }
 
     private static boolean needsOwnDecision(Booking booking) {

@@ -1,6 +1,7 @@
 package dev.bookpost.application.booking;
 
 import dev.bookpost.application.booking.internal.ClosedTimes;
+import dev.bookpost.application.booking.internal.PassExtension;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Booking;
@@ -8,6 +9,7 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
+import dev.bookpost.domain.studio.internal.ScheduleRepository;
 import dev.bookpost.domain.studio.internal.TermsRepository;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,7 +18,7 @@ import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Excuses the bookings whose members would otherwise pay for a time at which the studio is closed.
+ * Excuses the bookings whose members would otherwise pay for a time that the studio has called off.
  *
  * @param closedSince bookings that had ended by then are left alone
  */
@@ -37,11 +39,12 @@ record ClosureRefunds(BookingLifecycle lifecycle, Instant closedSince) {
         Slot reach = new Slot(since.minus(TimeRules.LONGEST), now.plus(TimeRules.LONGEST));
         ClosureRefunds refunds = new ClosureRefunds(lifecycle, since);
         for (Resource resource : transactions.call(tx -> tx.resources().all())) {
-            if (resource.rules().isClosed(reach)) {
+            if (resource.isClass() || resource.rules().isClosed(reach)) {
                 transactions.run(tx -> refunds.during(tx, Map.of(resource, new Slot(since, now.plusSeconds(1)))));
             }
         }
         transactions.run(tx -> TermsRepository.of(tx).recordClosureCheck(now));
+        transactions.run(tx -> ScheduleRepository.of(tx).ifPresent(stored -> stored.expireSuccessors(now)));
     }
 
     /** Looks at a period of each resource. They are locked in one step, because that must happen in order of id. */
@@ -63,6 +66,7 @@ record ClosureRefunds(BookingLifecycle lifecycle, Instant closedSince) {
         for (Booking booking : bookings) {
             if (ChangePolicy.isExcusedByClosure(
                     booking, locks.resource(booking.resourceId()), closedSince, lifecycle.now())) {
+                new PassExtension(locks.tx()).keepUsable(booking, locks.resource(booking.resourceId()));
                 locks.seats().excuse(booking);
             }
         }

@@ -106,7 +106,7 @@ public record Reminders(Clock clock) implements BookingListener {
 
     private static boolean isWanted(Booking booking, Resource resource, Member member) {
         return member.hasEmail() && member.reminders() && !resource.reminderLead().isZero()
-                && !resource.rules().isClosed(booking.slot());
+                && !resource.isCalledOff(booking.slot());
     }
 
     private boolean isDueLater(Booking booking, Resource resource) {

@@ -3,6 +3,8 @@ package dev.bookpost.application.booking;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.booking.StudioForm.ClosureForm;
+import dev.bookpost.application.booking.internal.ChangedDetails;
+import dev.bookpost.application.booking.internal.ChangedSessions;
 import dev.bookpost.application.booking.internal.ClosedTimes;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.member.Profile;
@@ -29,6 +31,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,7 +44,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The studio, what can be booked there, and when it is free. No change touches what is booked. */
+/** The studio, what can be booked there, and when it is free. No change moves or cancels a booking. */
 public record Resources(Transactions transactions, Reminders reminders, Clock clock, BookingLifecycle lifecycle) {
 
     private static final Logger log = LoggerFactory.getLogger(Resources.class);
@@ -180,7 +183,7 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
     /** What reminders say about a resource, and when. */
     private static List<Object> told(Resource resource) {
         return List.of(resource.name(), resource.location(), resource.rules().zone(), resource.freeCancelHours(),
-                resource.reminderLead(), resource.requirements().teacher());
+                resource.reminderLead(), resource.requirements().teacher(), resource.requirements().room());
     }
 
     /** @param requestKey the same key and names give the same resource again */
@@ -216,8 +219,9 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
         return edit(tx -> {
             BookingLocks locks = lifecycle.lockToChange(tx, id, List.of());
             Resource present = locks.resource(id);
-            Resource changed = change.apply(ResourceForm.of(present))
-                    .toResource(id, present.studio(), clock.instant());
+            Resource edited = change.apply(ResourceForm.of(present)).toResource(id, present.studio(), clock.instant());
+            ChangedSessions sessions = new ChangedSessions(tx, present, edited, clock.instant());
+            Resource changed = sessions.carry();
             locks.save(changed);
             if (changed.freeCancelHours() > present.freeCancelHours()) {
                 TermsRepository.of(tx).keepDeadline(id, present.freeCancelHours(), clock.instant());
@@ -226,8 +230,15 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
                 TermsRepository.of(tx).recordArchived(id, clock.instant());
             }
             closuresChanged(tx, List.of(changed), present.ownRules().closures(), changed.ownRules().closures());
+            if (sessions.any()) {
+                Slot upcoming = Slot.of(clock.instant(), ChronoUnit.CENTURIES.getDuration());
+                new ClosureRefunds(lifecycle).during(tx, Map.of(changed, upcoming));
+            }
+            if (ChangedDetails.record(tx, present, changed, clock.instant())) {
+                lifecycle.revise(locks, id);
+            }
             lifecycle.availabilityChanged(locks);
-            if (!told(changed).equals(told(present))) {
+            if (sessions.any() || !told(changed).equals(told(present))) {
                 refreshReminders(tx, reminders.upcoming(id, null));
             }
             return changed;

@@ -2,6 +2,7 @@ package dev.bookpost.application.booking;
 
 import dev.bookpost.application.booking.internal.ExcuseEmail;
 import dev.bookpost.domain.Refusal.Code;
+import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingDetails;
 import dev.bookpost.domain.booking.BookingState;
@@ -44,19 +45,21 @@ public final class Seats {
         }
         return resource.rules()
                 .objectionTo(request.slot(), lifecycle.now(), request.window())
-                .or(() -> objectionToMember(request, resource))
+                .or(() -> objectionToMember(locks.tx(), lifecycle, request, resource))
                 .or(() -> isFree(resource.id(), request.slot()) ? Optional.empty() : Optional.of(Code.SLOT_TAKEN));
     }
 
-    private Optional<Code> objectionToMember(SeatRequest request, Resource resource) {
-        List<Booking> ahead = locks.tx().bookings().findAhead(request.memberId(), lifecycle.now());
+    /** Returns why this member could not take a free seat. It only reads, so it needs no lock. */
+    public static Optional<Code> objectionToMember(
+            Transaction tx, BookingLifecycle lifecycle, SeatRequest request, Resource resource) {
+        List<Booking> ahead = tx.bookings().findAhead(request.memberId(), lifecycle.now());
         if (ahead.stream().anyMatch(booking -> booking.slot().overlaps(request.slot()))) {
             return Optional.of(Code.ALREADY_BOOKED);
         }
         if (!request.actor().role().runsDesk() && Approvals.isAtLimit(ahead, resource)) {
             return Optional.of(Code.TOO_MANY_BOOKINGS);
         }
-        return lifecycle.objectionTo(locks.tx(), request.memberId(), resource, request.slot());
+        return lifecycle.objectionTo(tx, request.memberId(), resource, request.slot());
     }
     /** Whether there is a seat, and the teacher and room are available. */
     public boolean isFree(UUID resourceId, Slot slot) {
@@ -117,7 +120,7 @@ public final class Seats {
         }
         Booking excused = lifecycle.annotate(locks, booking, booking.details().asWaived());
         if (booking.details().cancelledLate() && !locks.isErased(booking.memberId())) {
-            new ExcuseEmail(locks.tx())
+            new ExcuseEmail(locks.tx(), lifecycle.now())
                     .send(excused, locks.resource(booking.resourceId()), locks.member(booking.memberId()));
         }
         return excused;
@@ -146,5 +149,16 @@ public final class Seats {
         locks.summarizeMove(booking.id());
         return Optional.of(
                 lifecycle.apply(locks, new BookingEvent.Moved(booking, booking.movedTo(unit.getAsInt(), slot, state))));
+    }
+
+    /** Saves a locked resource whose closures have changed without affecting a booking. */
+    public void saveClosures(Resource resource) {
+        locks.save(resource);
+    }
+
+    /** Returns the visit of a locked late cancellation, without an email, because a booking is taking its seat back. */
+    public void retake(Booking cancelled, UUID bookingId) {
+        lifecycle.annotate(locks, cancelled, cancelled.details().asWaived());
+        locks.markRetaken(bookingId);
     }
 }

@@ -82,7 +82,7 @@ public record CalendarFeeds(Transactions transactions, Clock clock) {
                     name.strip(),
                     switch (feed.scope()) {
                         case MEMBER -> entries.ofBookings(owner.id());
-                        case STUDIO -> entries.ofBookings(null);
+                        case STUDIO -> entries.ofStudio(tx.resources().all());
                         case TEACHER ->
                             entries.ofTeacher(
                                     feed.teacher(),

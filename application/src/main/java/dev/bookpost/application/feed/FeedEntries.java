@@ -15,6 +15,7 @@ import dev.bookpost.domain.booking.SharedSchedule;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.Substitution;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.studio.internal.ScheduleRepository;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -34,8 +35,18 @@ import org.jspecify.annotations.Nullable;
 record FeedEntries(Transactions transactions, Member reader, Slot period, Instant now, String publicUrl) {
     private static final int BATCH = 1_000;
 
-    /** Returns one event for each booking of a member, or of everyone for null. */
-    Stream<CalendarEntry> ofBookings(@Nullable UUID memberId) {
+    /** Returns one event for each class, and one for each other booking. */
+    Stream<CalendarEntry> ofStudio(List<Resource> resources) {
+        return resources.stream().flatMap(resource -> {
+            Filter filter = new Filter(null, resource.id(), null, period.start(), period.end());
+            return resource.isClass()
+                    ? classes(resource, filter, slot -> true)
+                    : visits(filter).map(this::entry);
+        });
+    }
+
+    /** Returns one event for each booking of a member. */
+    Stream<CalendarEntry> ofBookings(UUID memberId) {
         return visits(new Filter(null, null, memberId, period.start(), period.end()))
                 .map(this::entry);
     }
@@ -72,16 +83,19 @@ record FeedEntries(Transactions transactions, Member reader, Slot period, Instan
     /** Empty classes start today, because the timetable of earlier days is not known. */
     private Stream<CalendarEntry> classes(Resource resource, Filter filter, Predicate<Slot> wanted) {
         Map<Slot, Integer> booked = transactions.call(tx -> tx.bookings().countLiveByTime(filter));
+        int revision = transactions.call(tx -> ScheduleRepository.of(tx)
+                .map(stored -> stored.revision(resource.id()))
+                .orElse(0));
         ZoneId zone = resource.ownRules().zone();
         Instant first = filter.from().isAfter(now) ? filter.from() : now;
         LocalDate end = LocalDate.ofInstant(filter.to(), zone).plusDays(1);
         Stream<Slot> scheduled = Stream.iterate(LocalDate.ofInstant(first, zone), end::isAfter, day -> day.plusDays(1))
                 .flatMap(day -> resource.scheduledOn(day).stream());
         return Stream.concat(booked.keySet().stream(), scheduled)
-                .filter(wanted)
+                .filter(wanted.and(slot -> takesPlace(resource, slot)))
                 .distinct()
                 .sorted(Comparator.comparing(Slot::start))
-                .map(slot -> entry(resource, slot, booked.getOrDefault(slot, 0)));
+                .map(slot -> entry(resource, slot, booked.getOrDefault(slot, 0), revision));
     }
 
     private Stream<Visit> visits(Filter filter) {
@@ -92,7 +106,15 @@ record FeedEntries(Transactions transactions, Member reader, Slot period, Instan
                         Objects::nonNull,
                         last -> last.next() == null ? null : batch(filter, last.next())))
                 .flatMap(batch -> batch.items().stream())
-                .filter(visit -> visit.booking().state().isLive());
+                .filter(visit -> visit.booking().state().isLive()
+                        && takesPlace(visit.resource(), visit.booking().slot()));
+    }
+
+    /** Today's timetable says nothing about the past, but closures do. */
+    private boolean takesPlace(Resource resource, Slot slot) {
+        return slot.end().isAfter(now)
+                ? !resource.isCalledOff(slot)
+                : !resource.rules().isClosed(slot);
     }
 
     private Page<Visit> batch(Filter filter, @Nullable String cursor) {
@@ -117,11 +139,11 @@ record FeedEntries(Transactions transactions, Member reader, Slot period, Instan
     }
 
     /** The UID depends only on the class and its time, so the event stays the same as people book and cancel. */
-    private CalendarEntry entry(Resource resource, Slot slot, int booked) {
+    private CalendarEntry entry(Resource resource, Slot slot, int booked, int revision) {
         String query = "resource=" + resource.id() + "&from=" + slot.start() + "&to=" + slot.end();
         return new CalendarEntry(
                 UUID.nameUUIDFromBytes(query.getBytes(UTF_8)),
-                0,
+                revision,
                 BookingState.confirmed(now),
                 slot,
                 resource.name().in(reader.locale()) + " · " + booked + "/" + resource.capacity(),
@@ -132,6 +154,6 @@ record FeedEntries(Transactions transactions, Member reader, Slot period, Instan
     private String place(Resource resource) {
         Locale locale = reader.locale();
         return CalendarEntry.place(
-                resource.location().in(locale), resource.studio().address().in(locale));
+                resource.place(locale), resource.studio().address().in(locale));
     }
 }

@@ -4,11 +4,13 @@ import dev.bookpost.application.booking.BookingEvent;
 import dev.bookpost.application.booking.BookingListener;
 import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.internal.BookingFacts;
+import dev.bookpost.application.booking.internal.PassExtension;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingDetails;
+import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.pass.Pass;
@@ -30,12 +32,30 @@ public record PassCharges() implements BookingListener {
         boolean newTime = event instanceof BookingEvent.Created
                 || (event instanceof BookingEvent.Moved moved
                         && !moved.before().slot().start().equals(booking.slot().start()));
-        if (!newTime || (event instanceof BookingEvent.Moved moved && keepsCharge(moved, locks))) {
+        // A booking that needed no pass never needs one.
+        if (!newTime
+                || (event instanceof BookingEvent.Moved moved
+                        && moved.before().details().passId() == null)) {
             return details;
         }
         Resource resource = locks.resource(booking.resourceId());
-        if (!resource.requirements().pass()) {
-            return details.withPass(null);
+        return resource.requirements().pass()
+                ? charge(booking, resource, event instanceof BookingEvent.Moved, locks)
+                : details.withPass(null);
+    }
+
+    private static BookingDetails charge(Booking booking, Resource resource, boolean moved, BookingLocks locks) {
+        BookingDetails details = booking.details();
+        Optional<Booking> paid = new BookingFacts(locks.tx()).paidSeat(booking.memberId(), resource, booking.slot());
+        if (paid.isPresent()) {
+            locks.seats().retake(locks.lock(paid.get()), booking.id());
+            BookingDetails charged = details.withPass(paid.get().details().passId());
+            return paid.get().details().movedLate() ? charged.asMovedLate() : charged;
+        }
+        if (moved
+                && details.passId() != null
+                && TermsRepository.of(locks.tx()).find(booking.id()).has(BookingTerms.Mark.MOVED_BY_STUDIO)) {
+            return details; // it stays on its pass, even past the last day
         }
         return covering(locks.tx(), booking.memberId(), resource, booking.slot())
                 .filter(pass -> pass.remaining() > 0 || pass.id().equals(details.passId()))
@@ -44,13 +64,24 @@ public record PassCharges() implements BookingListener {
                 .orElseThrow(() -> new Refusal(Code.PASS_REQUIRED));
     }
 
-    /** A booking that needed no pass never needs one, and one that the studio moves stays on its pass. */
-    private static boolean keepsCharge(BookingEvent.Moved moved, BookingLocks locks) {
-        Booking booking = moved.booking();
-        return moved.before().details().passId() == null
-                || (booking.details().passId() != null
-                        && locks.resource(booking.resourceId()).requirements().pass()
-                        && TermsRepository.of(locks.tx()).find(booking.id()).has(BookingTerms.Mark.MOVED_BY_STUDIO));
+    @Override
+    public void on(BookingEvent event, BookingLocks locks) {
+        Booking booking = event.booking();
+        if (locks.isRetaken(booking.id()) && booking.state().isLive()) {
+            TermsRepository.of(locks.tx()).mark(booking.id(), BookingTerms.Mark.RETAKEN);
+        }
+        if (event instanceof BookingEvent.StatusChanged changed
+                && !booking.state().isLive()
+                && booking.details().passId() != null) {
+            Resource resource = locks.resource(booking.resourceId());
+            boolean byStudio = booking.state().cancelledBy() == BookingState.Actor.OPERATOR
+                    || (booking.state().failure() != null
+                            && !changed.before().details().offered())
+                    || new BookingFacts(locks.tx()).policy(booking, resource).isChangedByStudio();
+            if (byStudio) {
+                new PassExtension(locks.tx()).keepUsable(booking, resource);
+            }
+        }
     }
 
     @Override

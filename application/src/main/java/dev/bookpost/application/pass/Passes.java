@@ -60,14 +60,26 @@ public record Passes(Transactions transactions) {
         }
     }
 
-    /** Issues a pass. Repeating a request with the same key returns the same pass. */
+    /** Issues a pass. Repeating a request with the same key returns the same pass, and another request is a conflict. */
     public Pass issue(Member actor, UUID memberId, NewPass request, String key) {
         Access.toRunDesk(actor);
         CheckedTerms terms = CheckedTerms.of(new Terms(request.visits(), request.validFrom(), request.validUntil()), 0);
         List<UUID> resourceIds = requireNonNullElse(request.resourceIds(), List.of());
-        UUID id = UUID.nameUUIDFromBytes((memberId + key + request).getBytes(UTF_8));
+        // Half of the id remembers the key and half the request, also after the pass has been edited. Release 0.4 used
+        // the whole of the second hash.
+        UUID ofKey = UUID.nameUUIDFromBytes((memberId + key).getBytes(UTF_8));
+        UUID ofRequest = UUID.nameUUIDFromBytes((memberId + key + request).getBytes(UTF_8));
+        UUID id = new UUID(ofKey.getMostSignificantBits(), ofRequest.getLeastSignificantBits());
         return transactions.call(tx -> {
             tx.members().lockExisting(memberId);
+            for (Pass earlier : StudioRepositories.of(tx).passes().of(memberId)) {
+                if (earlier.id().equals(id) || earlier.id().equals(ofRequest)) {
+                    return earlier;
+                }
+                if (earlier.id().getMostSignificantBits() == id.getMostSignificantBits()) {
+                    throw new Refusal(Refusal.Code.IDEMPOTENCY_CONFLICT);
+                }
+            }
             if (!resourceIds.stream()
                     .allMatch(resource -> tx.resources().find(resource).isPresent())) {
                 throw new Refusal(Map.of("resourceIds", "fault.unreadable"));

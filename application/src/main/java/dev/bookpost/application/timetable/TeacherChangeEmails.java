@@ -5,6 +5,10 @@ import dev.bookpost.application.booking.BookingListener;
 import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.notice.Notice;
+import dev.bookpost.domain.studio.internal.CallRepository;
+import dev.bookpost.domain.studio.internal.CallRepository.Change;
+import dev.bookpost.domain.studio.internal.CallRepository.Topic;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /** Tells a member about a substitute, unless the booking is moved or cancelled before the email is sent. */
@@ -16,6 +20,8 @@ public record TeacherChangeEmails() implements BookingListener {
         String group = Notice.TEACHER_CHANGED + ":" + booking.id();
         Notice.Draft.about(Notice.TEACHER_CHANGED, booking, locks.resource(booking.resourceId()))
                 .send(locks.tx().outbox(), locks.member(booking.memberId()), teacher, group);
+        CallRepository.follow(
+                locks.tx(), locks.member(booking.memberId()), booking.id(), List.of(Change.of(Topic.TEACHER, booking)));
     }
 
     @Override

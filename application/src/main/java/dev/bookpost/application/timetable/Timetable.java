@@ -51,17 +51,29 @@ public record Timetable(Transactions transactions, BookingLifecycle lifecycle, C
             return Math.max(0, resource.capacity() - booked);
         }
 
+        public boolean isCancelled() {
+            return resource.rules().isClosed(slot);
+        }
+
         public boolean hasSubstitute() {
             return !teacher.equalsIgnoreCase(resource.requirements().teacher());
         }
     }
     /** Returns the classes that start in the seven days from the given one, in order. */
     public List<Lesson> week(LocalDate first) {
+        return withCancelled(first, 7).stream()
+                .filter(lesson -> !lesson.isCancelled())
+                .toList();
+    }
+
+    /** Like {@link #week}, but for any number of days, and including the dates that are cancelled or closed. */
+    public List<Lesson> withCancelled(LocalDate first, int days) {
         return transactions.call(tx -> {
             Slot week = Slot.ofDays(
-                    first, first.plusWeeks(1), tx.resources().studio().zone());
-            List<Resource> classes =
-                    tx.resources().all().stream().filter(Resource::isClass).toList();
+                    first, first.plusDays(days), tx.resources().studio().zone());
+            List<Resource> classes = tx.resources().all().stream()
+                    .filter(resource -> resource.isClass() && !resource.archived())
+                    .toList();
             List<WaitlistEntry> waiting =
                     StudioRepositories.of(tx).waitlists().list(new Filter(null, null, null, week.start(), week.end()));
             return tx.bookings().occupancies(classes, week).stream()
@@ -82,7 +94,7 @@ public record Timetable(Transactions transactions, BookingLifecycle lifecycle, C
                 .toList();
         return LocalDate.ofInstant(week.start(), rules.zone())
                 .datesUntil(LocalDate.ofInstant(week.end(), rules.zone()).plusDays(1))
-                .flatMap(day -> resource.scheduledOn(day).stream())
+                .flatMap(day -> rules.withOnlyClosures(List.of()).scheduledOn(day).stream())
                 .filter(slot ->
                         !slot.start().isBefore(week.start()) && slot.start().isBefore(week.end()))
                 .map(slot -> new Lesson(
@@ -148,9 +160,10 @@ public record Timetable(Transactions transactions, BookingLifecycle lifecycle, C
                         .map(time -> new OffScheduleTime(resource, time.getKey(), time.getValue())))
                 .filter(time -> time.slot().start().isAfter(now))
                 .filter(time -> time.resource()
-                        .rules()
-                        .objectionTo(time.slot(), now, BookingWindow.OVERRIDDEN)
-                        .isPresent())
+                                .rules()
+                                .objectionTo(time.slot(), now, BookingWindow.OVERRIDDEN)
+                                .isPresent()
+                        || time.resource().isCalledOff(time.slot()))
                 .sorted(Comparator.comparing(time -> time.slot().start()))
                 .toList());
     }

@@ -18,6 +18,9 @@ import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.notice.Notice;
 import dev.bookpost.domain.outbox.NewMail;
 import dev.bookpost.domain.studio.StudioRepositories;
+import dev.bookpost.domain.studio.internal.CallRepository;
+import dev.bookpost.domain.studio.internal.CallRepository.Change;
+import dev.bookpost.domain.studio.internal.CallRepository.Topic;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.domain.text.Times;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
@@ -179,6 +182,11 @@ public record WaitlistPromotion(Clock clock) implements BookingListener {
                             List.of(entry.slot()),
                             "/")
                     .send(locks.tx().outbox(), locks.member(entry.memberId()), "");
+            CallRepository.follow(
+                    locks.tx(),
+                    locks.member(entry.memberId()),
+                    entry.memberId(),
+                    List.of(new Change(Topic.WAITLIST_ENDED, entry.resourceId(), entry.slot(), null)));
         }
     }
 

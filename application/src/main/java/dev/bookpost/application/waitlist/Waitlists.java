@@ -30,6 +30,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -132,6 +133,15 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
                     .toList();
         });
     }
+    /** Returns why someone from {@link #list} would be skipped if a seat became free now. */
+    public Optional<Code> obstacle(WaitingMember waiting) {
+        return transactions.call(tx -> Seats.objectionToMember(
+                tx,
+                approvals.lifecycle(),
+                WaitlistPromotion.requestFor(waiting.entry(), waiting.member()),
+                waiting.resource()));
+    }
+
     /** Like {@link #list}, but returns one page, without resources and members. */
     public Page<WaitlistEntry> page(Member reader, Filter filter, Page.Request request) {
         Access.toReadAbout(reader, filter.memberId());

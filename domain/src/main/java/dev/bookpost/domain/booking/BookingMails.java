@@ -114,7 +114,7 @@ public final class BookingMails {
         Contents contents = new Contents(
                 resource.studio().letterhead(locale), resource.studio().words(TO_APPROVE, locale), booking.id(),
                 booking.revision(), booking.state(), member.name(), resource.name().in(locale),
-                resource.location().in(locale), resource.rules().zone(), resource.rules().zone(), booking.slot(), null,
+                resource.place(locale), resource.rules().zone(), resource.rules().zone(), booking.slot(), null,
                 booking.state().fixedAt(), null);
         return new NewMail(
                 TO_APPROVE, booking.id(), null, operators, locale, contents, null, booking.state().holdUntil());
@@ -156,7 +156,7 @@ public final class BookingMails {
         return new Contents(
                 resource.studio().letterhead(locale), named ? words : words.nameless(texts),
                 booking.id(), booking.revision(), state, named ? member.name() : null, resource.name().in(locale),
-                resource.location().in(locale), resource.rules().zone(), member.zone(), booking.slot(), before,
+                resource.place(locale), resource.rules().zone(), member.zone(), booking.slot(), before,
                 resource.freeCancelUntil(booking), token == null ? null : token.text());
     }
 

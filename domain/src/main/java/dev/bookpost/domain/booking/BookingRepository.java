@@ -114,4 +114,11 @@ public interface BookingRepository {
         found.keySet().removeIf(booking -> !booking.state().isLive() || !booking.slot().equals(slot));
         return found;
     }
+
+    /** Gives the upcoming live bookings of a locked resource a new revision. */
+    default void revise(UUID resourceId, Instant now) {
+        withMembers(new Filter(null, resourceId, null, now, null)).keySet().stream()
+                .filter(booking -> booking.state().isLive())
+                .forEach(booking -> save(booking.with(booking.state()).withDetails(booking.details())));
+    }
 }

@@ -23,7 +23,7 @@ public record MailWords(String subject, String first, String second) {
         String cause = mail.substring(kind.length());
         boolean booking = mail.startsWith("booking-");
         return new MailWords(
-                texts.get(kind + ".subject", booking ? "{when}" : "{studio}"),
+                texts.get(kind + ".subject", booking ? "{when}" : "{studio}", "{what}"),
                 texts.get(
                         kind + ".text" + cause, booking ? texts.get("mail.hello", "{name}") : "{studio}",
                         "{before}", "{until}", "{name}"),

@@ -19,7 +19,13 @@ public record Occupancy(Resource resource, List<Taken> taken, SharedSchedule sha
     }
 
     /** @param during with the break after it */
-    public record Taken(UUID bookingId, int unit, Slot during) {}
+    public record Taken(UUID bookingId, int unit, Slot during) {
+
+        /** Whether the seat is only held for someone at the class's old time. Its unit is then negative. */
+        public boolean isHeld() {
+            return unit < 0;
+        }
+    }
 
     /** @param places how many can still book this time */
     public record FreeSlot(Slot slot, int places) {}

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Locale;
 import java.util.UUID;
 
 /**
@@ -98,5 +99,34 @@ public record Resource(
     /** Returns the times of the shortest length on a day, whether or not they can still be booked. */
     public List<Slot> scheduledOn(LocalDate day) {
         return archived ? List.of() : rules().scheduledOn(day);
+    }
+
+    /** Returns the time of the shortest length that starts at this moment. */
+    public Slot sessionAt(Instant start) {
+        return ownRules.slotAt(start, ownRules.shortestLength());
+    }
+
+    /** Whether a booked time will not take place: it is closed, or its class is archived or no longer meets then. */
+    public boolean isCalledOff(Slot slot) {
+        return rules().isClosed(slot) || isClass()
+                && (archived || !ownRules.isScheduled(slot) && !ownRules.isScheduled(sessionAt(slot.start())));
+    }
+
+    /** Removes the closure that cancels exactly this period, if there is one. */
+    public Resource reopened(Slot period) {
+        Closure exact = Closure.covering(period, ownRules.zone());
+        return with(ownRules.withOnlyClosures(ownRules.closures().stream()
+                .filter(closure -> !closure.from().equals(exact.from()) || closure.to().isAfter(exact.to()))
+                .toList()));
+    }
+
+    /** Returns the location and, unless that already names it, the room. Either may be missing. */
+    public String place(Locale locale) {
+        String where = location.in(locale);
+        String room = requirements.room();
+        if (where.toLowerCase(Locale.ROOT).contains(room.toLowerCase(Locale.ROOT))) {
+            return where;
+        }
+        return where.isEmpty() ? room : where + " · " + room;
     }
 }

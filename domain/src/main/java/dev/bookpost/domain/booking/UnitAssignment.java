@@ -27,7 +27,7 @@ public record UnitAssignment(int unit, Map<UUID, Integer> reassigned) {
     public static UnitAssignment makeRoom(Slot needed, List<Taken> taken) {
         Map<Integer, Instant> busyUntil = new HashMap<>();
         List<Taken> later = new ArrayList<>();
-        for (Taken booking : taken) {
+        for (Taken booking : taken.stream().filter(seat -> !seat.isHeld()).toList()) {
             if (booking.during().start().isAfter(needed.start())) {
                 later.add(booking);
             } else if (booking.during().overlaps(needed)) {

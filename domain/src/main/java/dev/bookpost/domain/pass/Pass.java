@@ -2,6 +2,7 @@ package dev.bookpost.domain.pass;
 
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.text.Texts;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
@@ -29,5 +30,10 @@ public record Pass(
 
     public boolean hasEnded(LocalDate day) {
         return revoked || (validUntil != null && day.isAfter(validUntil));
+    }
+
+    /** Describes the balance. The visits of a pass that has ended are not "left", because they cannot be used. */
+    public String describe(Texts texts, LocalDate today) {
+        return texts.get(hasEnded(today) ? "pass.balance.ended" : "pass.balance", remaining, visits);
     }
 }

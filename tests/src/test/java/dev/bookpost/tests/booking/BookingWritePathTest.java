@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class BookingWritePathTest {
-    private static final Set<String> WRITES = Set.of("add", "save", "move", "eraseNotes");
+    private static final Set<String> WRITES = Set.of("add", "save", "move", "revise", "eraseNotes");
     private static final ArchRule ONE_WRITER = noClasses()
             .that()
             .doNotBelongToAnyOf(BookingLifecycle.class)

@@ -85,9 +85,10 @@ class ClassMovesTest extends StudioFixture {
     void a_booking_stays_if_the_new_time_is_full_or_closed() {
         book(regular, group, 40);
         book(regular, group, 40 + WEEK);
-        edit(group, "'hours': {'wed': '16:00-17:00'}, 'closures': [{'from': '2027-03-10', 'to': '2027-03-10'}]");
+        edit(group, "'hours': {'tue': '16:00-18:00', 'wed': '16:00-17:00'}");
         book(guest, group, 64);
         book(STUDIO.member("Last"), group, 64);
+        edit(group, "'hours': {'wed': '16:00-17:00'}, 'closures': [{'from': '2027-03-10', 'to': '2027-03-10'}]");
         assertThat(move("TUESDAY 16:00", "WEDNESDAY 16:00")).isEqualTo(new Result(0, 0, 2));
         assertThat(emails(regular)).containsOnly("booking-confirmed");
         assertThatThrownBy(() -> move("TUESDAY 16:00", "WEDNESDAY 17:00")).hasMessage("off-grid");

@@ -9,6 +9,7 @@ import dev.bookpost.tests.booking.TestStudio;
 import dev.bookpost.tests.booking.TestStudio.Person;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
@@ -103,11 +104,11 @@ class DeskPagesTest extends StudioFixture {
         book(holder(), yoga, CLASS);
         book(holder(), yoga, CLASS);
         join(holder(), yoga, CLASS).expect(201);
-        assertThat(columnOnDay()).contains("Teacher " + tag);
+        assertThat(rowsOnDay()).contains("Teacher " + tag);
         desk.submit(list, "action=substitute", "teacher=Cover " + tag);
         desk.submit(classList(yoga, CLASS + 1), "reason=Illness", "empty=1");
 
-        assertThat(columnOnDay())
+        assertThat(rowsOnDay())
                 .containsSubsequence("2 of 2", "Cover " + tag, "1 waiting", "10:00", "Cancelled")
                 .doesNotContain("Closed");
     }
@@ -139,7 +140,7 @@ class DeskPagesTest extends StudioFixture {
         assertThat(save("hours.tue=09:00-11:00", "from=2027-03-02", "reason=Flood"))
                 .containsSubsequence("This time is closed", "value=\"Flood\"", "Cancel 1 booking", "Joanna " + tag);
         assertThat(desk.page("/studio/resources/" + yoga).replace("&amp;", "&")).contains(closed);
-        assertThat(columnOnDay()).contains("Move or cancel");
+        assertThat(rowsOnDay()).contains("Move or cancel");
 
         desk.submit(closed, "action=cancelClosed", "reason=Flood");
         assertThat(emails(member)).containsExactly("booking-confirmed", "booking-cancelled");
@@ -198,7 +199,7 @@ class DeskPagesTest extends StudioFixture {
             softly.assertThat(desk.page(session))
                     .contains("0 of 2 booked · 3 bookings at an overlapping time<", "Move them together");
             softly.assertThat(desk.page(list)).contains("1 of 2 booked", "Move them together");
-            softly.assertThat(columnOnDay()).containsSubsequence(">09:30<", "0 of 2", ">10:30<", "0 of 2");
+            softly.assertThat(rowsOnDay()).containsSubsequence(">09:30<", "0 of 2", ">10:30<", "0 of 2");
             softly.assertThat(desk.page(DAY).replace("&amp;", "&")).contains(session, list, classList(yoga, CLASS + 1));
         });
     }
@@ -209,7 +210,9 @@ class DeskPagesTest extends StudioFixture {
         edit(yoga, "'hours': {'tue': '09:30-10:30'}");
         String half = request(yoga, CLASS, "").replace(":00:00Z", ":30:00Z");
         holder().client().post("/api/bookings", half).expect(201);
-        assertThat(columnOnDay()).containsSubsequence(">09:30<", "1 of 2").doesNotContain("Move or cancel");
+        assertThat(rowsOnDay())
+                .containsSubsequence(">09:00<", "1 of 2", "Move or cancel", ">09:30<", "1 of 2")
+                .containsOnlyOnce("Move or cancel");
         assertThat(desk.page(list)).contains("1 of 2 booked · 1 booking at an overlapping time");
     }
 
@@ -279,10 +282,12 @@ class DeskPagesTest extends StudioFixture {
         return desk.submit(path, Stream.concat(unchanged, Stream.of(changes)).toArray(String[]::new));
     }
 
-    private String columnOnDay() {
-        String day = desk.page(DAY);
-        int start = day.indexOf("<a id=\"" + yoga + "\"");
-        return day.substring(start, day.indexOf("</section>", start));
+    /** Returns the class's rows in the Day page's list. */
+    private String rowsOnDay() {
+        return Stream.of(desk.page(DAY).split("<li>"))
+                .filter(row -> row.startsWith("<a id=\"" + yoga))
+                .map(row -> row.substring(0, row.indexOf("</li>")))
+                .collect(Collectors.joining());
     }
 
     private Person holder() {
@@ -306,14 +311,16 @@ class DeskPagesTest extends StudioFixture {
         book(member, yoga, CLASS);
         book(holder(), yoga, CLASS);
         removeAddress(member, "030 445566");
-        assertThat(desk.page(list)).containsOnlyOnce("No email address").doesNotContain("email each member");
+        assertThat(desk.page(list))
+                .containsSubsequence("1 person can’t be emailed", "Joanna " + tag, "030 445566 · No email address")
+                .doesNotContain("email each member");
         edit(yoga, "'hours': {'tue': '09:30-11:30'}");
         assertThat(desk.page("/studio/resources/" + yoga))
-                .containsOnlyOnce("No email address")
-                .containsSubsequence("<details open", "Joanna " + tag, "No email address", "030 445566")
+                .containsSubsequence(
+                        "1 person can’t be emailed", "Joanna " + tag, "030 445566 · No email address", "Move bookings")
                 .doesNotContain("Each member gets");
         assertThat(desk.submit(list, "reason=Illness"))
-                .contains("2 bookings were cancelled", "No email address", "030 445566")
+                .contains("2 bookings were cancelled", "1 person to call", "No email address", "030 445566")
                 .doesNotContain("email each member");
     }
 

@@ -39,16 +39,19 @@ public record BookingEmails(Transaction tx) {
             sentences.add(texts.get(whoMoved(policy)));
         }
         if (booking.state().isLive()) {
+            String calledOff =
+                    policy.resource().rules().isClosed(booking.slot()) ? "booking.CLOSED" : "booking.DROPPED";
             sentences.addAll(
-                    policy.resource().rules().isClosed(booking.slot())
-                            ? List.of(texts.get("booking.CLOSED"))
+                    policy.resource().isCalledOff(booking.slot())
+                            ? List.of(texts.get(calledOff))
                             : remarks.teachers(policy.resource(), List.of(booking.slot())));
             if (booking.details().seriesId() != null) {
                 TermsRepository.of(tx).mark(booking.id(), Mark.EMAILED_SEPARATELY);
             }
         }
         if (!moved) { // a move takes its visit along, and naming it again would read like a second charge
-            sentences.addAll(remarks.cost(List.of(booking)));
+            sentences.addAll(remarks.cost(
+                    List.of(booking), policy.resource(), booking.state().fixedAt()));
         }
         if (!moved || !booking.details().movedLate()) { // the sentence about a late move has said so already
             sentences.addAll(remarks.deadline(policy.resource(), List.of(booking)));
@@ -108,7 +111,12 @@ public record BookingEmails(Transaction tx) {
         Booking last = dates.getLast();
         Contents contents = (Contents) BookingMails.toApprove(dates.getFirst(), resource, member, to, locale)
                 .contents();
-        MailWords words = withParagraph(contents.words(), describeRequest(dates, resource, new Texts(locale)));
+        Texts texts = new Texts(locale);
+        // An invisible word joiner keeps a note such as "{when}" from being filled in as a placeholder.
+        String note = dates.getFirst().note().replace("{", "{\u2060");
+        MailWords words = withParagraph(
+                withParagraph(contents.words(), describeRequest(dates, resource, texts)),
+                note.isEmpty() ? "" : texts.get("remark.note", note));
         tx.outbox()
                 .add(new NewMail(
                         BookingMails.TO_APPROVE,

@@ -2,10 +2,13 @@ package dev.bookpost.application.booking.internal;
 
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.BookingState.Status;
+import dev.bookpost.domain.booking.CalendarEntry;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.SharedSchedule;
 import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.booking.Substitution;
 import dev.bookpost.domain.pass.Pass;
 import dev.bookpost.domain.studio.StudioRepositories;
@@ -15,6 +18,7 @@ import dev.bookpost.domain.studio.internal.TermsRepository;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -55,8 +59,29 @@ public record BookingFacts(Transaction tx) {
 
     /** Returns the pass that a new booking would be charged to. */
     public Optional<Pass> usablePass(UUID memberId, Resource resource, Slot slot) {
-        return StudioRepositories.of(tx).passes().of(memberId).stream()
-                .filter(pass -> pass.covers(resource, slot) && pass.remaining() > 0)
+        List<Pass> covering = StudioRepositories.of(tx).passes().of(memberId).stream()
+                .filter(pass -> pass.covers(resource, slot))
+                .toList();
+        return covering.stream()
+                .filter(pass -> pass.remaining() > 0)
+                .findFirst()
+                .or(() -> covering.isEmpty()
+                        ? Optional.empty()
+                        : paidSeat(memberId, resource, slot)
+                                .map(paid -> passes(List.of(paid)).getFirst()));
+    }
+
+    /** Finds a late cancellation of this very seat whose visit can pay for taking it back. */
+    public Optional<Booking> paidSeat(UUID memberId, Resource resource, Slot slot) {
+        return tx
+                .bookings()
+                .withMembers(new Filter(Status.CANCELLED, resource.id(), memberId, slot.start(), slot.end()))
+                .keySet()
+                .stream()
+                .filter(booking -> booking.details().cancelledLate()
+                        && !booking.details().waived()
+                        && booking.slot().start().equals(slot.start()))
+                .filter(booking -> passes(List.of(booking)).stream().anyMatch(pass -> pass.covers(resource, slot)))
                 .findFirst();
     }
 
@@ -73,12 +98,33 @@ public record BookingFacts(Transaction tx) {
         List<Booking> pending = tx.bookings().findAhead(booking.memberId(), from).stream()
                 .filter(date -> seriesId.equals(date.details().seriesId())
                         && date.state().status() == Status.PENDING)
-                .filter(date -> !resource.rules().isClosed(date.slot()))
+                .filter(date -> !resource.isCalledOff(date.slot()))
                 .toList();
         Set<UUID> separate =
                 TermsRepository.of(tx).marked(pending.stream().map(Booking::id).toList(), Mark.EMAILED_SEPARATELY);
         List<Booking> together =
                 pending.stream().filter(date -> !separate.contains(date.id())).toList();
         return together.stream().anyMatch(date -> date.id().equals(booking.id())) ? together : List.of(booking);
+    }
+
+    /** Returns the current form of the calendar entries that earlier emails added. The summary of a series added none. */
+    public List<CalendarEntry> emailedEntries(List<Booking> bookings, Resource resource, Locale locale) {
+        Set<UUID> separate =
+                TermsRepository.of(tx).marked(bookings.stream().map(Booking::id).toList(), Mark.EMAILED_SEPARATELY);
+        Studio studio = resource.studio();
+        return bookings.stream()
+                .filter(booking -> booking.state().status() == Status.CONFIRMED)
+                .filter(booking -> booking.details().seriesId() == null || separate.contains(booking.id()))
+                .map(booking -> new CalendarEntry(
+                        booking.id(),
+                        booking.revision(),
+                        booking.state(),
+                        booking.slot(),
+                        CalendarEntry.title(
+                                resource.name().in(locale), studio.name().in(locale)),
+                        CalendarEntry.place(
+                                resource.place(locale), studio.address().in(locale)),
+                        "/bookings/" + booking.id()))
+                .toList();
     }
 }

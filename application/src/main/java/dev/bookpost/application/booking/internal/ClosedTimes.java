@@ -7,7 +7,6 @@ import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Closure;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
-import dev.bookpost.domain.booking.TimeRules;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Collections;
@@ -41,15 +40,15 @@ public final class ClosedTimes {
         return Optional.of(new Slot(start, Collections.max(List.of(to, start.plusSeconds(1)))));
     }
 
-    /** Visits a resource's closed bookings that overlap a period, of any status, reading a page at a time. */
+    /** Visits a resource's called-off bookings that overlap a period, of any status, reading a page at a time. */
     public static void forEach(Transaction tx, Resource resource, Slot period, Consumer<Booking> action) {
         Filter filter = new Filter(null, resource.id(), null, period.start(), period.end());
-        TimeRules rules = resource.rules();
+
         String cursor = null;
         do {
             Page<Booking> page = tx.bookings().list(filter, new Page.Request(cursor, PAGE_SIZE));
             page.items().stream()
-                    .filter(booking -> rules.isClosed(booking.slot()))
+                    .filter(booking -> resource.isCalledOff(booking.slot()))
                     .forEach(action);
             cursor = page.next();
         } while (cursor != null);

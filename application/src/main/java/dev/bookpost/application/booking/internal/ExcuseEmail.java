@@ -8,6 +8,7 @@ import dev.bookpost.domain.notice.Notice;
 import dev.bookpost.domain.notice.internal.SummaryNotice;
 import dev.bookpost.domain.outbox.NewMail;
 import dev.bookpost.domain.text.Texts;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Tells a member that a cancellation which was recorded as late no longer counts. */
 @NullMarked
-public record ExcuseEmail(Transaction tx) {
+public record ExcuseEmail(Transaction tx, Instant now) {
 
     public void send(Booking excused, Resource resource, Member member) {
         if (member.hasEmail()) {
@@ -26,10 +27,10 @@ public record ExcuseEmail(Transaction tx) {
     private NewMail compose(Booking booking, Resource resource, Member member) {
         Locale locale = member.locale();
         Texts texts = new Texts(locale);
-        boolean closed = resource.rules().isClosed(booking.slot());
+        boolean closed = resource.isCalledOff(booking.slot());
         List<String> sentences = new ArrayList<>();
         sentences.add(texts.get(closed ? "cancellation-excused.closed" : "cancellation-excused.staff"));
-        sentences.addAll(new Remarks(new BookingFacts(tx), texts).cost(List.of(booking)));
+        sentences.addAll(new Remarks(new BookingFacts(tx), texts).cost(List.of(booking), resource, now));
         Notice notice = new Notice(
                 resource.studio().letterhead(locale),
                 resource.name().in(locale),

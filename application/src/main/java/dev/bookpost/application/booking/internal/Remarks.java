@@ -7,10 +7,13 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.pass.Pass;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.domain.text.Times;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Writes the sentences that tell a member who teaches and what a booking costs, for pages and emails. */
@@ -37,9 +40,19 @@ public record Remarks(BookingFacts facts, Texts texts) {
         return sentences;
     }
 
-    /** Says what bookings of one member with the same status cost, and what is left on their passes. */
-    public List<String> cost(List<Booking> bookings) {
+    /** For the emails that list dates, which have no row for the place. */
+    public List<String> teachersAndPlace(Resource resource, List<Slot> slots) {
+        String place = resource.place(texts.locale());
+        return Stream.concat(
+                        teachers(resource, slots).stream(),
+                        place.isEmpty() ? Stream.empty() : Stream.of(texts.get("remark.place", place)))
+                .toList();
+    }
+
+    /** Says what bookings of one member with the same status cost, and what is left on their passes at a moment. */
+    public List<String> cost(List<Booking> bookings, Resource resource, Instant now) {
         List<String> sentences = new ArrayList<>();
+        Times times = new Times(texts, resource.rules().zone());
         long late = count(bookings, Remarks::isCharged);
         if (late > 0) {
             sentences.add(bookings.size() == 1 ? texts.get("mail.cancelled.late") : texts.get("remark.late", late));
@@ -53,18 +66,34 @@ public record Remarks(BookingFacts facts, Texts texts) {
                 booking -> booking.state().isLive() && !booking.details().waived());
         addCount(sentences, "remark.lost", lost);
         addCount(sentences, "remark.used", used);
-        addCount(sentences, "remark.returned", onPass.size() - lost - used);
+        List<Pass> passes = facts.passes(onPass).stream()
+                .filter(pass -> !pass.hasEnded(LocalDate.ofInstant(now, times.zone())))
+                .toList();
+        boolean allEnded = passes.isEmpty() && !onPass.isEmpty();
+        addCount(sentences, "remark.returned", allEnded ? 0 : onPass.size() - lost - used);
         if (late == 0 && onPass.isEmpty() && bookings.getFirst().state().status() == Status.CANCELLED) {
             sentences.add(texts.get("remark.free"));
         }
-        List<Pass> passes = facts.passes(onPass);
-        if (!passes.isEmpty()) {
-            sentences.add(texts.get(
-                    passes.size() == 1 ? "remark.balance" : "remark.balances",
-                    passes.stream().mapToInt(Pass::remaining).sum(),
-                    passes.stream().mapToInt(Pass::visits).sum()));
-        }
+        sentences.addAll(allEnded ? List.of(texts.get("remark.pass.ended")) : balance(passes, times));
         return sentences;
+    }
+
+    private List<String> balance(List<Pass> passes, Times times) {
+        if (passes.isEmpty()) {
+            return List.of();
+        }
+        String balance = texts.get(
+                passes.size() == 1 ? "remark.balance" : "remark.balances",
+                passes.stream().mapToInt(Pass::remaining).sum(),
+                passes.stream().mapToInt(Pass::visits).sum());
+        LocalDate lastDay = passes.getFirst().validUntil();
+        return lastDay == null
+                ? List.of(balance)
+                : List.of(
+                        balance,
+                        texts.get(
+                                passes.size() == 1 ? "remark.lastDay" : "remark.lastDays",
+                                times.format("day.year", lastDay)));
     }
 
     /** Warns about bookings of one resource that were confirmed when it was too late to cancel them for free. */

@@ -11,6 +11,8 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.notice.Notice;
 import dev.bookpost.domain.notice.internal.SummaryNotice;
 import dev.bookpost.domain.outbox.NewMail;
+import dev.bookpost.domain.studio.internal.CallRepository;
+import dev.bookpost.domain.studio.internal.CallRepository.Change;
 import dev.bookpost.domain.text.Texts;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,17 +24,25 @@ public record SeriesEmails(Transaction tx) {
 
     /** The dates have the same status. If they were cancelled, {@code byDesk} says that staff did it for the member. */
     public void send(List<Booking> dates, Resource resource, Member member, boolean byDesk) {
-        if (!member.hasEmail()) {
-            return;
+        if (member.hasEmail()) {
+            enqueue(dates, resource, member, byDesk);
         }
+        CallRepository.follow(
+                tx,
+                member,
+                dates.getFirst().id(),
+                dates.stream().flatMap(date -> Change.ofEnded(date).stream()).toList());
+    }
+
+    private void enqueue(List<Booking> dates, Resource resource, Member member, boolean byDesk) {
         Booking first = dates.getFirst();
         BookingState state = first.state();
         Texts texts = new Texts(member.locale());
         Remarks remarks = new Remarks(new BookingFacts(tx), texts);
         List<Slot> slots = dates.stream().map(Booking::slot).toList();
         List<String> sentences = new ArrayList<>(
-                state.isLive() ? remarks.teachers(resource, slots) : List.of(cause(state, byDesk, texts)));
-        sentences.addAll(remarks.cost(dates));
+                state.isLive() ? remarks.teachersAndPlace(resource, slots) : List.of(cause(state, byDesk, texts)));
+        sentences.addAll(remarks.cost(dates, resource, state.fixedAt()));
         sentences.addAll(remarks.deadline(resource, dates));
         // A stranger may have typed the member's own reason.
         String reason = state.reason() == null || state.cancelledBy() == BookingState.Actor.MEMBER

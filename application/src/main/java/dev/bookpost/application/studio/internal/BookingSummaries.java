@@ -36,7 +36,7 @@ public record BookingSummaries(Transactions transactions, Clock clock) {
                     facts.policy(booking, resource),
                     facts.teacher(resource, booking.slot()),
                     facts.passes(List.of(booking)).stream().findFirst(),
-                    String.join(" ", new Remarks(facts, texts).cost(List.of(booking))));
+                    String.join(" ", new Remarks(facts, texts).cost(List.of(booking), resource, clock.instant())));
         });
     }
 

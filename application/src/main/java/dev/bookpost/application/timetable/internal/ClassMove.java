@@ -1,6 +1,7 @@
 package dev.bookpost.application.timetable.internal;
 
 import dev.bookpost.application.booking.BookingLocks;
+import dev.bookpost.application.booking.internal.ChangedSessions;
 import dev.bookpost.application.timetable.internal.ClassMoves.Result;
 import dev.bookpost.application.timetable.internal.ClassMoves.WeeklyTime;
 import dev.bookpost.domain.booking.Booking;
@@ -13,7 +14,6 @@ import dev.bookpost.domain.timetable.SubstitutionRepository;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
 import dev.bookpost.domain.waitlist.WaitlistRepository;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** One move of a class, under the locks of its resource and members. */
 @NullMarked
-record ClassMove(BookingLocks locks, Resource resource, Map<WeeklyTime, WeeklyTime> moves, Instant now) {
+record ClassMove(BookingLocks locks, Resource resource, MoveDecision decision, Instant now) {
 
     Result run(List<Booking> found) {
         List<Booking> remaining = new ArrayList<>(found.stream()
@@ -37,6 +37,7 @@ record ClassMove(BookingLocks locks, Resource resource, Map<WeeklyTime, WeeklyTi
         Map<UUID, ClassMoveEmail> emails = new LinkedHashMap<>();
         moveSubstitutes();
         List<WaitlistEntry> entries = takeOffWaitlists();
+        decision.releaseSeats();
         Set<Slot> vacated = new HashSet<>();
         int total = remaining.size();
         int before;
@@ -52,13 +53,14 @@ record ClassMove(BookingLocks locks, Resource resource, Map<WeeklyTime, WeeklyTi
                 });
             }
         } while (remaining.size() < before);
+        decision.holdSeats(remaining);
         int members = emails.size();
         for (WaitlistEntry entry : entries) {
             Slot slot = vacated.contains(entry.slot()) ? target(entry.slot()).orElseThrow() : entry.slot();
             waitlists().add(resource.id(), entry.memberId(), slot, entry.note());
             if (!slot.equals(entry.slot())) {
                 emails.computeIfAbsent(entry.memberId(), id -> new ClassMoveEmail())
-                        .addWaiting(entry.slot(), slot);
+                        .addWaiting(entry, slot);
             }
         }
         emails.forEach((id, email) -> email.send(locks.tx(), resource, locks.member(id), now));
@@ -93,9 +95,7 @@ record ClassMove(BookingLocks locks, Resource resource, Map<WeeklyTime, WeeklyTi
     /** Returns the new time for an old one, unless it is closed or has started. */
     private Optional<Slot> target(Slot old) {
         TimeRules rules = resource.rules();
-        return Optional.ofNullable(moves.get(WeeklyTime.of(old, resource)))
-                .map(time -> time.near(LocalDate.ofInstant(old.start(), rules.zone())))
-                .map(start -> rules.slotAt(start.atZone(rules.zone()).toInstant(), rules.shortestLength()))
+        return decision.target(old.start())
                 .filter(slot -> slot.start().isAfter(now) && rules.isScheduled(slot) && !rules.isClosed(slot));
     }
 
@@ -106,21 +106,18 @@ record ClassMove(BookingLocks locks, Resource resource, Map<WeeklyTime, WeeklyTi
                         && change.slot().start().isAfter(now))
                 .filter(change -> target(change.slot()).isPresent())
                 .toList();
-        moving.forEach(change -> substitutions.removeOverlapping(resource.id(), change.slot()));
-        for (Substitution change : moving) {
-            Slot period = resource.rules().withBreak(target(change.slot()).orElseThrow());
-            if (substitutions.during(period).stream()
-                    .noneMatch(other -> other.resourceId().equals(resource.id()))) {
-                substitutions.add(new Substitution(resource.id(), period, change.teacher()));
-            }
-        }
+        ChangedSessions.move(substitutions, resource, moving, old -> target(old).orElseThrow());
     }
 
-    /** Otherwise a waitlist would close when its last booking leaves. The entries are in order of joining. */
+    /**
+     * Otherwise a waitlist would close when its last booking leaves, or be given the seats that the bookings are moving
+     * to. The entries are in order of joining, so those who waited at the old time stay ahead.
+     */
     private List<WaitlistEntry> takeOffWaitlists() {
         List<WaitlistEntry> entries = waitlists().ofResources(List.of(resource.id())).stream()
-                .filter(entry -> !resource.rules().isScheduled(entry.slot())
-                        && target(entry.slot()).isPresent())
+                .filter(entry -> resource.rules().isScheduled(entry.slot())
+                        ? decision.moves().containsValue(WeeklyTime.of(entry.slot(), resource))
+                        : target(entry.slot()).isPresent())
                 .filter(entry -> !locks.isErased(entry.memberId()))
                 .toList();
         entries.forEach(entry -> waitlists().remove(entry.id()));

@@ -7,24 +7,23 @@ import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingMails;
 import dev.bookpost.domain.booking.BookingState.Status;
-import dev.bookpost.domain.booking.CalendarEntry;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
-import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.notice.Notice;
 import dev.bookpost.domain.notice.internal.SummaryNotice;
 import dev.bookpost.domain.outbox.NewMail;
-import dev.bookpost.domain.studio.internal.BookingTerms.Mark;
-import dev.bookpost.domain.studio.internal.TermsRepository;
+import dev.bookpost.domain.studio.internal.CallRepository;
+import dev.bookpost.domain.studio.internal.CallRepository.Change;
+import dev.bookpost.domain.studio.internal.CallRepository.Topic;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.domain.text.Times;
+import dev.bookpost.domain.waitlist.WaitlistEntry;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -39,21 +38,33 @@ final class ClassMoveEmail {
     private final List<Slot> oldTimes = new ArrayList<>();
     private final List<Booking> bookings = new ArrayList<>();
     private final List<Slot> waitlists = new ArrayList<>();
+    private final List<Change> changes = new ArrayList<>();
 
     void add(Slot before, Booking moved) {
         oldTimes.add(before);
         bookings.add(moved);
+        changes.add(new Change(Topic.MOVED, moved.resourceId(), moved.slot(), before.start()));
     }
 
-    void addWaiting(Slot before, Slot after) {
-        oldTimes.add(before);
+    void addWaiting(WaitlistEntry before, Slot after) {
+        changes.add(new Change(
+                Topic.MOVED, before.resourceId(), after, before.slot().start()));
+        oldTimes.add(before.slot());
         waitlists.add(after);
     }
 
     void send(Transaction tx, Resource resource, Member member, Instant now) {
-        if (!member.hasEmail()) {
-            return;
+        if (member.hasEmail()) {
+            enqueue(tx, resource, member, now);
         }
+        CallRepository.follow(tx, member, reference(member), changes);
+    }
+
+    private UUID reference(Member member) {
+        return bookings.isEmpty() ? member.id() : bookings.getFirst().id();
+    }
+
+    private void enqueue(Transaction tx, Resource resource, Member member, Instant now) {
         BookingFacts facts = new BookingFacts(tx);
         if (oldTimes.size() == 1 && bookings.size() == 1 && isConfirmed(bookings.getFirst())) {
             Booking only = bookings.getFirst();
@@ -68,7 +79,7 @@ final class ClassMoveEmail {
                 .sorted(BY_START)
                 .toList();
         List<String> sentences = describe(new Times(texts, resource.rules().zone()));
-        sentences.addAll(new Remarks(facts, texts).teachers(resource, slots));
+        sentences.addAll(new Remarks(facts, texts).teachersAndPlace(resource, slots));
         Notice notice = new Notice(
                 resource.studio().letterhead(locale),
                 resource.name().in(locale),
@@ -80,11 +91,11 @@ final class ClassMoveEmail {
         tx.outbox()
                 .add(new NewMail(
                         SummaryNotice.CLASS_MOVED,
-                        bookings.isEmpty() ? member.id() : bookings.getFirst().id(),
+                        reference(member),
                         null,
                         member.email(),
                         locale,
-                        new SummaryNotice(notice, calendar(tx, resource, locale)),
+                        new SummaryNotice(notice, facts.emailedEntries(bookings, resource, locale)),
                         null,
                         slots.getLast().end()));
     }
@@ -108,27 +119,6 @@ final class ClassMoveEmail {
 
     private static String join(List<Slot> slots, Function<Slot, String> format) {
         return slots.stream().sorted(BY_START).map(format).distinct().collect(Collectors.joining(", "));
-    }
-
-    /** Updates the entries that earlier emails added. The summary of a series added none. */
-    private List<CalendarEntry> calendar(Transaction tx, Resource resource, Locale locale) {
-        Set<UUID> separate =
-                TermsRepository.of(tx).marked(bookings.stream().map(Booking::id).toList(), Mark.EMAILED_SEPARATELY);
-        Studio studio = resource.studio();
-        return bookings.stream()
-                .filter(ClassMoveEmail::isConfirmed)
-                .filter(booking -> booking.details().seriesId() == null || separate.contains(booking.id()))
-                .map(booking -> new CalendarEntry(
-                        booking.id(),
-                        booking.revision(),
-                        booking.state(),
-                        booking.slot(),
-                        CalendarEntry.title(
-                                resource.name().in(locale), studio.name().in(locale)),
-                        CalendarEntry.place(
-                                resource.location().in(locale), studio.address().in(locale)),
-                        "/bookings/" + booking.id()))
-                .toList();
     }
 
     private static boolean isConfirmed(Booking booking) {

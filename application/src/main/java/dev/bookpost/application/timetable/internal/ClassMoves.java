@@ -8,12 +8,10 @@ import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Booking;
-import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.studio.StudioRepositories;
 import java.time.Clock;
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -26,10 +24,8 @@ import java.time.temporal.TemporalAdjusters;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -115,29 +111,11 @@ public record ClassMoves(Transactions transactions, BookingLifecycle lifecycle, 
             }
             BookingLocks locks = lifecycle.lockToChange(
                     tx, resourceId, bookings.stream().map(Booking::memberId).toList());
-            Result result = new ClassMove(locks, resource, moves, clock.instant()).run(bookings);
+            MoveDecision decision = MoveDecision.of(tx, resource, moves);
+            locks.seats().saveClosures(decision.withCancelledDates(clock.instant()));
+            Result result = new ClassMove(locks, locks.resource(resourceId), decision, clock.instant()).run(bookings);
             lifecycle.availabilityChanged(locks);
             return result;
-        });
-    }
-
-    /** Returns the people who are booked or waiting at these times and cannot be emailed. */
-    public List<Member> withoutEmail(Member reader, UUID resourceId, Set<WeeklyTime> times) {
-        Access.toRead(reader);
-        return transactions.call(tx -> {
-            Resource resource = tx.resources().get(resourceId);
-            Filter upcoming = new Filter(null, resourceId, null, clock.instant(), null);
-            Stream<Member> booked = tx.bookings().countLiveByTime(upcoming).keySet().stream()
-                    .filter(slot -> times.contains(WeeklyTime.of(slot, resource)))
-                    .sorted(Comparator.comparing(Slot::start))
-                    .flatMap(slot -> tx.bookings().liveAt(resourceId, slot).values().stream());
-            Stream<Member> waiting = StudioRepositories.of(tx).waitlists().ofResources(List.of(resourceId)).stream()
-                    .filter(entry -> times.contains(WeeklyTime.of(entry.slot(), resource)))
-                    .map(entry -> tx.members().get(entry.memberId()));
-            return Stream.concat(booked, waiting)
-                    .filter(member -> !member.hasEmail())
-                    .distinct()
-                    .toList();
         });
     }
 

@@ -3,11 +3,11 @@ package dev.bookpost.application.timetable.internal;
 import dev.bookpost.application.booking.BookingLifecycle;
 import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.Bookings;
-import dev.bookpost.application.booking.internal.ClosedTimes;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
@@ -16,6 +16,7 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** The live bookings in times that the studio or a resource has closed. A null resource or period means any. */
+/** The live bookings in times that are closed, or at which a class no longer meets. A null resource or period means any. */
 @NullMarked
 public record ClosedBookings(Transactions transactions, BookingLifecycle lifecycle, Clock clock) {
     private static final int CANCELLED_PER_TRANSACTION = 100;
@@ -58,11 +59,11 @@ public record ClosedBookings(Transactions transactions, BookingLifecycle lifecyc
         int cancelled = 0;
         for (Booking seen : bookings) {
             Booking booking = locks.lock(seen);
-            TimeRules rules = locks.resource(booking.resourceId()).rules();
-            if (isCancellable(booking) && rules.isClosed(booking.slot())) {
+            Resource resource = locks.resource(booking.resourceId());
+            if (isCancellable(booking) && resource.isCalledOff(booking.slot())) {
                 String why = reason != null
                         ? reason
-                        : reasonFor(rules, booking.slot()).orElse(null);
+                        : reasonFor(resource.rules(), booking.slot()).orElse(null);
                 locks.seats()
                         .changeStatus(
                                 booking, BookingState.cancelled(BookingState.Actor.OPERATOR, why, clock.instant()));
@@ -84,15 +85,15 @@ public record ClosedBookings(Transactions transactions, BookingLifecycle lifecyc
         for (Resource resource : resourceId == null
                 ? tx.resources().all()
                 : List.of(tx.resources().get(resourceId))) {
-            TimeRules rules = resource.rules();
-            ClosedTimes.spanning(rules.closures(), rules.zone(), clock.instant())
-                    .filter(span -> period == null || period.overlaps(span))
-                    .map(span -> period == null ? span : period.intersection(span))
-                    .ifPresent(span -> ClosedTimes.forEach(tx, resource, span, booking -> {
-                        if (isCancellable(booking)) {
-                            found.add(booking.id());
-                        }
-                    }));
+            Filter filter = period == null
+                    ? new Filter(null, resource.id(), null, clock.instant(), null)
+                    : new Filter(null, resource.id(), null, period.start(), period.end());
+            tx.bookings().countLiveByTime(filter).keySet().stream()
+                    .filter(slot -> slot.end().isAfter(clock.instant()) && resource.isCalledOff(slot))
+                    .sorted(Comparator.comparing(Slot::start))
+                    .flatMap(slot -> tx.bookings().liveAt(resource.id(), slot).keySet().stream())
+                    .filter(this::isCancellable)
+                    .forEach(booking -> found.add(booking.id()));
         }
         return found;
     }

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** Finds the upcoming bookings that no longer fit their resource's hours, start times or lengths. */
+/** Finds the upcoming bookings that no longer fit their resource's hours, start times or lengths, or whose class is archived. */
 @NullMarked
 public final class OffSchedule {
     private OffSchedule() {}
@@ -23,8 +23,8 @@ public final class OffSchedule {
                 new TreeMap<>(Comparator.comparing(Slot::start).thenComparing(Slot::end));
         times.putAll(tx.bookings().countLiveByTime(new Filter(null, resource.id(), null, now, null)));
         times.keySet()
-                .removeIf(slot ->
-                        !slot.start().isAfter(now) || resource.ownRules().isScheduled(slot));
+                .removeIf(slot -> !slot.start().isAfter(now)
+                        || (resource.ownRules().isScheduled(slot) && !(resource.isClass() && resource.archived())));
         return times;
     }
 

@@ -22,7 +22,9 @@ public record BookingTerms(@Nullable Integer freeCancelHours, Set<Mark> marks) {
         /** It was a waitlist offer that the member did not accept in time. */
         OFFER_EXPIRED,
         /** It is a date of a series that has had an email of its own, so summaries no longer cover it. */
-        EMAILED_SEPARATELY
+        EMAILED_SEPARATELY,
+        /** It took over the visit of a late cancellation of the same seat, so giving it up again is also late. */
+        RETAKEN
     }
 
     public boolean has(Mark mark) {

@@ -34,11 +34,11 @@ public record ChangePolicy(Booking booking, Resource resource, BookingTerms term
 
     /** Whether cancelling or moving the booking at the member's wish is late, and so uses up the visit. */
     public boolean isLate(Instant now) {
-        return !isChangedByStudio() && asBooked().isLateToChange(booking, now);
+        return !isChangedByStudio() && (terms.has(Mark.RETAKEN) || asBooked().isLateToChange(booking, now));
     }
 
     /** Whether the studio moved the booking, closed its time or took that time off the schedule. */
-    private boolean isChangedByStudio() {
+    public boolean isChangedByStudio() {
         TimeRules rules = resource.rules();
         return terms.has(Mark.MOVED_BY_STUDIO)
                 || resource.archived()
@@ -63,7 +63,7 @@ public record ChangePolicy(Booking booking, Resource resource, BookingTerms term
     }
 
     /**
-     * Whether a closure excuses the booking now. A confirmed booking waits until its start, because the time can still
+     * Whether its time is called off, which excuses the booking now. A confirmed booking waits until its start, because the time can still
      * be reopened. One that had ended by {@code closedSince} is left alone, because it may have taken place before the
      * closure was added.
      *
@@ -78,6 +78,6 @@ public record ChangePolicy(Booking booking, Resource resource, BookingTerms term
                 && !details.waived()
                 && !isAttended(booking)
                 && booking.slot().end().isAfter(closedSince)
-                && resource.rules().isClosed(booking.slot());
+                && resource.isCalledOff(booking.slot());
     }
 }

@@ -1,0 +1,28 @@
+package dev.bookpost.http.pages;
+
+import dev.bookpost.application.member.Access;
+import dev.bookpost.domain.Faults;
+import dev.bookpost.domain.member.Member;
+import io.javalin.config.RoutesConfig;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
+/** Ticks off a call, and returns to the page that listed it. */
+@NullMarked
+record CallForm(Pages pages) {
+    private static final Pattern STAFF_PAGE = Pattern.compile("/(studio|bookings)/[\\w/?&=:.+-]*");
+
+    void addTo(RoutesConfig routes) {
+        routes.post("/studio/calls", ctx -> {
+            Form form = Form.of(pages.page(ctx), ctx);
+            Member actor = pages.member(form.page());
+            Access.toRunDesk(actor);
+            Reach.calls(pages.useCases())
+                    .close(
+                            actor,
+                            form.id("member"),
+                            Faults.readOne("latest", form.typed("latest"), 0L, "fault.unreadable", Long::valueOf));
+            pages.go(ctx, STAFF_PAGE.matcher(form.typed("back")).matches() ? form.typed("back") : "/studio/day");
+        });
+    }
+}

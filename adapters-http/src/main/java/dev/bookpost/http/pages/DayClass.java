@@ -1,0 +1,109 @@
+package dev.bookpost.http.pages;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.bookpost.application.booking.Bookings.Visit;
+import dev.bookpost.application.timetable.Timetable.Lesson;
+import dev.bookpost.application.waitlist.Waitlists.WaitingMember;
+import dev.bookpost.domain.booking.Closure;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.booking.TimeRules;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * One row in the Day page's list of classes: a session, or an old time that still has bookings.
+ *
+ * @param status the head count, or why there is no class
+ */
+@NullMarked
+record DayClass(Resource resource, Slot slot, String details, String status, String notes, String tone) {
+    private record Time(UUID resourceId, Slot slot) {}
+
+    static List<DayClass> list(Page page, List<Lesson> lessons, List<Visit> visits, List<WaitingMember> waiting) {
+        Map<Time, List<Visit>> booked = visits.stream()
+                .filter(visit -> visit.resource().isClass())
+                .collect(Collectors.groupingBy(
+                        visit -> new Time(visit.resource().id(), visit.booking().slot()),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
+        List<DayClass> rows = new ArrayList<>();
+        for (Lesson lesson : lessons) {
+            List<Visit> own = booked.remove(new Time(lesson.resource().id(), lesson.slot()));
+            rows.add(of(page, lesson, requireNonNullElse(own, List.of())));
+        }
+        booked.forEach((time, own) -> {
+            Resource resource = own.getFirst().resource();
+            long inLine = waiting.stream()
+                    .filter(row -> time.equals(
+                            new Time(row.resource().id(), row.entry().slot())))
+                    .count();
+            rows.add(of(
+                    page,
+                    new Lesson(
+                            resource,
+                            time.slot(),
+                            resource.requirements().teacher(),
+                            own.size(),
+                            (int) inLine,
+                            false,
+                            false),
+                    own));
+        });
+        rows.sort(Comparator.comparing(row -> row.slot().start()));
+        return rows;
+    }
+
+    private static DayClass of(Page page, Lesson lesson, List<Visit> visits) {
+        Resource resource = lesson.resource();
+        Slot slot = lesson.slot();
+        String details = page.join(
+                TimetablePages.teacher(page, lesson),
+                resource.place(page.texts().locale()));
+        if (lesson.isCancelled() && visits.isEmpty()) {
+            return new DayClass(
+                    resource, slot, details, TimetablePages.cancelledText(page, lesson), reason(lesson), "off");
+        }
+        boolean stranded = slot.start().isAfter(page.now())
+                && (resource.isCalledOff(slot) || !resource.rules().isScheduled(slot));
+        boolean unconfirmed =
+                visits.stream().anyMatch(visit -> visit.booking().state().holdUntil() != null);
+        String notes = page.join(
+                stranded ? page.text("schedule.stranded") : seats(page, lesson, visits.size()),
+                lesson.waiting() == 0 ? "" : page.text("waitlist.count", lesson.waiting()),
+                unconfirmed ? page.text("schedule.waits") : "");
+        return new DayClass(
+                resource,
+                slot,
+                details,
+                page.text("schedule.places", visits.size(), resource.capacity()),
+                notes,
+                stranded || unconfirmed ? "wait" : "");
+    }
+
+    private static String seats(Page page, Lesson lesson, int booked) {
+        return page.join(
+                lesson.free() == 0 ? page.text("full") : "",
+                lesson.booked() > booked ? page.text("schedule.taken", lesson.booked() - booked) : "");
+    }
+
+    private static String reason(Lesson lesson) {
+        TimeRules rules = lesson.resource().rules();
+        return new ClosureLookup(rules.closures(), rules.zone())
+                .covering(lesson.slot())
+                .map(Closure::reason)
+                .orElse("");
+    }
+
+    boolean isRunning(Instant now) {
+        return !tone.equals("off") && !slot.start().isAfter(now) && slot.end().isAfter(now);
+    }
+}

@@ -1,0 +1,112 @@
+package dev.bookpost.http.pages;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.bookpost.application.notice.internal.Calls;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingRepository.Filter;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.MailFlow;
+import dev.bookpost.domain.studio.internal.CallRepository;
+import dev.bookpost.domain.text.Times;
+import dev.bookpost.http.UseCases;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** What staff pages say about reaching members. Each method reads the database. */
+@NullMarked
+record Reach(UseCases useCases, Page page) {
+    private static final int MAX_CALLS = 100;
+
+    /** A member to call, and what to tell them. */
+    record Call(Member member, List<String> news, long latest) {}
+
+    /** The first calls to make. */
+    record CallList(List<Call> shown, boolean hasMore) {}
+
+    static Filter of(@Nullable UUID resourceId, Slot span) {
+        return new Filter(null, resourceId, null, span.start(), span.end());
+    }
+
+    static Filter of(Booking booking) {
+        return new Filter(
+                null,
+                booking.resourceId(),
+                booking.memberId(),
+                booking.slot().start(),
+                booking.slot().end());
+    }
+
+    static Filter anyTime(@Nullable UUID resourceId) {
+        return new Filter(null, resourceId, null, null, null);
+    }
+
+    /** Says why emails are not being sent, if that is so. The outbox's overview says it itself. */
+    Optional<String> outage() {
+        if (page.path().equals("/console")) {
+            return Optional.empty();
+        }
+        MailDesk.Overview outbox = useCases.mails().overview(reader(), page.now());
+        String key = switch (MailFlow.of(outbox)) {
+            case FLOWING, THROTTLED -> null;
+            case PAUSED -> "outage.paused";
+            case NO_DISPATCHER -> outbox.waiting() == 0 ? null : "outage.stopped";
+            case RELAY_SLOW, KAFKA_BEHIND, DATABASE_BEHIND, KEY_MISSING -> "outage.delayed";
+            default -> "outage.stopped";
+        };
+        return Optional.ofNullable(key).map(state -> page.text(state) + " " + page.text("outage.text"));
+    }
+
+    List<Member> withoutWorkingAddress(Filter filter, Predicate<Slot> wanted) {
+        Filter upcoming = new Filter(
+                null,
+                filter.resourceId(),
+                filter.memberId(),
+                requireNonNullElse(filter.from(), page.now()),
+                filter.to());
+        return calls(useCases).withoutWorkingAddress(reader(), upcoming, wanted);
+    }
+
+    CallList toCall(Filter filter) {
+        List<CallRepository.Call> open = calls(useCases).open(reader(), filter, MAX_CALLS + 1);
+        Map<UUID, Resource> resources = new HashMap<>();
+        return new CallList(
+                open.stream()
+                        .limit(MAX_CALLS)
+                        .map(call -> new Call(call.member(), news(call.changes(), resources), call.latest()))
+                        .toList(),
+                open.size() > MAX_CALLS);
+    }
+
+    private List<String> news(List<CallRepository.Change> changes, Map<UUID, Resource> resources) {
+        List<String> lines = new ArrayList<>();
+        for (CallRepository.Change change : changes) {
+            Resource resource = resources.computeIfAbsent(change.resourceId(), useCases.resources()::get);
+            Times times = page.times(resource.rules().zone());
+            String before = change.movedFrom() == null ? "" : times.near(change.movedFrom(), page.now());
+            lines.add(page.join(
+                    page.text(resource.name()),
+                    times.near(change.slot().start(), page.now()),
+                    page.text("call." + change.topic(), before)));
+        }
+        return lines;
+    }
+
+    static Calls calls(UseCases useCases) {
+        return new Calls(useCases.bookings().transactions(), useCases.clock());
+    }
+
+    private Member reader() {
+        return page.member().orElseThrow();
+    }
+}

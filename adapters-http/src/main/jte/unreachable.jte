@@ -1,0 +1,17 @@
+@import dev.bookpost.domain.booking.BookingRepository.Filter
+@import dev.bookpost.domain.booking.Slot
+@import java.util.function.Predicate
+@param Page page
+@param Filter filter
+@param Predicate<Slot> times = null
+!{var members = page.reach().withoutWorkingAddress(filter, times == null ? slot -> true : times);}
+@if(!members.isEmpty())
+  <div class="stack tight unreachable">
+    <p class="state wait">@template.icon(name = "alert")${page.text("unreachable", members.size())}</p>
+    <ul class="small">
+      @for(var member : members)
+        <li><b>${page.name(member)}</b> · ${page.join(member.phone(), page.text(member.hasEmail() ? "unreachable.bounced" : "group.noEmail"))}</li>
+      @endfor
+    </ul>
+  </div>
+@endif

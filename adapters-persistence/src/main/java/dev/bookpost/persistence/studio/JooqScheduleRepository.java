@@ -1,0 +1,76 @@
+package dev.bookpost.persistence.studio;
+
+import static dev.bookpost.persistence.generated.Tables.RESOURCE_REVISION;
+import static dev.bookpost.persistence.generated.Tables.SESSION_SUCCESSOR;
+
+import dev.bookpost.domain.studio.internal.ScheduleRepository;
+import dev.bookpost.domain.studio.internal.ScheduleRepository.Successor;
+import dev.bookpost.persistence.generated.tables.records.SessionSuccessorRecord;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+@NullMarked
+record JooqScheduleRepository(DSLContext db) implements ScheduleRepository {
+    @Override
+    public List<Successor> successors(UUID resourceId) {
+        return db.fetch(SESSION_SUCCESSOR, SESSION_SUCCESSOR.RESOURCE_ID.eq(resourceId))
+                .map(row -> new Successor(row.getOldStart(), row.getNewStart(), row.getCancelled()));
+    }
+
+    @Override
+    public void replaceSuccessors(UUID resourceId, Collection<Successor> successors) {
+        db.deleteFrom(SESSION_SUCCESSOR)
+                .where(SESSION_SUCCESSOR.RESOURCE_ID.eq(resourceId))
+                .execute();
+        db.batchInsert(successors.stream()
+                        .map(row ->
+                                new SessionSuccessorRecord(resourceId, row.oldStart(), row.newStart(), row.cancelled()))
+                        .toList())
+                .execute();
+    }
+
+    @Override
+    public void expireSuccessors(Instant now) {
+        db.deleteFrom(SESSION_SUCCESSOR)
+                .where(SESSION_SUCCESSOR.OLD_START.le(now))
+                .and(SESSION_SUCCESSOR.CANCELLED.isFalse().or(SESSION_SUCCESSOR.NEW_START.le(now)))
+                .execute();
+    }
+
+    @Override
+    public void revise(UUID resourceId) {
+        db.insertInto(RESOURCE_REVISION, RESOURCE_REVISION.RESOURCE_ID, RESOURCE_REVISION.REVISION)
+                .values(resourceId, 1)
+                .onConflict(RESOURCE_REVISION.RESOURCE_ID)
+                .doUpdate()
+                .set(RESOURCE_REVISION.REVISION, RESOURCE_REVISION.REVISION.plus(1))
+                .execute();
+    }
+
+    @Override
+    public int revision(UUID resourceId) {
+        return db.fetchOptional(RESOURCE_REVISION, RESOURCE_REVISION.RESOURCE_ID.eq(resourceId))
+                .map(row -> row.getRevision())
+                .orElse(0);
+    }
+
+    @Override
+    public void setUnannounced(UUID resourceId, @Nullable Instant changedAt) {
+        db.update(RESOURCE_REVISION)
+                .set(RESOURCE_REVISION.UNANNOUNCED_AT, changedAt)
+                .where(RESOURCE_REVISION.RESOURCE_ID.eq(resourceId))
+                .execute();
+    }
+
+    @Override
+    public Optional<Instant> unannounced(UUID resourceId) {
+        return db.fetchOptional(RESOURCE_REVISION, RESOURCE_REVISION.RESOURCE_ID.eq(resourceId))
+                .map(row -> row.getUnannouncedAt());
+    }
+}

@@ -1,0 +1,168 @@
+package dev.bookpost.application.booking.internal;
+
+import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.booking.BookingRepository.Filter;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.booking.Substitution;
+import dev.bookpost.domain.booking.TimeRules;
+import dev.bookpost.domain.studio.StudioRepositories;
+import dev.bookpost.domain.studio.internal.ScheduleRepository;
+import dev.bookpost.domain.studio.internal.ScheduleRepository.Successor;
+import dev.bookpost.domain.studio.internal.SessionMatcher;
+import dev.bookpost.domain.timetable.SubstitutionRepository;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Carries a class's cancelled dates, seats and substitutes to its new hours, in the transaction that saves them. Where
+ * the new time is uncertain, every candidate is cancelled or held until staff move the bookings.
+ */
+@NullMarked
+public record ChangedSessions(Transaction tx, Resource before, Resource after, Instant now) {
+    /** Only a session this close to either end of a closure can move out of it. */
+    private static final int EDGE_DAYS = 4;
+
+    /** Whether a class's sessions may differ, in which case bookings may have been called off or restored. */
+    public boolean any() {
+        return (before.isClass() || after.isClass()) && !sessionRules(before).equals(sessionRules(after));
+    }
+
+    private static List<Object> sessionRules(Resource resource) {
+        TimeRules rules = resource.ownRules();
+        return List.of(
+                resource.isClass(),
+                resource.archived(),
+                rules.zone(),
+                rules.hours().text(),
+                rules.lengths(),
+                rules.everyMinutes());
+    }
+
+    /** Returns the resource to save, with its cancelled dates at their new times. */
+    public Resource carry() {
+        if (!any()) {
+            return after;
+        }
+        Optional<ScheduleRepository> schedules = ScheduleRepository.of(tx);
+        if (!before.isClass() || !after.isClass()) {
+            schedules.ifPresent(stored -> stored.replaceSuccessors(after.id(), List.of()));
+            return after;
+        }
+        SessionMatcher matcher = new SessionMatcher(before.ownRules(), after.ownRules());
+        Set<Successor> successors = new LinkedHashSet<>();
+        Resource carried = after;
+        for (Successor known :
+                affected(schedules.map(stored -> stored.successors(after.id())).orElse(List.of()))) {
+            List<Instant> starts = isSession(known.newStart()) ? List.of() : matcher.successorsOf(known.newStart());
+            if (starts.isEmpty()) {
+                successors.add(known);
+            } else if (known.cancelled()) {
+                carried = carried.reopened(before.sessionAt(known.newStart()));
+            }
+            starts.forEach(start -> successors.add(new Successor(known.oldStart(), start, known.cancelled())));
+        }
+        for (Successor successor : successors) {
+            if (successor.cancelled() && isSession(successor.newStart())) {
+                carried = carried.closedDuring(after.sessionAt(successor.newStart()), now);
+            }
+        }
+        successors.removeIf(this::isSettled);
+        schedules.ifPresent(stored -> stored.replaceSuccessors(after.id(), successors));
+        carrySubstitutes(matcher);
+        return carried;
+    }
+
+    /** Adds the sessions that this edit drops to those that earlier edits left open, unless staff have reopened them. */
+    private List<Successor> affected(List<Successor> earlier) {
+        List<Successor> all = new ArrayList<>(earlier);
+        all.removeIf(known -> known.cancelled() && !after.rules().isClosed(before.sessionAt(known.newStart())));
+        Set<Instant> cancelled = all.stream()
+                .filter(Successor::cancelled)
+                .map(Successor::newStart)
+                .collect(Collectors.toSet());
+        Set<Instant> held = all.stream()
+                .filter(known -> !known.cancelled())
+                .map(Successor::oldStart)
+                .collect(Collectors.toSet());
+        cancelledSessions()
+                .filter(start -> !isSession(start) && cancelled.add(start))
+                .forEach(start -> all.add(new Successor(start, start, true)));
+        tx.bookings().countLiveByTime(new Filter(null, after.id(), null, now, null)).keySet().stream()
+                .map(Slot::start)
+                .filter(start -> start.isAfter(now) && !isSession(start) && held.add(start))
+                .forEach(start -> all.add(new Successor(start, start, false)));
+        return all;
+    }
+
+    /** The studio's closures are left out: they are about days, and a class that moves off a holiday takes place. */
+    private Stream<Instant> cancelledSessions() {
+        TimeRules own = after.ownRules();
+        TimeRules scheduled = before.ownRules().withOnlyClosures(List.of());
+        LocalDate today = LocalDate.ofInstant(now, own.zone());
+        return own.closures().stream()
+                .flatMap(closure -> Stream.of(
+                        closure.from().toLocalDate().minusDays(1),
+                        closure.to().toLocalDate().minusDays(EDGE_DAYS)))
+                .flatMap(first -> first.datesUntil(first.plusDays(EDGE_DAYS + 1L)))
+                .filter(day -> !day.isBefore(today))
+                .distinct()
+                .flatMap(day -> scheduled.scheduledOn(day).stream())
+                .filter(own::isClosed)
+                .map(Slot::start);
+    }
+
+    /** A substitute of a session that has bookings moves when they do. */
+    private void carrySubstitutes(SessionMatcher matcher) {
+        SubstitutionRepository substitutions = StudioRepositories.of(tx).substitutions();
+        List<Substitution> moving = substitutions.during(Slot.of(now, ChronoUnit.CENTURIES.getDuration())).stream()
+                .filter(change -> change.resourceId().equals(after.id())
+                        && !isSession(change.slot().start()))
+                .filter(change -> matcher.successorsOf(change.slot().start()).size() == 1)
+                .filter(change -> tx.bookings()
+                        .liveAt(after.id(), before.sessionAt(change.slot().start()))
+                        .isEmpty())
+                .toList();
+        move(
+                substitutions,
+                after,
+                moving,
+                old -> after.sessionAt(matcher.successorsOf(old.start()).getFirst()));
+    }
+
+    /** Moves substitutes to other sessions of a resource, except to those that already have one. */
+    public static void move(
+            SubstitutionRepository substitutions,
+            Resource resource,
+            List<Substitution> moving,
+            UnaryOperator<Slot> target) {
+        moving.forEach(change -> substitutions.removeOverlapping(resource.id(), change.slot()));
+        for (Substitution change : moving) {
+            Slot period = resource.rules().withBreak(target.apply(change.slot()));
+            if (substitutions.during(period).stream()
+                    .noneMatch(other -> other.resourceId().equals(resource.id()))) {
+                substitutions.add(new Substitution(resource.id(), period, change.teacher()));
+            }
+        }
+    }
+
+    /** Whether the class meets at the old time again, and no cancellation has moved away from it. */
+    private boolean isSettled(Successor successor) {
+        return isSession(successor.oldStart())
+                && (!successor.cancelled() || successor.oldStart().equals(successor.newStart()));
+    }
+
+    private boolean isSession(Instant start) {
+        return after.ownRules().isScheduled(after.sessionAt(start));
+    }
+}

@@ -1,0 +1,49 @@
+package dev.bookpost.application.booking.internal;
+
+import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.booking.TimeRules;
+import dev.bookpost.domain.pass.Pass;
+import dev.bookpost.domain.studio.StudioRepositories;
+import java.time.LocalDate;
+import java.time.ZonedDateTime;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** Makes sure that a visit which the studio's change gives back can still be used. The member must be locked. */
+@NullMarked
+public record PassExtension(Transaction tx) {
+    private static final int MAX_WEEKS = 52;
+
+    /** Extends the booking's pass, if it ends earlier, to the next week in which the same time is not closed. */
+    public void keepUsable(Booking booking, Resource resource) {
+        for (Pass pass : new BookingFacts(tx).passes(List.of(booking))) {
+            LocalDate lastDay = nextChance(booking.slot(), resource.rules());
+            if (!pass.revoked() && pass.hasEnded(lastDay)) {
+                StudioRepositories.of(tx)
+                        .passLedger()
+                        .update(new Pass(
+                                pass.id(),
+                                pass.memberId(),
+                                pass.visits(),
+                                pass.remaining(),
+                                pass.validFrom(),
+                                lastDay,
+                                pass.resourceIds(),
+                                false));
+            }
+        }
+    }
+
+    private static LocalDate nextChance(Slot missed, TimeRules rules) {
+        ZonedDateTime start = missed.start().atZone(rules.zone());
+        int weeks = 1;
+        while (weeks < MAX_WEEKS
+                && rules.isClosed(rules.repeatAt(start.plusWeeks(weeks).toInstant(), missed))) {
+            weeks++;
+        }
+        return start.plusWeeks(weeks).toLocalDate();
+    }
+}

@@ -1,0 +1,48 @@
+package dev.bookpost.application.notice.internal;
+
+import dev.bookpost.application.member.Access;
+import dev.bookpost.domain.Transactions;
+import dev.bookpost.domain.booking.BookingRepository.Filter;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.studio.internal.CallRepository;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
+
+/** Tells staff whom an email cannot reach before they make a change, and whom it did not reach afterwards. */
+@NullMarked
+public record Calls(Transactions transactions, Clock clock) {
+    private static final Duration KEPT_AFTER_THE_END = Duration.ofDays(30);
+
+    /** Returns who missed a change in the filter's resource and period, with the earliest times first. */
+    public List<CallRepository.Call> open(Member reader, Filter filter, int limit) {
+        Access.toRead(reader);
+        return transactions.call(tx ->
+                CallRepository.of(tx).map(calls -> calls.open(filter, limit)).orElse(List.of()));
+    }
+
+    /** Ticks off what staff saw of a member's call. Doing it again changes nothing. */
+    public void close(Member actor, UUID memberId, long latest) {
+        Access.toRunDesk(actor);
+        transactions.run(tx -> CallRepository.of(tx).ifPresent(calls -> calls.close(memberId, latest)));
+    }
+
+    /** Returns who is booked or waiting at the wanted times that have not ended, and has no working address. */
+    public List<Member> withoutWorkingAddress(Member reader, Filter filter, Predicate<Slot> wanted) {
+        Access.toRead(reader);
+        return transactions.call(tx -> CallRepository.of(tx)
+                .map(calls -> calls.withoutWorkingAddress(
+                        filter, wanted.and(slot -> slot.end().isAfter(clock.instant()))))
+                .orElse(List.of()));
+    }
+
+    /** Call it every hour. */
+    public void cleanUp() {
+        transactions.run(tx -> CallRepository.of(tx)
+                .ifPresent(calls -> calls.cleanUp(clock.instant().minus(KEPT_AFTER_THE_END))));
+    }
+}

@@ -1,0 +1,107 @@
+package dev.bookpost.application.timetable.internal;
+
+import dev.bookpost.application.timetable.internal.ClassMoves.WeeklyTime;
+import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.booking.TimeRules;
+import dev.bookpost.domain.studio.internal.ScheduleRepository;
+import dev.bookpost.domain.studio.internal.ScheduleRepository.Successor;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Replaces what was guessed when a class's hours changed with the new times that staff have chosen. */
+@NullMarked
+record MoveDecision(Transaction tx, Resource resource, Map<WeeklyTime, WeeklyTime> moves, List<Successor> guessed) {
+    static MoveDecision of(Transaction tx, Resource resource, Map<WeeklyTime, WeeklyTime> moves) {
+        return new MoveDecision(
+                tx,
+                resource,
+                moves,
+                ScheduleRepository.of(tx)
+                        .map(stored -> stored.successors(resource.id()))
+                        .orElse(List.of()));
+    }
+
+    /** Returns the session that one at an old time becomes, whether or not it can be booked. */
+    Optional<Slot> target(Instant oldStart) {
+        ZoneId zone = resource.rules().zone();
+        return Optional.ofNullable(moves.get(WeeklyTime.of(resource.sessionAt(oldStart), resource)))
+                .map(time -> time.near(LocalDate.ofInstant(oldStart, zone)))
+                .map(start -> resource.sessionAt(start.atZone(zone).toInstant()));
+    }
+
+    /** Returns the resource with its cancelled dates at the chosen times. A session that has bookings stays open. */
+    Resource withCancelledDates(Instant now) {
+        Set<Instant> undecided = undecided()
+                .filter(Successor::cancelled)
+                .map(Successor::newStart)
+                .collect(Collectors.toSet());
+        List<Successor> cancelled = Stream.concat(guessed.stream(), cancelledAtOldTimes())
+                .filter(guess -> guess.cancelled() && resource.rules().isClosed(resource.sessionAt(guess.newStart())))
+                .filter(guess -> target(guess.oldStart())
+                        .filter(slot -> slot.end().isAfter(now))
+                        .isPresent())
+                .toList();
+        Resource decided = resource;
+        for (Successor guess : cancelled) {
+            if (!undecided.contains(guess.newStart())) {
+                decided = decided.reopened(resource.sessionAt(guess.newStart()));
+            }
+        }
+        for (Successor guess : cancelled) {
+            Slot session = target(guess.oldStart()).orElseThrow();
+            if (resource.ownRules().isClosed(session)
+                    || tx.bookings().liveAt(resource.id(), session).isEmpty()) {
+                decided = decided.closedDuring(session, now);
+            }
+        }
+        return decided;
+    }
+
+    /** These were cancelled after the hours had changed. */
+    private Stream<Successor> cancelledAtOldTimes() {
+        TimeRules own = resource.ownRules();
+        return own.closures().stream()
+                .filter(closure ->
+                        closure.from().plusMinutes(own.shortestLength()).equals(closure.to()))
+                .map(closure -> closure.from().atZone(own.zone()).toInstant())
+                .filter(start -> !own.isScheduled(resource.sessionAt(start)))
+                .map(start -> new Successor(start, start, true));
+    }
+
+    /** Frees the seats at the new times for the bookings that are about to move. */
+    void releaseSeats() {
+        store(undecided()
+                .filter(guess -> !moves.containsValue(WeeklyTime.of(resource.sessionAt(guess.newStart()), resource))));
+    }
+
+    /** Holds seats again for the bookings that had to stay, and for the times that staff left for later. */
+    void holdSeats(List<Booking> stayed) {
+        store(Stream.concat(
+                undecided(),
+                stayed.stream()
+                        .map(booking -> booking.slot().start())
+                        .map(start ->
+                                new Successor(start, target(start).orElseThrow().start(), false))));
+    }
+
+    private Stream<Successor> undecided() {
+        return guessed.stream().filter(guess -> target(guess.oldStart()).isEmpty());
+    }
+
+    private void store(Stream<Successor> successors) {
+        ScheduleRepository.of(tx)
+                .ifPresent(stored -> stored.replaceSuccessors(
+                        resource.id(), successors.distinct().toList()));
+    }
+}

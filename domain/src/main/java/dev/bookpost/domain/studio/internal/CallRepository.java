@@ -1,0 +1,88 @@
+package dev.bookpost.domain.studio.internal;
+
+import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingRepository.Filter;
+import dev.bookpost.domain.booking.BookingState;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.studio.StudioRepositories;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Follows the emails about the studio's changes, so that staff can call the members whom they did not reach. */
+@NullMarked
+public interface CallRepository {
+    /** Implemented by the {@link StudioRepositories} of a store that has this repository. */
+    interface Provider {
+        CallRepository calls();
+    }
+
+    /** A store that was written for an earlier release has none. */
+    static Optional<CallRepository> of(Transaction tx) {
+        return StudioRepositories.of(tx) instanceof Provider provider
+                ? Optional.of(provider.calls())
+                : Optional.empty();
+    }
+
+    /** What happened to a member's time. */
+    enum Topic {
+        CANCELLED,
+        MOVED,
+        DECLINED,
+        PROMOTED,
+        WAITLIST_ENDED,
+        TEACHER,
+        DETAILS
+    }
+
+    /** One thing to tell a member. */
+    record Change(
+            Topic topic,
+            UUID resourceId,
+            Slot slot,
+            @Nullable Instant movedFrom) {
+        public static Change of(Topic topic, Booking booking) {
+            return new Change(topic, booking.resourceId(), booking.slot(), null);
+        }
+
+        /** Returns nothing unless the studio cancelled or rejected the booking. */
+        public static Optional<Change> ofEnded(Booking booking) {
+            if (booking.state().cancelledBy() == BookingState.Actor.OPERATOR) {
+                return Optional.of(of(Topic.CANCELLED, booking));
+            }
+            return booking.state().failure() == BookingState.Failure.REJECTED
+                    ? Optional.of(of(Topic.DECLINED, booking))
+                    : Optional.empty();
+        }
+    }
+
+    /** A member and the changes that did not reach them, oldest first. {@code latest} identifies the last of them. */
+    record Call(Member member, List<Change> changes, long latest) {}
+
+    /** Follows the email with this reference that was just queued for the member, if they have an address. */
+    static void follow(Transaction tx, Member member, UUID reference, List<Change> changes) {
+        if (!changes.isEmpty()) {
+            of(tx).ifPresent(calls -> calls.add(member, reference, changes));
+        }
+    }
+
+    void add(Member member, UUID reference, List<Change> changes);
+
+    /** Returns the members who missed a change that matches the filter, with everything that they missed. */
+    List<Call> open(Filter filter, int limit);
+
+    /** Ticks off a call. Later changes, and those whose email has not failed, are still followed. */
+    void close(UUID memberId, long latest);
+
+    /** Keeps each email's result beyond its history, and deletes the changes to times that ended before a moment. */
+    void cleanUp(Instant endedBefore);
+
+    /** Returns who is booked or waiting at the wanted times, and has no address or a suppressed one. */
+    List<Member> withoutWorkingAddress(Filter filter, Predicate<Slot> wanted);
+}

@@ -1,0 +1,51 @@
+package dev.bookpost.domain.studio.internal;
+
+import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.studio.StudioRepositories;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Stores what edits to a resource have left for staff to decide. Write only while the resource is locked. */
+@NullMarked
+public interface ScheduleRepository {
+    /** Implemented by the {@link StudioRepositories} of a store that has this repository. */
+    interface Provider {
+        ScheduleRepository schedules();
+    }
+
+    /** A store that was written for an earlier release has none. */
+    static Optional<ScheduleRepository> of(Transaction tx) {
+        return StudioRepositories.of(tx) instanceof Provider provider
+                ? Optional.of(provider.schedules())
+                : Optional.empty();
+    }
+
+    /**
+     * A session that a dropped one may have become. The two starts are equal while there is none.
+     *
+     * @param cancelled whether it inherits a cancellation; otherwise it holds seats for the old session's members
+     */
+    record Successor(Instant oldStart, Instant newStart, boolean cancelled) {}
+
+    List<Successor> successors(UUID resourceId);
+
+    void replaceSuccessors(UUID resourceId, Collection<Successor> successors);
+
+    /** Releases the seats of old sessions that have started, and forgets past cancellations. Needs no lock. */
+    void expireSuccessors(Instant now);
+
+    /** Counts a change to what calendars say about a resource. */
+    void revise(UUID resourceId);
+
+    int revision(UUID resourceId);
+
+    /** Records when the place or teacher of a revised resource changed, or with null that staff have dealt with it. */
+    void setUnannounced(UUID resourceId, @Nullable Instant changedAt);
+
+    Optional<Instant> unannounced(UUID resourceId);
+}

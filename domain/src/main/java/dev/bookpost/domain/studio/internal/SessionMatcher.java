@@ -1,0 +1,76 @@
+package dev.bookpost.domain.studio.internal;
+
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.booking.TimeRules;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Works out which sessions of a class's new hours a dropped session may have become. It is not thread-safe. */
+@NullMarked
+public final class SessionMatcher {
+    /** A move goes to the nearest day with the new weekly time. */
+    private static final int MAX_DAYS_MOVED = 3;
+
+    private record Day(List<Instant> dropped, List<Instant> added) {
+        int gain() {
+            return added.size() - dropped.size();
+        }
+    }
+
+    private final TimeRules before;
+    private final TimeRules after;
+    private final Map<LocalDate, Day> days = new HashMap<>();
+
+    public SessionMatcher(TimeRules before, TimeRules after) {
+        this.before = before.withOnlyClosures(List.of());
+        this.after = after.withOnlyClosures(List.of());
+    }
+
+    /**
+     * If a day lost as many sessions as it gained, they are paired in order. Otherwise it may be any new session of
+     * that day or, without one, of a nearby day that gained one and is not nearer to another loss.
+     */
+    public List<Instant> successorsOf(Instant start) {
+        LocalDate date = LocalDate.ofInstant(start, after.zone());
+        Day day = day(date);
+        if (day.dropped().size() == day.added().size() && day.dropped().contains(start)) {
+            return List.of(day.added().get(day.dropped().indexOf(start)));
+        }
+        if (!day.added().isEmpty()) {
+            return day.added();
+        }
+        List<LocalDate> gained = around(date, MAX_DAYS_MOVED)
+                .filter(near -> day(near).gain() > 0)
+                .toList();
+        List<LocalDate> unclaimed = gained.stream()
+                .filter(near -> around(near, Math.abs(ChronoUnit.DAYS.between(date, near)) - 1)
+                        .noneMatch(other -> day(other).gain() < 0))
+                .toList();
+        return (unclaimed.isEmpty() ? gained : unclaimed)
+                .stream().flatMap(near -> day(near).added().stream()).toList();
+    }
+
+    private static Stream<LocalDate> around(LocalDate date, long days) {
+        return date.minusDays(days).datesUntil(date.plusDays(days + 1));
+    }
+
+    private Day day(LocalDate date) {
+        return days.computeIfAbsent(date, unused -> {
+            List<Instant> old = starts(before, date);
+            List<Instant> current = starts(after, date);
+            return new Day(
+                    old.stream().filter(start -> !current.contains(start)).toList(),
+                    current.stream().filter(start -> !old.contains(start)).toList());
+        });
+    }
+
+    private static List<Instant> starts(TimeRules rules, LocalDate date) {
+        return rules.scheduledOn(date).stream().map(Slot::start).sorted().toList();
+    }
+}

@@ -1,0 +1,152 @@
+package dev.bookpost.tests.studio;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bookpost.application.notice.internal.Calls;
+import dev.bookpost.domain.booking.BookingRepository.Filter;
+import dev.bookpost.domain.member.Role;
+import dev.bookpost.tests.Browser;
+import dev.bookpost.tests.booking.TestStudio.Person;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Staff see whom an email cannot reach before a change, and whom it did not reach afterwards. */
+class CallsTest extends StudioFixture {
+    private final UUID group = STUDIO.resource(
+            "'capacity': 2, 'lengths': [60], 'hours': {'tue': '16:00-17:00'}, 'teacher': '" + UUID.randomUUID() + "'");
+    private final Calls calls = new Calls(STUDIO.transactions, STUDIO.useCases.clock());
+    private final Person adult = STUDIO.member("Adult");
+    private final String phone = "010-" + Integer.toUnsignedString(group.hashCode());
+    private final String child = OWNER.post("/api/members", "{'name': 'Child', 'phone': '" + phone + "'}")
+            .text("id");
+
+    private String bookChild(String path, String more) {
+        return OWNER.post(path, request(group, 40, "'memberId': '" + child + "'" + more))
+                .expect(201)
+                .text("id");
+    }
+
+    private List<String> toCall() {
+        return calls.open(STUDIO.operator.member(), new Filter(null, group, null, null, null), 10).stream()
+                .map(call -> call.member().name()
+                        + call.changes().stream()
+                                .map(change -> " " + change.topic())
+                                .collect(Collectors.joining()))
+                .toList();
+    }
+
+    private UUID cancelAdult() {
+        act(STUDIO.operator, book(adult, group, 40), "cancel").expect(200);
+        return UUID.fromString(STUDIO.column(
+                        "select id from email_outbox where recipient = ? and kind = 'booking-cancelled'", adult.email())
+                .getFirst());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "update email_outbox set dead = true, reason = 'REFUSED' where id = ?",
+                "insert into email_bounce (email_id, type) values (?, 'HARD')",
+                "insert into email_bounce (email_id, type) values (?, 'SOFT')",
+                "insert into email_delivery (email_id, provider, failure) values (?, 'resend', 'quota')",
+                "insert into email_suppression (recipient, reply) select recipient, '550' from email_outbox where id = ?"
+            })
+    void an_email_that_fails_later_adds_a_call_that_outlives_its_history(String failure) {
+        UUID email = cancelAdult();
+        assertThat(toCall()).isEmpty();
+        STUDIO.db.execute(failure, email);
+        assertThat(toCall()).containsExactly("Adult CANCELLED");
+        calls.cleanUp();
+        STUDIO.db.execute("delete from email_outbox where id = ?", email);
+        assertThat(toCall()).containsExactly("Adult CANCELLED");
+    }
+
+    @Test
+    void a_requeued_email_or_a_complaint_needs_no_call() {
+        UUID email = cancelAdult();
+        STUDIO.db.execute("update email_outbox set dead = true, reason = 'REFUSED' where id = ?", email);
+        calls.cleanUp();
+        STUDIO.useCases.mails().requeue(STUDIO.operator.member(), email, false);
+        STUDIO.db.execute("insert into email_bounce (email_id, type) values (?, 'COMPLAINT')", email);
+        assertThat(toCall()).isEmpty();
+    }
+
+    @Test
+    void every_change_by_the_studio_is_listed_and_none_that_the_member_asked_for() {
+        String own = book(adult, group, 40);
+        book(STUDIO.member("Other"), group, 40);
+        bookChild("/api/waitlist", "");
+        act(adult, own, "cancel").expect(200);
+        STUDIO.operator.submit(classList(group, 40), "action=substitute", "teacher=" + UUID.randomUUID());
+        edit(group, "'locations': {'en': 'Annex'}, 'hours': {'tue': '18:00-19:00'}");
+        String settings = "/studio/resources/" + group;
+        assertThat(STUDIO.operator.page(settings)).contains("1 person can’t be emailed", phone);
+        STUDIO.operator.submit(settings + "/moves", "move.TUESDAY+16:00=TUESDAY 18:00");
+        STUDIO.operator.submit(settings + "/details", "send=1");
+        String id = values(OWNER, "/api/bookings?memberId=" + child, "id").getFirst();
+        move(STUDIO.operator, id, 42 + WEEK).expect(200);
+        OWNER.post("/api/bookings/" + id + "/cancel", "{'memberAsked': true}").expect(200);
+
+        assertThat(toCall()).containsExactly("Child PROMOTED TEACHER MOVED DETAILS MOVED");
+        assertThat(List.of(classList(group, 40), classList(group, 42), settings, "/bookings/" + id))
+                .allSatisfy(path -> assertThat(STUDIO.operator.page(path)).contains("1 person to call", phone));
+    }
+
+    @Test
+    void a_tick_covers_only_what_staff_saw_and_erasure_removes_the_rest() {
+        act(STUDIO.operator, bookChild("/api/bookings", ""), "cancel").expect(200);
+        String[] tick = {
+            "member=" + child,
+            "latest=" + Browser.valueOf("latest", STUDIO.operator.page(classList(group, 40))),
+            "back=//elsewhere.example"
+        };
+        bookChild("/api/series", ", 'weeks': 2");
+        act(
+                        STUDIO.operator,
+                        values(OWNER, "/api/bookings?status=CONFIRMED&memberId=" + child, "id")
+                                .getFirst(),
+                        "cancel-following")
+                .expect(200);
+        adult.submit("/studio/calls", tick);
+        STUDIO.person("Viewer", Role.VIEWER).submit("/studio/calls", tick);
+        assertThat(STUDIO.column("select topic from member_call where member_id = ?::uuid", child))
+                .hasSize(3);
+
+        Browser desk = new Browser(STUDIO.person("Desk", Role.FRONT_DESK).client());
+        desk.send("/studio/calls", tick);
+        assertThat(desk.path()).isEqualTo("/studio/day");
+        assertThat(toCall()).containsExactly("Child CANCELLED CANCELLED");
+        OWNER.send("DELETE", "/api/members/" + child, "").expect(204);
+        assertThat(STUDIO.column("select topic from member_call where member_id = ?::uuid", child))
+                .isEmpty();
+    }
+
+    @Test
+    void every_staff_page_says_when_emails_are_not_being_sent() {
+        String booking = "/bookings/" + book(adult, group, 40);
+        List<String> pages = List.of(
+                "/studio/day",
+                "/studio/week",
+                "/studio/members",
+                "/studio/resources",
+                "/console/mails",
+                classList(group, 40),
+                booking);
+        try {
+            STUDIO.db.execute(
+                    "insert into outbox_dispatcher (id, relay_state, relay_since, seen_at) values (?, 'UNREACHABLE', now(), now() + interval '1 hour')",
+                    group);
+            assertThat(pages)
+                    .allSatisfy(path -> assertThat(STUDIO.operator.page(path)).contains("Emails aren’t being sent"));
+            assertThat(adult.page(booking)).doesNotContain("outage");
+            STUDIO.db.execute("update outbox_dispatcher set relay_state = 'REACHABLE'");
+            assertThat(STUDIO.operator.page("/studio/day")).doesNotContain("Emails aren’t being sent");
+        } finally {
+            STUDIO.db.execute("delete from outbox_dispatcher");
+        }
+    }
+}
