@@ -34,6 +34,9 @@ public record ProviderCheck(
 
     /** Returns the key of the text that says what to change. That text takes the provider's name and the setting. */
     public String adviceKey() {
+        if (result.finding() == Finding.OTHER && result.reply().code() == 0) {
+            return "relay.noReply";
+        }
         return (urlSetting != null && WITH_URL_ADVICE.contains(result.finding()) ? "relay.url." : "relay.")
                 + result.finding();
     }
