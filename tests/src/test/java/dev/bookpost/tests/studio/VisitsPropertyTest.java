@@ -15,10 +15,8 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.http.UseCases;
 import dev.bookpost.tests.booking.TestStudio;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -52,25 +50,6 @@ class VisitsPropertyTest {
     @AutoClose
     private static final TestStudio STUDIO = new TestStudio("visits_property", CLOCK);
 
-    private static final class MovableClock extends Clock {
-        volatile Instant now = TestStudio.NOW;
-
-        @Override
-        public Instant instant() {
-            return now;
-        }
-
-        @Override
-        public ZoneId getZone() {
-            return ZoneOffset.UTC;
-        }
-
-        @Override
-        public Clock withZone(ZoneId zone) {
-            return Clock.fixed(now, zone);
-        }
-    }
-
     /** What the ledger knows about a booking. */
     private static final class Entry {
         final UUID id;
@@ -82,6 +61,7 @@ class VisitsPropertyTest {
         boolean movedByStudio;
         boolean movedLate;
         boolean present;
+        boolean retaken;
 
         Entry(Booking booking, Member member, int deadlineHours) {
             this.id = booking.id();
@@ -202,14 +182,27 @@ class VisitsPropertyTest {
     private void book() {
         Member member = pick(members);
         Bookings.Wish wish = new Bookings.Wish(group, member.id(), session(), "", null, false);
-        ledger.add(new Entry(useCases.bookings().book(member, wish), member, deadlineHours));
+        Entry entry = new Entry(useCases.bookings().book(member, wish), member, deadlineHours);
+        noteRetakenSeat(entry);
+        ledger.add(entry);
+    }
+
+    /** Taking back a seat that was cancelled late costs no second visit, and giving it up again is late too. */
+    private void noteRetakenSeat(Entry entry) {
+        ledger.stream()
+                .filter(old ->
+                        !old.live && old.usesVisit && old.member.equals(entry.member) && old.slot.equals(entry.slot))
+                .findFirst()
+                .ifPresent(old -> {
+                    old.usesVisit = false;
+                    entry.retaken = true;
+                });
     }
 
     private boolean isLate(Entry entry) {
-        boolean offSchedule = entry.slot.start().atZone(ZoneOffset.UTC).getMinute() != shiftMinutes;
-        boolean studioChanged = entry.movedByStudio || offSchedule || isClosed(entry);
+        boolean studioChanged = entry.movedByStudio || isClosed(entry);
         Instant deadline = entry.slot.start().minus(Duration.ofHours(entry.deadlineHours));
-        return !studioChanged && (entry.movedLate || CLOCK.now.isAfter(deadline));
+        return !studioChanged && (entry.movedLate || entry.retaken || CLOCK.now.isAfter(deadline));
     }
 
     private void cancelByMember(Entry entry) {
@@ -228,6 +221,8 @@ class VisitsPropertyTest {
             entry.movedLate = isLate(entry);
             entry.movedByStudio = false;
             entry.slot = slot;
+            entry.retaken = false;
+            noteRetakenSeat(entry);
         }
     }
 
@@ -237,12 +232,13 @@ class VisitsPropertyTest {
                 useCases.bookings().reschedule(owner, entry.id, session()).slot());
     }
 
-    private static void noteStudioMove(Entry entry, Slot slot) {
+    private void noteStudioMove(Entry entry, Slot slot) {
         if (!slot.equals(entry.slot)) {
             entry.slot = slot;
             entry.movedByStudio = true;
             entry.present = false;
             entry.usesVisit = true;
+            noteRetakenSeat(entry);
         }
     }
 
@@ -312,6 +308,11 @@ class VisitsPropertyTest {
     private void shiftClass() {
         shiftMinutes = 30 - shiftMinutes;
         patch("/api/resources/" + group, "'hours': " + hours(shiftMinutes));
+        Duration shift = Duration.ofMinutes(shiftMinutes == 0 ? -30 : 30);
+        classClosures.replaceAll(closed ->
+                closed.length().toHours() == 1 ? Slot.of(closed.start().plus(shift), closed.length()) : closed);
+        ledger.stream().filter(entry -> entry.slot.start().isBefore(CLOCK.now)).forEach(this::refundIfClosed);
+        ledger.stream().filter(entry -> !entry.live).forEach(this::refundIfClosed);
         if (random.nextInt(3) > 0) {
             ClassMoves moves =
                     new ClassMoves(STUDIO.transactions, useCases.approvals().lifecycle(), CLOCK);
@@ -350,8 +351,11 @@ class VisitsPropertyTest {
         return entry.live && entry.slot.end().isAfter(CLOCK.now);
     }
 
+    /** A time that is off the timetable counts as closed. */
     private boolean isClosed(Entry entry) {
-        return Stream.concat(classClosures.stream(), studioClosures.stream()).anyMatch(entry.slot::overlaps);
+        return entry.slot.start().atZone(ZoneOffset.UTC).getMinute() != shiftMinutes
+                || Stream.concat(classClosures.stream(), studioClosures.stream())
+                        .anyMatch(entry.slot::overlaps);
     }
 
     /** Picks one of the next five sessions. */
