@@ -163,7 +163,7 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
     }
 
     @Override
-    public int requeue(Collection<UUID> ids, UUID act, EmailAddress operator) {
+    public int requeue(Collection<UUID> ids, UUID act, String operator) {
         db.deleteFrom(EMAIL_SUPPRESSION)
                 .where(EMAIL_SUPPRESSION.RECIPIENT.in(select(EMAIL_OUTBOX.RECIPIENT)
                         .from(EMAIL_OUTBOX)
@@ -186,27 +186,27 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
     }
 
     @Override
-    public int discard(Collection<UUID> ids, UUID act, EmailAddress operator) {
+    public int discard(Collection<UUID> ids, UUID act, String operator) {
         Condition isInNoHands = EMAIL_OUTBOX.LEASE.isNull().or(EMAIL_OUTBOX.NEXT_ATTEMPT_AT.lt(currentInstant()));
         return discard(JooqOutboxRepository.isOneOf(ids).and(isInNoHands), act, operator);
     }
 
     @Override
-    public int discardDead(Collection<UUID> ids, UUID act, EmailAddress operator) {
+    public int discardDead(Collection<UUID> ids, UUID act, String operator) {
         return discard(JooqOutboxRepository.isOneOf(ids).and(IS_DEAD), act, operator);
     }
 
-    private int discard(Condition which, UUID act, EmailAddress operator) {
+    private int discard(Condition which, UUID act, String operator) {
         db.update(EMAIL_OUTBOX).set(EMAIL_OUTBOX.ACT, act).where(which).execute();
         int mails = History.receive(db, which, MailState.DISCARDED, Reason.OPERATOR);
         return note(act, operator, Act.Kind.DISCARDED, mails);
     }
 
     /** Once for an act that goes on with more mails; not at all if it changed nothing. */
-    private int note(UUID act, EmailAddress operator, Act.Kind kind, int mails) {
+    private int note(UUID act, String operator, Act.Kind kind, int mails) {
         if (mails > 0) {
             db.insertInto(OUTBOX_ACT)
-                    .set(new OutboxActRecord(act, null, operator.value(), kind.name(), mails))
+                    .set(new OutboxActRecord(act, null, operator, kind.name(), mails))
                     .onConflict(OUTBOX_ACT.ID)
                     .doUpdate()
                     .set(OUTBOX_ACT.MAILS, OUTBOX_ACT.MAILS.plus(mails))
@@ -232,15 +232,35 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
     }
 
     @Override
-    public void setPaused(boolean paused, EmailAddress operator) {
+    public void setPaused(boolean paused, String operator) {
         boolean before = db.fetchExists(OUTBOX_CONTROL, OUTBOX_CONTROL.PAUSED_SINCE.isNotNull());
         Act.Kind kind = paused ? Act.Kind.PAUSED : before ? Act.Kind.RESUMED : Act.Kind.RETRIED;
-        db.executeInsert(new OutboxActRecord(UUID.randomUUID(), null, operator.value(), kind.name(), 0));
+        db.executeInsert(new OutboxActRecord(UUID.randomUUID(), null, operator, kind.name(), 0));
         db.insertInto(OUTBOX_CONTROL).defaultValues().onConflictDoNothing().execute(); // a test cleaner may have removed it
         db.update(OUTBOX_CONTROL)
                 .set(OUTBOX_CONTROL.PAUSED_SINCE, paused ? currentInstant() : val((Instant) null))
                 .set(OUTBOX_CONTROL.RETRY_AT, currentInstant())
                 .execute();
+    }
+
+    @Override
+    public int requeue(Collection<UUID> ids, UUID act, EmailAddress operator) {
+        return requeue(ids, act, operator.value());
+    }
+
+    @Override
+    public int discard(Collection<UUID> ids, UUID act, EmailAddress operator) {
+        return discard(ids, act, operator.value());
+    }
+
+    @Override
+    public int discardDead(Collection<UUID> ids, UUID act, EmailAddress operator) {
+        return discardDead(ids, act, operator.value());
+    }
+
+    @Override
+    public void setPaused(boolean paused, EmailAddress operator) {
+        setPaused(paused, operator.value());
     }
 
     @Override

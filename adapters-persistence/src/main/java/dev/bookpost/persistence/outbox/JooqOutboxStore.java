@@ -3,19 +3,17 @@ package dev.bookpost.persistence.outbox;
 import static dev.bookpost.persistence.generated.Tables.EMAIL_CAPTURE;
 import static dev.bookpost.persistence.generated.tables.EmailOutbox.EMAIL_OUTBOX;
 
-import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.BounceRepository;
 import dev.bookpost.domain.outbox.CaptureRepository;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.EncodedEmail;
-import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.NewMessage;
-import dev.bookpost.domain.outbox.OutboxActivity;
+import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.VersionedContents;
@@ -25,8 +23,6 @@ import dev.bookpost.persistence.outbox.internal.JooqCaptures;
 import dev.bookpost.persistence.outbox.internal.JooqMailboxStatus;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -46,10 +42,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The outbox in PostgreSQL, for both the service and the library. */
 @NullMarked
-public final class JooqOutboxStore implements LibraryStore {
-
-    /** Appears as the operator in the console's log of actions. */
-    private static final EmailAddress APPLICATION = new EmailAddress("application@localhost.localdomain");
+public final class JooqOutboxStore implements OperatorStore {
 
     static final JooqCaptures.Columns CAPTURES = new JooqCaptures.Columns(
             EMAIL_CAPTURE.EMAIL_ID,
@@ -93,24 +86,9 @@ public final class JooqOutboxStore implements LibraryStore {
         WritePrivileges.require(transactions);
     }
 
-    /** Runs an operator's query or action in a transaction of its own. */
+    @Override
     public <R> R manage(Function<MailDesk, R> work) {
         return transactions.call(db -> work.apply(new JooqMailDesk(db)));
-    }
-
-    @Override
-    public MailDesk.Stats stats() {
-        return manage(MailDesk::stats);
-    }
-
-    @Override
-    public OutboxActivity activitySince(Instant since) {
-        return OutboxActivity.of(manage(desk -> desk.overview(since)));
-    }
-
-    @Override
-    public int applyRetention(Duration retention, int limit) {
-        return manage(desk -> desk.forget(desk.now().minus(retention), limit));
     }
 
     @Override
@@ -136,43 +114,6 @@ public final class JooqOutboxStore implements LibraryStore {
     @Override
     public AlertRepository alerts() {
         return new JooqAlertRepository(transactions);
-    }
-
-    @Override
-    public Optional<TrackedMail> find(UUID id) {
-        return manage(desk -> desk.find(id));
-    }
-
-    @Override
-    public boolean requeue(UUID id) {
-        MailDesk.DeadFilter only =
-                new MailDesk.DeadFilter(new MailDesk.Filter(null, null, null, null), List.of(id), null, null);
-        return manage(desk -> desk.findDead(only, 0, 1).stream()
-                        .anyMatch(dead -> dead.objection().isEmpty())
-                && desk.requeue(List.of(id), UUID.randomUUID(), APPLICATION) > 0);
-    }
-
-    @Override
-    public Page<TrackedMail> list(Set<MailState> states, Page.Request page) {
-        return manage(desk -> desk.list(states, new MailDesk.Filter(null, null, null, null), page));
-    }
-
-    @Override
-    public boolean discard(UUID id) {
-        return manage(desk -> desk.discard(List.of(id), UUID.randomUUID(), APPLICATION)) > 0;
-    }
-
-    @Override
-    public void setPaused(boolean paused) {
-        manage(desk -> {
-            desk.setPaused(paused, APPLICATION);
-            return paused;
-        });
-    }
-
-    @Override
-    public boolean liftSuppression(EmailAddress address) {
-        return manage(desk -> desk.liftSuppression(address));
     }
 
     @Override

@@ -14,7 +14,11 @@ import java.util.UUID;
 public interface MailDesk {
 
     /** @param recipients addresses, or beginnings of some with an asterisk behind */
-    record Filter(String kind, List<String> recipients, UUID reference, Instant since) {}
+    record Filter(String kind, List<String> recipients, UUID reference, Instant since) {
+
+        /** Matches every email. */
+        public static final Filter ANY = new Filter(null, null, null, null);
+    }
 
     /** Newest first, finished ones too. */
     Page<TrackedMail> list(Set<MailState> states, Filter filter, Page.Request page);
@@ -97,6 +101,26 @@ public interface MailDesk {
 
     /** While paused, nothing is claimed. Either way, dispatchers try an unreachable relay again at their next poll. */
     void setPaused(boolean paused, EmailAddress operator);
+
+    /** Acts for an operator whose name need not be an address. By default it must be one. */
+    default int requeue(Collection<UUID> ids, UUID act, String operator) {
+        return requeue(ids, act, new EmailAddress(operator));
+    }
+
+    /** Acts for an operator whose name need not be an address. By default it must be one. */
+    default int discard(Collection<UUID> ids, UUID act, String operator) {
+        return discard(ids, act, new EmailAddress(operator));
+    }
+
+    /** Acts for an operator whose name need not be an address. By default it must be one. */
+    default int discardDead(Collection<UUID> ids, UUID act, String operator) {
+        return discardDead(ids, act, new EmailAddress(operator));
+    }
+
+    /** Acts for an operator whose name need not be an address. By default it must be one. */
+    default void setPaused(boolean paused, String operator) {
+        setPaused(paused, new EmailAddress(operator));
+    }
 
     /** @param oldestDueSeconds for how long a mail has been due that waits for no other */
     record Stats(

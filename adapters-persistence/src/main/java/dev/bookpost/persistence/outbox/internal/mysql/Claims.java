@@ -201,7 +201,7 @@ record Claims(DSLContext db, ClaimLimits limits, Set<String> skippedDomains) {
         return mails;
     }
 
-    private String payloadOf(Record row) {
+    String payloadOf(Record row) {
         String own = requireNonNullElse(row.get(EMAIL.PAYLOAD), "{}");
         UUID contentId = row.get(EMAIL.CONTENT_ID);
         return contentId == null

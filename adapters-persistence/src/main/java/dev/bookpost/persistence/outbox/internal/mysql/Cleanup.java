@@ -1,5 +1,6 @@
 package dev.bookpost.persistence.outbox.internal.mysql;
 
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.ACT;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.CAPTURE;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.DEDUP;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.DELIVERY;
@@ -27,7 +28,8 @@ record Cleanup(DSLContext db, Instant before) {
 
     /** Returns the size of the larger batch. Locked emails count too, unless nothing else was left in it. */
     int apply(int limit) {
-        for (TableField<?, Instant> seenAt : List.of(DISPATCHER.SEEN_AT, MAILBOX_FAILURE.SEEN_AT, PROVIDER.SEEN_AT)) {
+        for (TableField<?, Instant> seenAt :
+                List.of(DISPATCHER.SEEN_AT, MAILBOX_FAILURE.SEEN_AT, PROVIDER.SEEN_AT, ACT.ACTED_AT)) {
             Sql.deleteFew(db, requireNonNull(seenAt.getTable()), seenAt.lt(before));
         }
         Sql.deleteFew(db, CAPTURE, CAPTURE.CAPTURED_AT.lt(before));

@@ -82,6 +82,7 @@ final class Erasure {
         KeyRanges.forEach(transactions, DEDUP.DEDUP_KEY, this::deleteKeysWithoutEmail);
         transactions.run(db -> {
             new Contents(db).deleteUnused();
+            new Acts(db).eraseOperator(address);
             Sql.deleteFew(db, CAPTURE, MysqlOutboxStore.CAPTURES.names(address));
             Sql.delete(db, SUPPRESSION.RECIPIENT, List.of(address));
         });

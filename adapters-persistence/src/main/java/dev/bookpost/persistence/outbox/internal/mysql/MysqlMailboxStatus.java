@@ -4,8 +4,11 @@ import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.MA
 
 import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.Reply;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.UUID;
+import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jspecify.annotations.NullMarked;
 
@@ -31,5 +34,14 @@ record MysqlMailboxStatus(OwnTransactions transactions, UUID reader) implements 
                 .set(MAILBOX_FAILURE.LAST_ERROR, storable)
                 .set(MAILBOX_FAILURE.SEEN_AT, Sql.NOW)
                 .execute());
+    }
+
+    /** Returns the latest failure, unless its reader has not reported it again for an hour. */
+    static Optional<Failure> currentFailure(DSLContext db) {
+        return db.selectFrom(MAILBOX_FAILURE)
+                .where(MAILBOX_FAILURE.SEEN_AT.gt(Sql.ago(Duration.ofHours(1))))
+                .orderBy(MAILBOX_FAILURE.SEEN_AT.desc())
+                .limit(1)
+                .fetchOptional(row -> new Failure(row.getFailingSince(), row.getLastError()));
     }
 }

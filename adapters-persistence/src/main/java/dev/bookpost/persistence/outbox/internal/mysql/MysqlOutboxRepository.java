@@ -6,6 +6,7 @@ import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EM
 
 import dev.bookpost.domain.outbox.ClaimLimits;
 import dev.bookpost.domain.outbox.DeliveryRepository;
+import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.RelayState;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.jooq.DSLContext;
+import org.jooq.Field;
 import org.jooq.Record2;
 import org.jooq.SelectConditionStep;
 import org.jooq.impl.DSL;
@@ -118,13 +120,23 @@ record MysqlOutboxRepository(DSLContext db, Claims claims) implements OutboxRepo
 
     @Override
     public @Nullable Instant report(UUID dispatcher, RelayState relay, @Nullable String lastError) {
+        return report(dispatcher, new DispatcherReport(relay, lastError, 0, 0));
+    }
+
+    @Override
+    public @Nullable Instant report(UUID dispatcher, DispatcherReport report) {
+        RelayState relay = report.state();
+        Map<Field<?>, Field<?>> figures = Map.of(
+                DISPATCHER.LAST_ERROR, DSL.val(report.lastError(), DISPATCHER.LAST_ERROR),
+                DISPATCHER.SENDS_PER_SECOND, DSL.val(report.sendsPerSecond()),
+                DISPATCHER.SLOW_SENDS, DSL.val(report.slowSends()));
         int updated = db.update(DISPATCHER) // MySQL assigns from left to right, so the state comes after its use
                 .set(
                         DISPATCHER.RELAY_SINCE,
                         DSL.when(DISPATCHER.RELAY_STATE.eq(relay.name()), DISPATCHER.RELAY_SINCE)
                                 .else_(Sql.NOW))
                 .set(DISPATCHER.RELAY_STATE, relay.name())
-                .set(DISPATCHER.LAST_ERROR, lastError)
+                .set(figures)
                 .set(DISPATCHER.SEEN_AT, Sql.NOW)
                 .where(DISPATCHER.ID.eq(dispatcher))
                 .execute();
@@ -134,7 +146,7 @@ record MysqlOutboxRepository(DSLContext db, Claims claims) implements OutboxRepo
                             .set(DISPATCHER.ID, dispatcher)
                             .set(DISPATCHER.RELAY_STATE, relay.name())
                             .set(DISPATCHER.RELAY_SINCE, Sql.NOW)
-                            .set(DISPATCHER.LAST_ERROR, lastError)
+                            .set(figures)
                             .set(DISPATCHER.SEEN_AT, Sql.NOW),
                     DISPATCHER.ID);
         }

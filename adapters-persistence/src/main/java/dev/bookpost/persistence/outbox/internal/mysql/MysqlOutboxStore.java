@@ -1,37 +1,28 @@
 package dev.bookpost.persistence.outbox.internal.mysql;
 
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.CAPTURE;
-import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.CONTROL;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
-import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.SUPPRESSION;
 
-import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.BounceRepository;
 import dev.bookpost.domain.outbox.CaptureRepository;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.EncodedEmail;
-import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.MailDesk;
-import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.MailboxStatus;
-import dev.bookpost.domain.outbox.OutboxActivity;
+import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.persistence.outbox.internal.JooqCaptures;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import javax.sql.DataSource;
-import org.jooq.Field;
 import org.jooq.SQLDialect;
 import org.jooq.exception.DataAccessException;
 import org.jooq.impl.DSL;
@@ -39,7 +30,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** The library's outbox in MySQL, MariaDB or H2. {@link Sql} explains how it stays out of the application's way. */
 @NullMarked
-public final class MysqlOutboxStore implements LibraryStore {
+public final class MysqlOutboxStore implements OperatorStore {
 
     static final JooqCaptures.Columns CAPTURES = new JooqCaptures.Columns(
             CAPTURE.EMAIL_ID,
@@ -114,9 +105,8 @@ public final class MysqlOutboxStore implements LibraryStore {
     }
 
     @Override
-    public Optional<TrackedMail> find(UUID id) {
-        return transactions.call(db -> new TrackedEmails(db).oldestFirst(EMAIL.ID.eq(id))).stream()
-                .findFirst();
+    public <R> R manage(Function<MailDesk, R> work) {
+        return transactions.call(db -> work.apply(new MysqlMailDesk(db)));
     }
 
     @Override
@@ -125,59 +115,8 @@ public final class MysqlOutboxStore implements LibraryStore {
     }
 
     @Override
-    public Page<TrackedMail> list(Set<MailState> states, Page.Request page) {
-        return transactions.call(db -> new TrackedEmails(db).list(states, page));
-    }
-
-    @Override
-    public boolean requeue(UUID id) {
-        return transactions.call(db -> new TrackedEmails(db).requeue(id));
-    }
-
-    @Override
-    public boolean discard(UUID id) {
-        return transactions.call(db -> new TrackedEmails(db).discard(id));
-    }
-
-    @Override
-    public void setPaused(boolean paused) {
-        Field<Instant> since = paused ? Sql.NOW : DSL.val(null, CONTROL.PAUSED_SINCE);
-        transactions.run(db -> db.insertInto(CONTROL) // a test cleaner may have removed the row
-                .set(CONTROL.ID, 1)
-                .set(CONTROL.PAUSED_SINCE, since)
-                .set(CONTROL.RETRY_AT, Sql.NOW)
-                .onDuplicateKeyUpdate()
-                .set(CONTROL.PAUSED_SINCE, since)
-                .set(CONTROL.RETRY_AT, Sql.NOW)
-                .execute());
-    }
-
-    @Override
-    public boolean liftSuppression(EmailAddress address) {
-        return transactions.call(db -> db.deleteFrom(SUPPRESSION)
-                        .where(SUPPRESSION.RECIPIENT.eq(address.value()))
-                        .execute())
-                > 0;
-    }
-
-    @Override
     public void erase(EmailAddress address) {
         new Erasure(transactions::call, address).run();
-    }
-
-    @Override
-    public MailDesk.Stats stats() {
-        return transactions.call(db -> new Statistics(db).stats());
-    }
-
-    @Override
-    public OutboxActivity activitySince(Instant since) {
-        return transactions.call(db -> new Statistics(db).activitySince(since));
-    }
-
-    @Override
-    public int applyRetention(Duration retention, int limit) {
-        return transactions.call(db -> new Cleanup(db, db.fetchValue(Sql.ago(retention))).apply(limit));
     }
 
     @Override

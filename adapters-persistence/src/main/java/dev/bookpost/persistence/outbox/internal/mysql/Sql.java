@@ -102,6 +102,19 @@ final class Sql {
                         .fetch(key);
     }
 
+    /** Like {@link #lockAvailable}, but waits for other transactions. */
+    static <K> List<K> lock(DSLContext db, TableField<?, K> key, Collection<K> keys, Condition condition) {
+        return batches(keys.stream().distinct().toList()).stream()
+                .flatMap(batch -> db
+                        .select(key)
+                        .from(byKey(db, requireNonNull(key.getTable())))
+                        .where(key.in(batch), condition)
+                        .forUpdate()
+                        .fetch(key)
+                        .stream())
+                .toList();
+    }
+
     /**
      * Sends one statement for each key, in one JDBC batch. Given a list of keys, DELETE scans a small table despite any
      * hint, and waits for the rows that other transactions have locked.

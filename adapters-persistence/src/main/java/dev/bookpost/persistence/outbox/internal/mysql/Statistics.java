@@ -6,7 +6,6 @@ import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EM
 
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.OutboxActivity;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.time.Duration;
@@ -16,7 +15,6 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
@@ -31,9 +29,11 @@ record Statistics(DSLContext db) {
     /** After a long outage very many emails are due, but the oldest is among those that are sent next. */
     private static final int SAMPLE = 1_000;
 
+    static final Condition IS_DUE_OR_PARKED = Lane.IS_WAITING.and(Lane.IS_DUE).or(ParkedGroups.IS_PARKED);
+    static final Condition IS_RUNNING = DISPATCHER.SEEN_AT.gt(Sql.ago(StoreConventions.REPORT_LIFETIME));
+
     MailDesk.Stats stats() {
-        Field<Integer> due =
-                DSL.count(DSL.when(Lane.IS_WAITING.and(Lane.IS_DUE).or(ParkedGroups.IS_PARKED), DSL.inline(1)));
+        Field<Integer> due = DSL.count(DSL.when(IS_DUE_OR_PARKED, DSL.inline(1)));
         Map<MailState, Integer> counts = new EnumMap<>(MailState.class);
         int allDue = 0;
         for (Record3<String, Integer, Integer> row : db.select(EMAIL.STATE, DSL.count(), due)
@@ -43,10 +43,15 @@ record Statistics(DSLContext db) {
             counts.put(MailState.valueOf(row.value1()), row.value2());
             allDue += row.value3();
         }
+        return stats(counts, allDue);
+    }
+
+    /** Takes the unfinished emails by state, and how many are due. */
+    MailDesk.Stats stats(Map<MailState, Integer> counts, int due) {
         Instant pausedSince = db.fetchValue(CONTROL.PAUSED_SINCE);
         return new MailDesk.Stats(
                 counts.getOrDefault(MailState.PENDING, 0),
-                allDue,
+                due,
                 counts.getOrDefault(MailState.SENDING, 0),
                 counts.getOrDefault(MailState.PUBLISHED, 0),
                 counts.getOrDefault(MailState.DEAD, 0),
@@ -70,27 +75,9 @@ record Statistics(DSLContext db) {
 
     private MailDesk.Relay relay() {
         return StoreConventions.worstOf(db.selectFrom(DISPATCHER)
-                .where(DISPATCHER.SEEN_AT.gt(Sql.ago(StoreConventions.REPORT_LIFETIME)))
+                .where(IS_RUNNING)
                 .fetch(row -> new MailDesk.Relay(
                         RelayState.valueOf(row.getRelayState()), row.getRelaySince(), row.getLastError())));
-    }
-
-    OutboxActivity activitySince(Instant since) {
-        // No rejected email waits for longer than an hour, so the scheduled ones after that need not be read.
-        Condition hasBeenDue = EMAIL.DUE_AT.le(Sql.NOW).and(EMAIL.NEXT_ATTEMPT_AT.lt(Sql.after(Duration.ofHours(1))));
-        List<Instant> waiting = Stream.of(Lane.URGENT, Lane.BULK, Lane.SENDING)
-                .flatMap(lane -> dueTimes(lane.hasEmail().and(hasBeenDue), MailDesk.MOST_COUNTED).stream())
-                .toList();
-        int sent = db.fetchCount(DSL.select(EMAIL.SEQ)
-                .from(Lane.index(db))
-                .where(Lane.FINISHED.hasEmail(), EMAIL.NEXT_ATTEMPT_AT.ge(since), EMAIL.STATE.eq(MailState.SENT.name()))
-                .limit(MailDesk.MOST_COUNTED));
-        Instant lastDeath = db.select(DSL.max(EMAIL.NEXT_ATTEMPT_AT))
-                .from(Lane.index(db))
-                .where(Lane.DEAD.hasEmail())
-                .fetchSingle()
-                .value1();
-        return new OutboxActivity(stats(), waiting.size(), secondsSinceFirst(waiting), sent, lastDeath);
     }
 
     private List<Instant> dueTimes(Condition inOneLane, int limit) {

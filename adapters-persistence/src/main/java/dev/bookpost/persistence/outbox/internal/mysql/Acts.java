@@ -1,0 +1,55 @@
+package dev.bookpost.persistence.outbox.internal.mysql;
+
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.ACT;
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
+
+import dev.bookpost.domain.outbox.MailDesk.Act;
+import dev.bookpost.persistence.outbox.internal.mysql.generated.tables.records.ActRecord;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.NullMarked;
+
+/** The log of what operators have done, inside an open transaction. */
+@NullMarked
+record Acts(DSLContext db) {
+
+    /** An action on many emails is added in batches, with the same id. */
+    void add(UUID id, String operator, Act.Kind kind, int emails) {
+        db.insertInto(ACT)
+                .set(ACT.ID, id)
+                .set(ACT.ACTED_AT, Sql.NOW)
+                .set(ACT.OPERATOR, Sql.text(operator, ACT.OPERATOR))
+                .set(ACT.KIND, kind.name())
+                .set(ACT.MAILS, emails)
+                .onDuplicateKeyUpdate()
+                .set(ACT.MAILS, ACT.MAILS.plus(emails))
+                .execute();
+    }
+
+    List<Act> latest(int limit) {
+        return db.selectFrom(ACT).orderBy(ACT.ACTED_AT.desc()).limit(limit).fetch(Acts::toAct);
+    }
+
+    Optional<Act> latestAbout(UUID email) {
+        return db.selectFrom(ACT)
+                .where(ACT.ID.eq(DSL.select(EMAIL.ACT).from(EMAIL).where(EMAIL.ID.eq(email))))
+                .fetchOptional(Acts::toAct);
+    }
+
+    void eraseOperator(String address) {
+        for (UUID id :
+                db.select(ACT.ID).from(ACT).where(ACT.OPERATOR.eq(address)).fetch(ACT.ID)) {
+            db.update(ACT)
+                    .set(ACT.OPERATOR, Sql.text("", ACT.OPERATOR))
+                    .where(ACT.ID.eq(id))
+                    .execute();
+        }
+    }
+
+    private static Act toAct(ActRecord row) {
+        return new Act(row.getActedAt(), row.getOperator(), Act.Kind.valueOf(row.getKind()), row.getMails());
+    }
+}

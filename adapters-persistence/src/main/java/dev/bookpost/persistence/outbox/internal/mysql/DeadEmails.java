@@ -1,0 +1,92 @@
+package dev.bookpost.persistence.outbox.internal.mysql;
+
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.SUPPRESSION;
+
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.MailDesk.DeadMail;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.internal.RequeueRule;
+import dev.bookpost.persistence.outbox.internal.mysql.generated.tables.Email;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Records;
+import org.jooq.SortOrder;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Finds and requeues dead emails, inside an open transaction. */
+@NullMarked
+record DeadEmails(DSLContext db) {
+
+    List<DeadMail> find(MailDesk.DeadFilter filter, long afterSeq, int limit) {
+        EmailSearch search = new EmailSearch(db, Set.of(MailState.DEAD), filter.mails());
+        Condition also = DSL.and(
+                EMAIL.SEQ.gt(afterSeq),
+                filter.reason() == null
+                        ? DSL.noCondition()
+                        : EMAIL.REASON.eq(filter.reason().name()),
+                filter.deadBefore() == null ? DSL.noCondition() : EMAIL.NEXT_ATTEMPT_AT.lt(filter.deadBefore()));
+        List<UUID> ids = filter.ids() == null ? search.first(also, SortOrder.ASC, limit) : List.copyOf(filter.ids());
+        return Sql.batches(ids).stream()
+                .flatMap(batch -> judge(EMAIL.ID.in(batch).and(search.matches()).and(also), filter.reason()).stream())
+                .distinct()
+                .sorted(Comparator.comparingLong(DeadMail::seq))
+                .limit(limit)
+                .toList();
+    }
+
+    private List<DeadMail> judge(Condition byKey, @Nullable Reason askedFor) {
+        Email later = EMAIL.as("later");
+        Condition isCopy = later.RECIPIENT
+                .ne(EMAIL.RECIPIENT)
+                .and(RowIds.areOfOneMessage(later.ID, EMAIL.ID)
+                        // The ids of 0.4 do not show it.
+                        .or(later.CONTENT_ID.isNotNull().and(later.CONTENT_ID.isNotDistinctFrom(EMAIL.CONTENT_ID))));
+        Condition hasLaterEmail = DSL.exists(DSL.selectOne()
+                .from(later)
+                .where(later.GROUP_KEY.eq(EMAIL.GROUP_KEY), later.SEQ.gt(EMAIL.SEQ), DSL.not(isCopy)));
+        Condition isSuppressed = askedFor == Reason.NO_SUCH_ADDRESS
+                ? DSL.falseCondition()
+                : DSL.exists(DSL.selectOne().from(SUPPRESSION).where(SUPPRESSION.RECIPIENT.eq(EMAIL.RECIPIENT)));
+        return db.select(
+                        EMAIL.ID,
+                        EMAIL.SEQ,
+                        EMAIL.EXPIRES_AT,
+                        Sql.NOW,
+                        DSL.field(hasLaterEmail),
+                        DSL.field(isSuppressed))
+                .from(Sql.byKey(db, EMAIL))
+                .where(byKey)
+                .fetch(Records.mapping((id, seq, expiresAt, now, superseded, suppressed) ->
+                        new DeadMail(id, seq, RequeueRule.objection(expiresAt, now, superseded, suppressed))));
+    }
+
+    /** Also lifts their recipients' suppressions, and returns how many were still dead. */
+    int requeue(Collection<UUID> ids, UUID act) {
+        List<UUID> locked = Sql.lock(db, EMAIL.ID, ids, Lane.DEAD.hasEmail());
+        for (List<UUID> batch : Sql.batches(locked)) {
+            List<String> recipients = db.selectDistinct(EMAIL.RECIPIENT)
+                    .from(Sql.byKey(db, EMAIL))
+                    .where(EMAIL.ID.in(batch))
+                    .fetch(EMAIL.RECIPIENT);
+            Sql.deleteExisting(db, SUPPRESSION.RECIPIENT, recipients);
+            EmailWrites.enter(db, MailState.PENDING, null)
+                    .set(EMAIL.ATTEMPT_COUNT, 0)
+                    .setNull(EMAIL.FAILING_SINCE)
+                    .set(EMAIL.DUE_AT, Sql.NOW)
+                    .set(EMAIL.NEXT_ATTEMPT_AT, Sql.NOW)
+                    .set(EMAIL.ACT, act)
+                    .where(EMAIL.ID.in(batch))
+                    .execute();
+        }
+        return locked.size();
+    }
+}

@@ -1,0 +1,115 @@
+package dev.bookpost.persistence.outbox.internal.mysql;
+
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
+import static java.util.Objects.requireNonNullElse;
+
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.Reason;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Record2;
+import org.jooq.SortOrder;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds emails without locks. It forces the index that has them in order, so that a page reads little more than its own rows.
+ *
+ * @param states null for any
+ */
+@NullMarked
+record EmailSearch(DSLContext db, @Nullable Set<MailState> states, MailDesk.Filter filter) {
+
+    /** Only dead emails have these. */
+    private static final Set<Reason> REASONS_OF_DEATH = EnumSet.range(Reason.REFUSED, Reason.UNSENDABLE);
+
+    /** Returns the ids of the first emails, in the order of enqueueing or its reverse. */
+    List<UUID> first(Condition also, SortOrder order, int limit) {
+        String index = indexInOrder();
+        List<Condition> ranges = index.equals("by_reason")
+                ? REASONS_OF_DEATH.stream()
+                        .map(reason -> EMAIL.REASON.eq(reason.name()))
+                        .toList()
+                : List.of(DSL.noCondition());
+        Comparator<Record2<UUID, Long>> oldestFirst = Comparator.comparing(Record2::value2);
+        return ranges.stream()
+                .flatMap(range -> db
+                        .select(EMAIL.ID, EMAIL.SEQ)
+                        .from(Sql.forceIndex(db, EMAIL, index))
+                        .where(matches(), range, also)
+                        .orderBy(EMAIL.SEQ.sort(order))
+                        .limit(limit)
+                        .fetch()
+                        .stream())
+                .sorted(order == SortOrder.DESC ? oldestFirst.reversed() : oldestFirst)
+                .limit(limit)
+                .map(Record2::value1)
+                .toList();
+    }
+
+    int count(int limit) {
+        String index = requireNonNullElse(indexOfFilter(), filter.kind() == null ? "by_lane" : "by_kind");
+        return db.fetchCount(DSL.select(EMAIL.SEQ)
+                .from(Sql.forceIndex(db, EMAIL, index))
+                .where(matches())
+                .limit(limit));
+    }
+
+    /** A short queue is sorted, because the whole history may be newer. A long one is found among the newest emails. */
+    private String indexInOrder() {
+        String ofFilter = indexOfFilter();
+        if (ofFilter != null) {
+            return ofFilter;
+        }
+        if (Set.of(MailState.DEAD).equals(states)) {
+            return "by_reason";
+        }
+        boolean isShortQueue = states != null
+                && states.stream().noneMatch(EmailWrites::isFinal)
+                && new EmailSearch(db, states, MailDesk.Filter.ANY).count(MailDesk.MOST_COUNTED)
+                        < MailDesk.MOST_COUNTED;
+        if (isShortQueue) {
+            return "by_lane";
+        }
+        return filter.kind() == null ? "by_seq" : "by_kind";
+    }
+
+    private @Nullable String indexOfFilter() {
+        if (filter.reference() != null) {
+            return "by_reference";
+        }
+        return filter.recipients() == null ? null : "by_recipient";
+    }
+
+    Condition matches() {
+        List<Condition> all = new ArrayList<>();
+        if (states != null) {
+            all.add(Lane.hasAny(states));
+            all.add(EMAIL.STATE.in(states.stream().map(MailState::name).toList()));
+        }
+        Optional.ofNullable(filter.kind()).map(EMAIL.KIND::eq).ifPresent(all::add);
+        Optional.ofNullable(filter.reference()).map(EMAIL.REFERENCE::eq).ifPresent(all::add);
+        Optional.ofNullable(filter.since()).map(EMAIL.ENQUEUED_AT::ge).ifPresent(all::add);
+        if (filter.recipients() != null) {
+            all.add(filter.recipients().stream()
+                    .map(EmailSearch::isRecipient)
+                    .reduce(DSL.falseCondition(), Condition::or));
+        }
+        return DSL.and(all);
+    }
+
+    private static Condition isRecipient(String given) {
+        return given.endsWith("*")
+                ? EMAIL.RECIPIENT.like(given.replaceAll("[!%_]", "!$0").replace('*', '%'), '!')
+                : EMAIL.RECIPIENT.eq(given);
+    }
+}

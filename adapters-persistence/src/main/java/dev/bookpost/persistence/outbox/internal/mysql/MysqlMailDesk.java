@@ -1,0 +1,217 @@
+package dev.bookpost.persistence.outbox.internal.mysql;
+
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.CONTROL;
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.SUPPRESSION;
+
+import dev.bookpost.domain.Page;
+import dev.bookpost.domain.outbox.CaptureRepository;
+import dev.bookpost.domain.outbox.DeliveryRepository;
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.MailDesk.Act;
+import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
+import dev.bookpost.domain.outbox.MailDesk.DeadMail;
+import dev.bookpost.domain.outbox.MailDesk.Filter;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.MailboxStatus;
+import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.persistence.outbox.internal.JooqCaptures;
+import dev.bookpost.persistence.outbox.internal.KeyRanges;
+import dev.bookpost.persistence.outbox.internal.StoreConventions;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.SortOrder;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The outbox as operators see it, inside an open transaction. */
+@NullMarked
+record MysqlMailDesk(DSLContext db) implements MailDesk {
+
+    @Override
+    public Page<TrackedMail> list(@Nullable Set<MailState> states, Filter filter, Page.Request page) {
+        Condition isOlder =
+                page.after() == null ? DSL.noCondition() : EMAIL.SEQ.lt(StoreConventions.parseCursor(page.after()));
+        List<UUID> ids = new EmailSearch(db, states, filter).first(isOlder, SortOrder.DESC, page.limit() + 1);
+        return Page.of(new TrackedEmails(db).withIds(ids).reversed(), page, mail -> String.valueOf(mail.seq()));
+    }
+
+    @Override
+    public int count(@Nullable Set<MailState> states, Filter filter, int limit) {
+        return new EmailSearch(db, states, filter).count(limit);
+    }
+
+    @Override
+    public Optional<TrackedMail> find(UUID id) {
+        return new TrackedEmails(db).withIds(List.of(id)).stream().findFirst();
+    }
+
+    @Override
+    public Optional<Mail> findUnfinished(UUID id) {
+        Claims claims = new Claims(db, StoreConventions.NO_LIMITS, Set.of());
+        return Claims.select(db, EMAIL.PAYLOAD, EMAIL.CONTENT_ID)
+                .where(EMAIL.ID.eq(id), Lane.IS_UNFINISHED)
+                .fetchOptional()
+                .map(row -> Claims.toMail(row, claims.payloadOf(row)));
+    }
+
+    @Override
+    public Instant now() {
+        return db.fetchValue(Sql.NOW);
+    }
+
+    @Override
+    public List<DeadMail> findDead(DeadFilter filter, long afterSeq, int limit) {
+        return new DeadEmails(db).find(filter, afterSeq, limit);
+    }
+
+    @Override
+    public int requeue(Collection<UUID> ids, UUID act, String operator) {
+        return note(act, operator, Act.Kind.REQUEUED, new DeadEmails(db).requeue(ids, act));
+    }
+
+    /** An email whose lease has expired can be discarded too, but it may have arrived. */
+    @Override
+    public int discard(Collection<UUID> ids, UUID act, String operator) {
+        return discard(ids, Lane.IS_UNFINISHED.and(EMAIL.LEASE.isNull().or(Lane.IS_DUE)), act, operator);
+    }
+
+    @Override
+    public int discardDead(Collection<UUID> ids, UUID act, String operator) {
+        return discard(ids, Lane.DEAD.hasEmail(), act, operator);
+    }
+
+    private int discard(Collection<UUID> ids, Condition isAllowed, UUID act, String operator) {
+        List<UUID> locked = Sql.lock(db, EMAIL.ID, ids, isAllowed);
+        for (List<UUID> batch : Sql.batches(locked)) {
+            db.update(Sql.byKey(db, EMAIL))
+                    .set(EMAIL.ACT, act)
+                    .set(
+                            EMAIL.UNCERTAIN,
+                            DSL.when(EMAIL.LEASE.isNull(), EMAIL.UNCERTAIN).else_(DSL.inline(true)))
+                    .where(EMAIL.ID.in(batch))
+                    .execute();
+        }
+        new EmailWrites(db).discard(locked, Reason.OPERATOR);
+        return note(act, operator, Act.Kind.DISCARDED, locked.size());
+    }
+
+    /** An action that changed nothing is not recorded. */
+    private int note(UUID act, String operator, Act.Kind kind, int emails) {
+        if (emails > 0) {
+            new Acts(db).add(act, operator, kind, emails);
+        }
+        return emails;
+    }
+
+    @Override
+    public List<Act> acts(int limit) {
+        return new Acts(db).latest(limit);
+    }
+
+    @Override
+    public Optional<Act> latestAct(UUID mailId) {
+        return new Acts(db).latestAbout(mailId);
+    }
+
+    @Override
+    public void setPaused(boolean paused, String operator) {
+        Act.Kind resumed =
+                db.fetchExists(CONTROL, CONTROL.PAUSED_SINCE.isNotNull()) ? Act.Kind.RESUMED : Act.Kind.RETRIED;
+        new Acts(db).add(UUID.randomUUID(), operator, paused ? Act.Kind.PAUSED : resumed, 0);
+        Field<Instant> since = paused ? Sql.NOW : DSL.val(null, CONTROL.PAUSED_SINCE);
+        db.insertInto(CONTROL) // a test cleaner may have removed the row
+                .set(CONTROL.ID, 1)
+                .set(CONTROL.PAUSED_SINCE, since)
+                .set(CONTROL.RETRY_AT, Sql.NOW)
+                .onDuplicateKeyUpdate()
+                .set(CONTROL.PAUSED_SINCE, since)
+                .set(CONTROL.RETRY_AT, Sql.NOW)
+                .execute();
+    }
+
+    @Override
+    public int requeue(Collection<UUID> ids, UUID act, EmailAddress operator) {
+        return requeue(ids, act, operator.value());
+    }
+
+    @Override
+    public int discard(Collection<UUID> ids, UUID act, EmailAddress operator) {
+        return discard(ids, act, operator.value());
+    }
+
+    @Override
+    public int discardDead(Collection<UUID> ids, UUID act, EmailAddress operator) {
+        return discardDead(ids, act, operator.value());
+    }
+
+    @Override
+    public void setPaused(boolean paused, EmailAddress operator) {
+        setPaused(paused, operator.value());
+    }
+
+    @Override
+    public Stats stats() {
+        return new Statistics(db).stats();
+    }
+
+    @Override
+    public Overview overview(Instant since) {
+        return new OverviewQuery(db, now()).run(since);
+    }
+
+    @Override
+    public Optional<MailboxStatus.Failure> mailboxFailure() {
+        return MysqlMailboxStatus.currentFailure(db);
+    }
+
+    @Override
+    public Optional<DeliveryRepository> deliveries() {
+        return Optional.of(new MysqlDeliveries(db));
+    }
+
+    @Override
+    public Optional<CaptureRepository> captures() {
+        return Optional.of(new JooqCaptures(KeyRanges.within(db), MysqlOutboxStore.CAPTURES));
+    }
+
+    @Override
+    public Page<Suppression> suppressions(Page.Request page) {
+        List<Suppression> rows = db.selectFrom(SUPPRESSION)
+                .where(page.after() == null ? DSL.noCondition() : SUPPRESSION.RECIPIENT.gt(page.after()))
+                .orderBy(SUPPRESSION.RECIPIENT)
+                .limit(page.limit() + 1)
+                .fetch(row ->
+                        new Suppression(row.getRecipient(), row.getReply(), row.getSuppressedAt(), row.getEmailId()));
+        return Page.of(rows, page, Suppression::address);
+    }
+
+    @Override
+    public boolean liftSuppression(EmailAddress address) {
+        return db.deleteFrom(SUPPRESSION)
+                        .where(SUPPRESSION.RECIPIENT.eq(address.value()))
+                        .execute()
+                > 0;
+    }
+
+    @Override
+    public void erase(EmailAddress address) {
+        new Erasure(KeyRanges.within(db), address).run();
+    }
+
+    @Override
+    public int forget(Instant before, int limit) {
+        return new Cleanup(db, before).apply(limit);
+    }
+}

@@ -1,0 +1,19 @@
+package dev.bookpost.domain.outbox;
+
+import org.jspecify.annotations.NullMarked;
+
+/** Whether an email was requeued or discarded, and if not, why. */
+@NullMarked
+public enum ActionResult {
+    DONE,
+    /** No email has this id, or its history has been deleted. */
+    NOT_FOUND,
+    /** Only a dead email can be requeued, and one that is in flight or finished cannot be discarded. */
+    WRONG_STATE,
+    /** The time after which the email must not be sent has passed. */
+    EXPIRED,
+    /** Its group has a later email, which it must not follow. */
+    SUPERSEDED,
+    /** Its address is suppressed. Lift the suppression first. */
+    SUPPRESSED
+}
