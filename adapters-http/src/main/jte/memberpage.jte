@@ -1,3 +1,5 @@
+@import dev.bookpost.application.outbox.internal.EmailStatus
+@import dev.bookpost.http.pages.ServiceConsole
 @param MemberPage.View view
 !{var form = view.form();}
 !{var page = form.page();}
@@ -26,7 +28,7 @@
                   <a href="${page.base()}/console/mails/${mail.id().toString()}">${page.name(mail, ".title")}</a>
                   <small>${page.times(page.studio().zone()).near(mail.dueAt(), page.now())}</small>
                 </td>
-                <td>@template.mailstate(page = page, entry = entry)</td>
+                <td>@template.outbox.state(words = ServiceConsole.wordsOf(page), email = new EmailStatus(mail, entry.delivery()))</td>
               </tr>
             @endfor
           </table>

@@ -24,6 +24,7 @@ import dev.bookpost.persistence.Database;
 import dev.bookpost.persistence.outbox.AesPayloadCipher;
 import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import dev.bookpost.smtp.BookpostComposer;
+import dev.bookpost.wiring.outbox.internal.EmailPreviews;
 import dev.bookpost.wiring.outbox.internal.ProviderWiring;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Clock;
@@ -82,8 +83,9 @@ public final class Bookpost implements AutoCloseable {
         running.add(outbox);
         Transactions transactions = new LimitedTransactions(
                 database.transactions(outbox::wakeUp, new AesPayloadCipher(settings.secretKey)), settings.dbPoolSize);
+        MailPreview previews = new EmailPreviews(composer, new AesPayloadCipher(settings.secretKey));
         BookingService bookings =
-                sendsOnly ? null : new BookingService(settings, transactions, composer, clock, running);
+                sendsOnly ? null : new BookingService(settings, transactions, previews, clock, running);
         if (bookings != null) {
             Runnable readLogo = () -> logo.set(bookings.useCases().branding().logo().orElse(null));
             readLogo.run(); // before the first mail leaves

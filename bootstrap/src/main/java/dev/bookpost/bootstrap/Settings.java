@@ -210,7 +210,7 @@ public final class Settings extends DatabaseSettings {
     }
 
     RelayCheck relayCheck() {
-        return new ProviderChecks(this);
+        return ProviderChecks.of(this);
     }
 
     boolean hasProvider() {

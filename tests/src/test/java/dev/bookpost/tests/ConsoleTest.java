@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.bootstrap.Bookpost;
 import dev.bookpost.bootstrap.Inbox;
+import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.http.outbox.internal.Console;
 import dev.bookpost.tests.Client.Answer;
 import java.time.Duration;
 import java.util.List;
@@ -15,6 +17,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** What staff see of the mails, and do about them. */
 @Tag("slow")
@@ -107,6 +111,33 @@ class ConsoleTest {
             for (String page : new String[] {"/console", "/console/mails", "/console/relay", mail}) {
                 visitor.send(page, "do=discard");
                 assertThat(visitor.status()).as(page).isEqualTo(403);
+            }
+        }
+        assertThat(DB.fetchValue("select state from email_outbox where recipient like 'full%'")).isEqualTo("DEAD");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MEMBER", "VIEWER", "FRONT_DESK"})
+    void only_staff_get_any_route_and_only_operators_change_anything(Role role) {
+        addDead(1, "full", "REFUSED");
+        String id = DB.fetchValue("select id from email_outbox").toString();
+        String email = Program.newEmail();
+        NOBODY.post("/api/members", Program.signUpAs(email)).expect(201);
+        DB.execute("update member set role = ? where email = ?", role.name(), email);
+        Browser visitor = new Browser(NOBODY);
+        visitor.send("/sign-in", "who=known", "email=" + email, "password=long enough");
+
+        for (Console.Route route : new Console().routes()) {
+            String url = "/console" + route.path().replace("{id}", id).replace("{number}", "1");
+            boolean isChange = route.method().equals("POST") && !route.path().equals("/check");
+            for (Browser browser : List.of(new Browser(NOBODY), visitor)) {
+                String page = route.method().equals("GET") ? browser.open(url) : browser.send(url, "do=discard-all");
+                if (browser.equals(visitor)) {
+                    assertThat(visitor.status() == 403).as("%s %s", route.method(), url)
+                            .isEqualTo(role == Role.MEMBER || isChange || route.path().startsWith("/inbox/"));
+                } else {
+                    assertThat(page).as(url).contains("name=\"password\"");
+                }
             }
         }
         assertThat(DB.fetchValue("select state from email_outbox where recipient like 'full%'")).isEqualTo("DEAD");

@@ -7,7 +7,6 @@ import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.booking.Studio.Letterhead;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
-import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.ProviderCheck;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.text.Localized;
@@ -89,18 +88,6 @@ record Page(
     /** {@code page}: the menu shows that the visitor is there. */
     String current(String menu) {
         return path.startsWith(menu) ? "page" : null;
-    }
-
-    /** {@code 1,204}, or {@code 10,000+}: larger numbers were not counted. */
-    String number(int number) {
-        int most = MailDesk.MOST_COUNTED - 1;
-        return text(number > most ? "number.more" : "number", Math.min(number, most));
-    }
-
-    /** {@code 3 s}, {@code 18 min} or {@code 5 h}. */
-    String duration(int seconds) {
-        return seconds < 120 ? text("duration.seconds", seconds)
-                : seconds < 7_200 ? text("duration.minutes", seconds / 60) : text("duration.hours", seconds / 3_600);
     }
 
     /** {@code 60, 120 or 180 min} */

@@ -132,9 +132,13 @@ public record Pages(UseCases useCases, HttpSettings settings, LimitedMembers lim
     }
 
     void render(Context ctx, String template, Record model) {
+        ctx.contentType(HTML).result(html(template, model));
+    }
+
+    static String html(String template, Record model) {
         StringOutput html = new StringOutput();
         TEMPLATES.render(template, model, html);
-        ctx.contentType(HTML).result(html.toString());
+        return html.toString();
     }
 
     Page page(Context ctx) {

@@ -1,0 +1,51 @@
+package dev.bookpost.http.outbox.internal;
+
+import dev.bookpost.application.outbox.internal.Operator;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The console's pages, as a function from a visit to a response. It knows no HTTP server, and nothing about who may come in:
+ * the booking service and {@link StandaloneConsole} each sign visitors in, and supply a {@link ConsoleHost}.
+ */
+@NullMarked
+public final class Console {
+
+    /**
+     * One page or action.
+     *
+     * @param path below the console's own, with placeholders such as <code>{id}</code>
+     */
+    public record Route(String method, String path, Function<Visit, ConsoleResponse> handler) {}
+
+    private final List<Route> routes;
+
+    public Console() {
+        Overviews overviews = new Overviews();
+        routes = List.of(
+                new Route("GET", "", visit -> OverviewPage.show(visit, overviews)),
+                new Route("POST", "", OverviewPage::pauseOrResume),
+                new Route("GET", "/relay", TestPage::showForm),
+                new Route("POST", "/relay", TestPage::send),
+                new Route("GET", "/mails", ListPage::show),
+                new Route("POST", "/mails", BulkPage::act),
+                new Route("GET", "/check", visit -> visit.redirect("/mails?state=DEAD")),
+                new Route("POST", "/check", BulkPage::show),
+                new Route("GET", "/mails/{id}", EmailPage::show),
+                new Route("POST", "/mails/{id}", EmailPage::act),
+                new Route("GET", "/mails/{id}/preview", EmailPage::preview),
+                new Route("GET", "/suppressions", SuppressionsPage::show),
+                new Route("POST", "/suppressions", SuppressionsPage::lift),
+                new Route("GET", "/inbox", InboxPage::show),
+                new Route("GET", "/inbox/{id}", CapturePage::show),
+                new Route("GET", "/inbox/{id}/html", CapturePage::html),
+                new Route("GET", "/inbox/{id}/source", CapturePage::source),
+                new Route("GET", "/inbox/{id}/attachments/{number}", CapturePage::attachment));
+    }
+
+    /** Returns every route. A handler may throw {@link ConsoleError} or {@link Operator.NotPermitted}. */
+    public List<Route> routes() {
+        return routes;
+    }
+}

@@ -1,0 +1,71 @@
+package dev.bookpost.http.outbox.internal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.URLEncoder;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
+/** What a host sends back, apart from the headers that it adds to every response. */
+@NullMarked
+@SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
+public record ConsoleResponse(int status, Map<String, String> headers, byte[] body) {
+
+    private static final String HTML = "text/html; charset=utf-8";
+    private static final String POLICY = "Content-Security-Policy";
+
+    /** The page that a link opens is not sandboxed, or its forms would not work. */
+    private static final String SANDBOX = "sandbox allow-popups allow-popups-to-escape-sandbox; default-src 'none';"
+            + " style-src 'unsafe-inline'; form-action 'none'; frame-ancestors 'self'; img-src data: ";
+
+    private static final Pattern DOCTYPE = Pattern.compile("(?i)(\\s*+<!doctype[\\w\\s\"/.:-]{0,200}>)?");
+    private static final Pattern SAME_TAB = Pattern.compile("(?i)(target=[\"']?)_(self|top|parent)");
+
+    static ConsoleResponse of(int status, String contentType, byte[] body) {
+        return new ConsoleResponse(status, Map.of("Content-Type", contentType), body);
+    }
+
+    static ConsoleResponse html(int status, String page) {
+        return of(status, HTML, page.getBytes(UTF_8));
+    }
+
+    static ConsoleResponse redirect(String url) {
+        return new ConsoleResponse(303, Map.of("Location", url), new byte[0]);
+    }
+
+    /** An email's HTML runs no script, fetches nothing, and opens its links in a new tab. */
+    static ConsoleResponse sandboxed(String email) {
+        return sandboxed(email, "");
+    }
+
+    /** Takes the sources, besides data URLs, from which it may load images. */
+    public static ConsoleResponse sandboxed(String email, String imageSources) {
+        String html = DOCTYPE.matcher(SAME_TAB.matcher(email).replaceAll("$1_blank"))
+                .replaceFirst("$0<base target=\"_blank\">");
+        return html(200, html)
+                .with(POLICY, (SANDBOX + imageSources).strip())
+                .with("X-Frame-Options", "SAMEORIGIN")
+                .with("X-DNS-Prefetch-Control", "off")
+                .with("Referrer-Policy", "no-referrer");
+    }
+
+    static ConsoleResponse plainText(byte[] text) {
+        return of(200, "text/plain; charset=utf-8", text).with(POLICY, "sandbox; default-src 'none'");
+    }
+
+    /** Is never shown in the browser, whatever its type. */
+    static ConsoleResponse download(String fileName, byte[] content) {
+        String encoded = URLEncoder.encode(fileName, UTF_8).replace("+", "%20").replace("*", "%2A");
+        return of(200, "application/octet-stream", content)
+                .with("Content-Disposition", "attachment; filename*=UTF-8''" + encoded)
+                .with(POLICY, "sandbox; default-src 'none'");
+    }
+
+    ConsoleResponse with(String header, String value) {
+        Map<String, String> all = new LinkedHashMap<>(headers);
+        all.put(header, value);
+        return new ConsoleResponse(status, all, body);
+    }
+}

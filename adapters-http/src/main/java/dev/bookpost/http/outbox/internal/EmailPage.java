@@ -1,0 +1,84 @@
+package dev.bookpost.http.outbox.internal;
+
+import dev.bookpost.application.outbox.internal.EmailStatus;
+import dev.bookpost.application.outbox.internal.Operations;
+import dev.bookpost.domain.outbox.Attempt;
+import dev.bookpost.domain.outbox.MailDesk.Act;
+import dev.bookpost.domain.outbox.MailPreview;
+import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.Captures;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Shows what happened to one email.
+ *
+ * @param name its recipient's, if the host knows one
+ * @param latestAct what an operator last did with it, if anything
+ */
+@NullMarked
+public record EmailPage(
+        Visit visit,
+        EmailStatus email,
+        @Nullable String name,
+        @Nullable Act latestAct,
+        boolean hidesContents) {
+
+    /** How one attempt is shown: a CSS class, an icon, and the end of its text's key. */
+    public record Step(String tone, String icon, String key) {}
+
+    static ConsoleResponse show(Visit visit) {
+        Operations operations = visit.operations();
+        UUID id = visit.parameters().id();
+        TrackedMail mail = operations.find(id).orElseThrow(ConsoleError::notFound);
+        return visit.page(
+                "email",
+                visit.words().title(mail.kind()),
+                new EmailPage(
+                        visit,
+                        operations.withStatus(List.of(mail)).getFirst(),
+                        visit.host().names(List.of(mail)).get(mail.recipient()),
+                        operations.latestAct(id).orElse(null),
+                        operations.hidesContents(id)));
+    }
+
+    static ConsoleResponse act(Visit visit) {
+        UUID id = visit.parameters().id();
+        String action = visit.parameters().text("do");
+        ConsoleError.requireDone(
+                action.equals("discard")
+                        ? visit.operations().discard(id)
+                        : visit.operations().requeue(id, action.equals("lift")));
+        return visit.redirect("/mails/" + id);
+    }
+
+    static ConsoleResponse preview(Visit visit) {
+        return visit.operations()
+                .contents(visit.parameters().id())
+                .flatMap(mail -> visit.host().preview().show(mail, MailPreview.Part.HTML))
+                .map(visit.host()::previewResponse)
+                .orElseThrow(ConsoleError::notFound);
+    }
+
+    /** Returns how to show an entry of the email's log. */
+    public static Step stepOf(Attempt attempt) {
+        if (Captures.isCapture(attempt)) {
+            return new Step("off", "x", "captured");
+        }
+        if (attempt.recordsNoAttempt()) {
+            return new Step("wait", "clock", "held");
+        }
+        if (attempt.code() / 100 == 2) {
+            return new Step("ok", "ok", "accepted");
+        }
+        // An SMTP reply starts with its code. An HTTP status does not say whether a failure is permanent.
+        if (attempt.code() > 0 && !String.valueOf(attempt.text()).matches("\\d.*")) {
+            return new Step("wait", "clock", "error");
+        }
+        return attempt.code() >= 500
+                ? new Step("bad", "alert", "refused")
+                : new Step("wait", "clock", attempt.code() > 0 ? "later" : "silent");
+    }
+}

@@ -1,0 +1,118 @@
+package dev.bookpost.http.outbox.internal;
+
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.MailDesk.Act;
+import dev.bookpost.domain.outbox.MailDesk.Minute;
+import dev.bookpost.domain.outbox.MailFlow;
+import dev.bookpost.domain.outbox.internal.Provider;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Shows whether emails are being sent, and if not, why.
+ *
+ * @param acts none when the page only refreshes itself
+ */
+@NullMarked
+public record OverviewPage(Visit visit, Overviews.Figures figures, MailFlow flow, List<Act> acts) {
+
+    private static final int MINUTES = 60;
+
+    static ConsoleResponse show(Visit visit, Overviews overviews) {
+        Overviews.Figures figures = overviews.of(visit);
+        List<Act> acts = visit.isRefresh() ? List.of() : visit.operations().acts();
+        return visit.page(
+                "overview",
+                visit.text("nav.console"),
+                new OverviewPage(visit, figures, MailFlow.of(figures.now()), acts));
+    }
+
+    static ConsoleResponse pauseOrResume(Visit visit) {
+        visit.operations().setPaused(visit.parameters().text("do").equals("pause"));
+        return visit.redirect("");
+    }
+
+    /** Whether the provider is capture://default. */
+    public boolean capturesAll() {
+        return figures.providers().stream().anyMatch(provider -> provider.name().equals(Provider.CAPTURE.id()));
+    }
+
+    /** Whether new emails go to the fallback. */
+    public boolean usesFallback() {
+        return figures.providers().size() > 1 && figures.providers().getLast().active();
+    }
+
+    /** Returns the CSS class of the panel. */
+    public String tone() {
+        return switch (flow) {
+            case FLOWING -> usesFallback() ? "wait" : "ok";
+            case PAUSED, THROTTLED -> "wait";
+            default -> "bad";
+        };
+    }
+
+    /** Returns the state in a few words. */
+    public String summary() {
+        return visit.text(
+                switch (flow) {
+                    case FLOWING -> usesFallback() ? "console.fallback" : "console.flows";
+                    case PAUSED -> "console.paused";
+                    case THROTTLED -> "console.throttled";
+                    default -> "console.stands";
+                });
+    }
+
+    /** Whether resuming or retrying now could help. */
+    public boolean offersRetry() {
+        return visit.mayChange()
+                && switch (flow) {
+                    case FLOWING, THROTTLED -> usesFallback();
+                    case NO_DISPATCHER, KEY_MISSING -> false;
+                    default -> true;
+                };
+    }
+
+    /** Returns when the queue will be empty, and whether sends are waiting for slow replies. */
+    public List<String> notes() {
+        MailDesk.Overview now = figures.now();
+        List<String> notes = new ArrayList<>();
+        if (flow == MailFlow.THROTTLED || flow == MailFlow.RELAY_SLOW) {
+            String key = now.waiting() < MailDesk.MOST_COUNTED ? "console.estimate" : "console.estimate.more";
+            now.delivery()
+                    .timeToSend(now.waiting())
+                    .ifPresent(time -> notes.add(visit.text(key, visit.words().duration((int) time.toSeconds()))));
+        }
+        if (now.delivery().slowSends() > 0) {
+            notes.add(visit.text("console.slow", now.delivery().slowSends()));
+        }
+        return notes;
+    }
+
+    /** Returns the most emails in one minute of the last hour. */
+    public int peak() {
+        return figures.now().lastHour().stream()
+                .mapToInt(minute -> minute.sent() + minute.waiting())
+                .max()
+                .orElse(0);
+    }
+
+    /** Returns the bars of all minutes as one SVG path, in a box of 240 by 100. Waiting emails stand on the sent ones. */
+    public String bars(boolean waiting) {
+        StringBuilder path = new StringBuilder();
+        Instant first = visit.words().now().truncatedTo(ChronoUnit.MINUTES).minus(Duration.ofMinutes(MINUTES - 1));
+        int peak = peak();
+        for (Minute minute : figures.now().lastHour()) {
+            long x = 4 * Duration.between(first, minute.at()).toMinutes();
+            int sent = 100 * minute.sent() / peak;
+            int height = waiting ? 100 * minute.waiting() / peak : sent;
+            if (x >= 0 && height > 0) {
+                path.append("M" + x + " " + (waiting ? 100 - sent : 100) + "v-" + height + "h3v" + height + "z");
+            }
+        }
+        return path.toString();
+    }
+}

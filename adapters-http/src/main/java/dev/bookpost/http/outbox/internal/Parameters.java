@@ -1,0 +1,54 @@
+package dev.bookpost.http.outbox.internal;
+
+import dev.bookpost.domain.Page;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The values of a request's path, query and form. */
+@NullMarked
+public record Parameters(Map<String, List<String>> values) {
+
+    private static final int MAX_LENGTH = 254;
+
+    /** Returns the first value without surrounding spaces, or an empty string. */
+    String text(String name) {
+        List<String> all = all(name);
+        return all.isEmpty() ? "" : all.getFirst().strip();
+    }
+
+    /** Refuses what no stored value can be, so that the database never has to. */
+    List<String> all(String name) {
+        List<String> all = values.getOrDefault(name, List.of());
+        if (all.stream()
+                .anyMatch(value -> value.length() > MAX_LENGTH || value.chars().anyMatch(Character::isISOControl))) {
+            throw ConsoleError.invalid("fault.unreadable");
+        }
+        return all;
+    }
+
+    /** Returns null for an empty value. The parser may throw anything. */
+    <T> @Nullable T parse(String name, String errorKey, Function<String, T> parser) {
+        String text = text(name);
+        try {
+            return text.isEmpty() ? null : parser.apply(text);
+        } catch (RuntimeException e) {
+            throw ConsoleError.invalid(errorKey);
+        }
+    }
+
+    UUID id() {
+        try {
+            return UUID.fromString(text("id"));
+        } catch (IllegalArgumentException e) {
+            throw ConsoleError.notFound();
+        }
+    }
+
+    Page.Request page(int rows) {
+        return new Page.Request(parse("cursor", "fault.unreadable", Function.identity()), rows);
+    }
+}

@@ -1,0 +1,63 @@
+package dev.bookpost.http.outbox.internal;
+
+import dev.bookpost.application.outbox.internal.Operations;
+import gg.jte.ContentType;
+import gg.jte.TemplateEngine;
+import gg.jte.output.StringOutput;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * One request to the console, from someone who has been let in.
+ *
+ * @param home the URL of the overview, which may be relative
+ * @param hiddenFields what the host needs in every form, such as its CSRF token
+ * @param isRefresh whether the overview is refreshing itself
+ */
+@NullMarked
+public record Visit(
+        Operations operations,
+        ConsoleHost host,
+        Words words,
+        Parameters parameters,
+        String home,
+        Map<String, String> hiddenFields,
+        boolean isRefresh) {
+
+    private static final TemplateEngine TEMPLATES = TemplateEngine.createPrecompiled(
+            null, ContentType.Html, Visit.class.getClassLoader(), "dev.bookpost.http.pages");
+
+    /** Returns the text for a key. */
+    public String text(String key, Object... arguments) {
+        return words.text(key, arguments);
+    }
+
+    /** Takes a path below the console's own, with a leading slash. */
+    public String link(String path) {
+        return home.endsWith("/") ? home + path.substring(1) : home + path;
+    }
+
+    /** Whether to show buttons that change something. */
+    public boolean mayChange() {
+        return operations.operator().mayChange();
+    }
+
+    /** Whether to show subjects and contents. */
+    public boolean mayReadContents() {
+        return operations.operator().mayReadContents();
+    }
+
+    ConsoleResponse redirect(String path) {
+        return ConsoleResponse.redirect(path.isEmpty() ? home : link(path));
+    }
+
+    ConsoleResponse page(String template, String title, Record model) {
+        return ConsoleResponse.html(200, host.layout(title, render(template, model), model instanceof OverviewPage));
+    }
+
+    static String render(String template, Record model) {
+        StringOutput html = new StringOutput();
+        TEMPLATES.render("outbox/" + template + ".jte", model, html);
+        return html.toString();
+    }
+}

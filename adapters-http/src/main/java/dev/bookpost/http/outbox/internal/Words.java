@@ -1,0 +1,89 @@
+package dev.bookpost.http.outbox.internal;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.bookpost.domain.outbox.MailDesk;
+import java.text.MessageFormat;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.Locale;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes texts, numbers and times for one visitor.
+ *
+ * @param patterns returns the {@link MessageFormat} pattern for a key, or null if there is none
+ */
+@NullMarked
+public record Words(Function<String, @Nullable String> patterns, Locale locale, ZoneId zone, Instant now) {
+
+    /** Returns the text for a key. */
+    public String text(String key, Object... arguments) {
+        return new MessageFormat(pattern(key), locale).format(arguments);
+    }
+
+    private String pattern(String key) {
+        return requireNonNull(patterns.apply(key), key);
+    }
+
+    /** Returns the name of an email's kind, which is the kind itself for an application's emails. */
+    public String title(String kind) {
+        return patterns.apply(kind + ".title") == null ? kind : text(kind + ".title");
+    }
+
+    /** Returns a count such as {@code 1,204}, or {@code 10,000+} if counting stopped there. */
+    public String number(int count) {
+        int most = MailDesk.MOST_COUNTED - 1;
+        return text(count > most ? "number.more" : "number", Math.min(count, most));
+    }
+
+    /** Returns {@code 3 s}, {@code 18 min} or {@code 5 h}. */
+    public String duration(int seconds) {
+        if (seconds < 120) {
+            return text("duration.seconds", seconds);
+        }
+        return seconds < 7_200 ? text("duration.minutes", seconds / 60) : text("duration.hours", seconds / 3_600);
+    }
+
+    /** Returns {@code 19:00}, with the offset in the hour that clocks show twice. */
+    public String clock(Instant time) {
+        boolean isAmbiguous = zone.getRules()
+                        .getValidOffsets(time.atZone(zone).toLocalDateTime())
+                        .size()
+                > 1;
+        return format(isAmbiguous ? "clock.twice" : "clock", time);
+    }
+
+    /** Returns {@code Tomorrow, 19:00} or {@code Sat 12 Dec, 14:02}. */
+    public String dayAndClock(Instant time) {
+        long days = daysUntil(time);
+        String day = days == 0 || days == 1 ? text(days == 0 ? "today" : "tomorrow") : format("day.short", time);
+        return text("day.time", day, clock(time));
+    }
+
+    /** Leaves out the day if it is today. */
+    public String recent(Instant time) {
+        return daysUntil(time) == 0 ? clock(time) : dayAndClock(time);
+    }
+
+    Instant startOf(LocalDate day) {
+        return day.atStartOfDay(zone).toInstant();
+    }
+
+    LocalDate today() {
+        return LocalDate.ofInstant(now, zone);
+    }
+
+    private long daysUntil(Instant time) {
+        return ChronoUnit.DAYS.between(today(), LocalDate.ofInstant(time, zone));
+    }
+
+    private String format(String key, Instant time) {
+        return DateTimeFormatter.ofPattern(pattern(key), locale).format(time.atZone(zone));
+    }
+}

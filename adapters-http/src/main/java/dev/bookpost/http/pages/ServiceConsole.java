@@ -1,0 +1,154 @@
+package dev.bookpost.http.pages;
+
+import dev.bookpost.application.desk.Mails;
+import dev.bookpost.application.desk.internal.StaffOperations;
+import dev.bookpost.application.outbox.internal.Operations;
+import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.booking.BookingMails;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.member.MemberMails;
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.MailPreview;
+import dev.bookpost.domain.outbox.ProviderCheck;
+import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.http.outbox.internal.Console;
+import dev.bookpost.http.outbox.internal.ConsoleError;
+import dev.bookpost.http.outbox.internal.ConsoleHost;
+import dev.bookpost.http.outbox.internal.ConsoleResponse;
+import dev.bookpost.http.outbox.internal.Parameters;
+import dev.bookpost.http.outbox.internal.Visit;
+import dev.bookpost.http.outbox.internal.Words;
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import io.javalin.http.HandlerType;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.ResourceBundle;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Shows the console to the studio's staff, with the service's accounts, layout and members' names. */
+@NullMarked
+record ServiceConsole(Pages pages, Mails mails, Context ctx, Page page, Member member) implements ConsoleHost {
+
+    private static final String PATH = "/console";
+    private static final List<String> KINDS = List.of(
+            BookingMails.CONFIRMED,
+            BookingMails.RECEIVED,
+            BookingMails.FAILED,
+            BookingMails.CHANGED,
+            BookingMails.CANCELLED,
+            BookingMails.REMINDER,
+            BookingMails.TO_APPROVE,
+            MemberMails.WELCOME,
+            MemberMails.PASSWORD_RESET,
+            MemberMails.EMAIL_CHANGE);
+
+    /** The model of the template that puts the service's layout around the console's HTML. */
+    record Frame(Page page, String title, String content, boolean isLive) {}
+
+    static void mount(Pages pages, Mails mails, RoutesConfig routes, Predicate<Console.Route> which) {
+        new Console()
+                .routes().stream()
+                        .filter(which)
+                        .forEach(route -> routes.addHttpHandler(
+                                HandlerType.findOrCreate(route.method()), PATH + route.path(), ctx -> {
+                                    Page page = pages.page(ctx);
+                                    new ServiceConsole(pages, mails, ctx, page, pages.member(page)).answer(route);
+                                }));
+    }
+
+    static Words wordsOf(Page page) {
+        ResourceBundle texts = page.texts().catalogue();
+        return new Words(
+                key -> texts.containsKey(key) ? texts.getString(key) : null,
+                page.texts().locale(),
+                page.studio().zone(),
+                page.now());
+    }
+
+    private void answer(Console.Route route) {
+        ConsoleResponse response =
+                new StaffOperations(mails.transactions()).as(member, operations -> handle(route, operations));
+        ctx.status(response.status()).result(response.body());
+        response.headers().forEach(ctx::header);
+    }
+
+    private ConsoleResponse handle(Console.Route route, Operations operations) {
+        Map<String, List<String>> values =
+                new HashMap<>(route.method().equals("GET") ? ctx.queryParamMap() : ctx.formParamMap());
+        ctx.pathParamMap().forEach((name, value) -> values.put(name, List.of(value)));
+        boolean isRefresh = ctx.header("HX-Request") != null;
+        try {
+            return route.handler()
+                    .apply(new Visit(
+                            operations,
+                            this,
+                            wordsOf(page),
+                            new Parameters(values),
+                            page.base() + PATH,
+                            Map.of(),
+                            isRefresh));
+        } catch (ConsoleError e) {
+            throw Refusal.because(
+                    switch (e.status()) {
+                        case 404 -> Refusal.Code.NOT_FOUND;
+                        case 409 -> Refusal.Code.WRONG_STATE;
+                        default -> Refusal.Code.INVALID_REQUEST;
+                    },
+                    e.key());
+        }
+    }
+
+    @Override
+    public String layout(String title, String content, boolean isLive) {
+        return Pages.html("console.jte", new Frame(page, title, content, isLive));
+    }
+
+    @Override
+    public MailPreview preview() {
+        return mails.preview();
+    }
+
+    /** The studio's logo is the one image that a preview may fetch. */
+    @Override
+    public ConsoleResponse previewResponse(String html) {
+        return ConsoleResponse.sandboxed(html.replace("cid:logo.png", page.logo()), "'self'");
+    }
+
+    @Override
+    public List<String> testFields() {
+        return List.of();
+    }
+
+    @Override
+    public List<ProviderCheck> sendTest(Map<String, EmailAddress> addresses) {
+        return mails.checkProviders(member);
+    }
+
+    @Override
+    public List<String> recipients(String search, boolean isExact) {
+        return isExact ? mails.exactRecipients(member, search) : mails.recipients(member, search);
+    }
+
+    @Override
+    public Map<String, String> names(List<TrackedMail> emails) {
+        return mails.transactions()
+                .call(tx -> tx.members()
+                        .names(emails.stream().map(TrackedMail::recipient).toList()));
+    }
+
+    @Override
+    public List<String> kinds() {
+        return KINDS;
+    }
+
+    @Override
+    public @Nullable String bookingOf(TrackedMail email) {
+        return email.referenceText() == null && email.kind().startsWith("booking-")
+                ? page.base() + "/bookings/" + email.reference()
+                : null;
+    }
+}

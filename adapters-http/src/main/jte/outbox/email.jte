@@ -1,0 +1,89 @@
+@import dev.bookpost.domain.outbox.MailState
+@import dev.bookpost.domain.outbox.Reason
+@import dev.bookpost.http.outbox.internal.EmailPage
+@param EmailPage shown
+!{var visit = shown.visit();}
+!{var words = visit.words();}
+!{var mail = shown.email().mail();}
+!{var delivery = shown.email().delivery();}
+!{var failure = shown.email().failure();}
+!{var name = shown.name();}
+!{var act = shown.latestAct();}
+!{var isUnfinished = mail.finishedAt() == null;}
+!{var booking = visit.host().bookingOf(mail);}
+<div class="stack loose">
+  <a class="back" href="${visit.link("/mails")}">@template.outbox.icon(name = "left")${words.text("console.mails")}</a>
+  <div class="stack tight"><p>@template.outbox.state(words = words, email = shown.email())</p>
+    <h1>${words.title(mail.kind())}</h1>
+    <p>${words.text("mail.to", name == null || name.isEmpty() ? mail.recipient() : name + ", " + mail.recipient())}</p></div>
+  @if(visit.mayChange() && isUnfinished)
+    <form class="line" method="post">@template.outbox.hidden(visit = visit)
+      @if(mail.state() == MailState.DEAD)
+        @if(mail.reason() == Reason.NO_SUCH_ADDRESS)
+          <button class="go" name="do" value="lift">${words.text("mail.lift")}</button>
+        @else
+          <button class="go" name="do" value="requeue">${words.text("mail.requeue")}</button>
+        @endif
+      @endif
+      @if(mail.state() != MailState.SENDING)
+        <button class="danger" name="do" value="discard">${words.text("mail.discard")}</button>
+      @endif
+    </form>
+  @endif
+  @if(mail.reason() == Reason.SUPPRESSED)
+    <p><a href="${visit.link("/suppressions")}">${words.text("console.suppressions.open")}</a></p>
+  @endif
+  <div class="pair">
+    <div class="stack airy">
+      <section class="stack"><h2>${words.text("mail.story")}</h2>
+        <ol class="steps">
+          @if(mail.bounce() != null)
+            <li class="bad">@template.outbox.icon(name = "alert")<strong>${words.text(failure != null ? "mail.failed" : "bounce." + mail.bounce().type())}</strong>
+              <span class="soft small">${words.recent(mail.bounce().at())}</span>
+              @if(failure != null)<pre>${failure}</pre>@elseif(mail.bounce().status() != null)<pre>${mail.bounce().status()}</pre>@endif</li>
+          @endif
+          @if(delivery != null && delivery.deliveredAt() != null)
+            <li class="ok">@template.outbox.icon(name = "ok")<strong>${words.text("mail.delivered")}</strong> <span class="soft small">${words.recent(delivery.deliveredAt())}</span></li>
+          @endif
+          @if(act != null)
+            <li class="off">@template.outbox.icon(name = "user")<strong>@template.outbox.act(words = words, act = act)</strong> <span class="soft small">${words.recent(act.at())}</span></li>
+          @endif
+          @for(var attempt : mail.log().reversed())
+            !{var step = EmailPage.stepOf(attempt);}
+            <li class="${step.tone()}">@template.outbox.icon(name = step.icon())<strong>${words.text("attempt." + step.key())}</strong> <span class="soft small">${words.recent(attempt.at())}</span><pre>${attempt.text()}</pre></li>
+          @endfor
+          <li class="off">@template.outbox.icon(name = "mail")<strong>${words.text("attempt.written")}</strong> <span class="soft small">${words.recent(mail.enqueuedAt())}</span></li>
+      </ol></section>
+      <section class="stack"><h2>${words.text("mail.facts")}</h2><dl class="facts">
+        @if(mail.referenceText() != null)
+          <div><dt>${words.text("mail.reference")}</dt><dd>${mail.referenceText()}</dd></div>
+        @elseif(booking != null)
+          <div><dt>${words.text("mail.booking")}</dt><dd><a href="${booking}">${words.text("mail.booking.open")}</a></dd></div>
+        @endif
+        @if(mail.nextAttemptAt() != null)
+          <div><dt>${words.text("mail.next")}</dt><dd>${words.dayAndClock(mail.nextAttemptAt())}</dd></div>
+        @endif
+        @if(mail.uncertain())
+          <div><dt>${words.text("mail.uncertain")}</dt><dd>${words.text("mail.uncertain.text")}</dd></div>
+        @endif
+        @if(delivery != null)
+          <div><dt>${words.text("mail.provider")}</dt><dd>${delivery.provider()}</dd></div>
+          @if(delivery.providerId() != null)
+            <div><dt>${words.text("mail.provider.id")}</dt><dd><code>${delivery.providerId()}</code></dd></div>
+          @endif
+        @endif
+        <div><dt>${words.text("mail.id")}</dt><dd><code>${mail.id().toString()}</code></dd></div></dl></section>
+    </div>
+    <section class="stack"><h2>${words.text("mail.preview")}</h2>
+      @if(shown.hidesContents())
+        <p class="soft">${words.text("mail.hidden")}</p>
+      @elseif(isUnfinished)
+        <iframe class="mail" src="${visit.link("/mails")}/${mail.id().toString()}/preview" title="${words.text("mail.preview")}" sandbox="allow-popups allow-popups-to-escape-sandbox"></iframe>
+      @elseif(shown.email().wasCaptured())
+        <p><a href="${visit.link("/inbox")}/${mail.id().toString()}">${words.text("mail.captured")}</a></p>
+      @else
+        <p class="soft">${words.text("mail.gone")}</p>
+      @endif
+    </section>
+  </div>
+</div>

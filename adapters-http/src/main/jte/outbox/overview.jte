@@ -1,0 +1,100 @@
+@import dev.bookpost.domain.outbox.MailFlow
+@import dev.bookpost.http.outbox.internal.OverviewPage
+@import java.util.List
+@param OverviewPage overview
+!{var visit = overview.visit();}
+!{var words = visit.words();}
+!{var figures = overview.figures();}
+!{var now = figures.now();}
+!{var stats = now.stats();}
+!{var flow = overview.flow();}
+!{var flows = flow == MailFlow.FLOWING;}
+!{var relaySince = stats.relay().since();}
+<div class="stack airy">
+  <p class="panel bad" id="offline" role="alert" hidden>${words.text("console.offline")}</p>
+  <div class="stack airy" id="overview" hx-get="${visit.home()}" hx-trigger="every 3s" hx-select="#overview" hx-swap="outerHTML">
+    <div class="stack loose">
+      <div class="line">@template.outbox.nav(visit = visit, current = "")
+        @if(visit.mayChange())
+          <form class="line end" method="post" action="${visit.home()}">@template.outbox.hidden(visit = visit)
+            @if(visit.host().testFields().isEmpty())
+              <button class="small-btn" id="test" formaction="${visit.link("/relay")}">${words.text("relay.test")}</button>
+            @else
+              <a class="btn small-btn" id="test" href="${visit.link("/relay")}">${words.text("relay.test")}</a>
+            @endif
+            @if(!stats.paused())<button class="small-btn" id="pause" name="do" value="pause">${words.text("console.pause")}</button>@endif
+          </form>
+        @endif
+      </div>
+      @if(overview.capturesAll() || figures.captures() > 0)
+        <section class="panel wait stack" id="captures"><p class="state">@template.outbox.icon(name = "alert")${words.text(overview.capturesAll() ? "console.captures.all" : "console.captures")}</p>
+          <p>${words.text("console.captures.count", words.number(figures.captures()))}</p>
+          <p>${words.text("console.captures.do")}</p>
+          <p><a href="${visit.link("/inbox")}">${words.text("console.inbox.open")}</a></p>
+        </section>
+      @endif
+      <div class="panel ${overview.tone()} stack"><p class="state">@template.outbox.icon(name = flows && !overview.usesFallback() ? "ok" : "alert")${overview.summary()}</p>
+        <h1>${words.text("flow." + flow, words.number(now.sent()), words.duration(now.slowestSeconds()), relaySince == null ? "" : words.recent(relaySince))}</h1>
+        @if(!flows)
+          @if(stats.relay().lastError() != null && flow != MailFlow.PAUSED && flow != MailFlow.NO_DISPATCHER)
+            <pre>${stats.relay().lastError()}</pre>
+          @endif
+          <p>${words.text("flow.waiting", words.number(now.waiting()), now.waiting())} ${words.text("flow." + flow + ".do")}</p>
+        @endif
+        @for(String note : overview.notes())
+          <p>${note}</p>
+        @endfor
+        @if(overview.offersRetry())
+          <form method="post" action="${visit.home()}">@template.outbox.hidden(visit = visit)<button class="go" id="resume" name="do" value="resume">${words.text(stats.paused() ? "console.resume" : "console.retry")}</button></form>
+        @endif
+      </div>
+      @if(figures.mailboxFailure().isPresent())
+        !{var failure = figures.mailboxFailure().get();}
+        <section class="panel wait stack" id="mailbox"><p class="state">@template.outbox.icon(name = "alert")${words.text("console.mailbox")}</p>
+          <h2>${words.text("console.mailbox.since", words.recent(failure.since()))}</h2>
+          <pre>${failure.error()}</pre>
+          <p>${words.text("console.mailbox.do")}</p>
+        </section>
+      @endif
+    </div>
+    @if(figures.providers().size() > 1)
+      @template.outbox.providers(words = words, providers = figures.providers())
+    @endif
+    <dl class="stats"><div><dt>${words.text("console.waiting")}</dt><dd>${words.number(now.waiting())}</dd></div><div><dt>${words.text("console.oldest")}</dt><dd>${words.duration(now.oldestSeconds())}</dd></div><div><dt>${words.text("console.retried")}</dt><dd>${words.number(now.retrying())}</dd></div><div><dt>${words.text("console.dead")}</dt><dd>${words.number(stats.dead())}</dd></div></dl>
+    <figure class="chart stack tight">
+      <figcaption class="line"><h2>${words.text("console.minutes")}</h2><span class="soft small end">${words.text("console.chart", overview.peak())}</span></figcaption>
+      <svg viewBox="0 0 240 100" preserveAspectRatio="none" role="img" aria-label="${words.text("console.chart", overview.peak())}"><path class="sent" d="${overview.bars(false)}"/><path class="failed" d="${overview.bars(true)}"/></svg>
+      <p class="scale" aria-hidden="true">@for(int minutes : List.of(60, 40, 20, 0))<span>${words.clock(words.now().minusSeconds(60 * minutes))}</span>@endfor</p>
+    </figure>
+    @if(!now.delivery().recentBounces().isEmpty())
+      <section class="stack"><h2>${words.text("console.bounces")}</h2>
+        <ul class="rows">
+          @for(var email : now.delivery().recentBounces())
+            <li>
+              <div><a href="${visit.link("/mails")}/${email.id().toString()}">${email.recipient()}</a>
+                <p class="soft small">${words.text(figures.notSent().contains(email.id()) ? "mail.failed" : "bounce." + email.bounce().type())}</p></div>
+              <span class="soft small">${words.recent(email.bounce().at())}</span>
+            </li>
+          @endfor
+        </ul></section>
+    @endif
+    @if(!now.dead().isEmpty())
+      <section class="stack"><div class="line"><h2>${words.text("console.reasons")}</h2><span class="soft small end">${words.text("console.stopped")}</span></div>
+        <form method="post" action="${visit.link("/check")}">@template.outbox.hidden(visit = visit)<input type="hidden" name="do" value="requeue-all"><table>
+          <thead><tr><th scope="col">${words.text("console.reason")}</th><th scope="col" class="num">${words.text("console.mails")}</th><th scope="col" class="opt">${words.text("console.last")}</th>@if(visit.mayChange())<th scope="col"><span class="hide">${words.text("console.action")}</span></th>@endif</tr></thead>
+          <tbody>
+            @for(var group : now.dead())
+              <tr><td><a id="dead-${group.reason().name()}" href="${visit.link("/mails")}?state=DEAD">${words.text("reason." + group.reason())}</a>@if(group.reply() != null)<small>${group.reply()}</small>@endif</td><td class="num">${words.number(group.mails())}</td><td class="opt">${words.dayAndClock(group.latest())}</td>@if(visit.mayChange())<td class="num"><button class="small-btn" id="requeue-${group.reason().name()}" name="reason" value="${group.reason().name()}" aria-label="${words.text("console.requeue.all")}: ${words.text("reason." + group.reason())}">${words.text("console.requeue.all")}</button></td>@endif</tr>
+            @endfor
+        </tbody></table></form></section>
+    @endif
+  </div>
+  @if(!overview.acts().isEmpty())
+    <section class="stack"><h2>${words.text("console.acts")}</h2>
+      <ul class="rows">
+        @for(var act : overview.acts())
+          <li><div>@template.outbox.act(words = words, act = act)</div><span class="soft small">${words.recent(act.at())}</span></li>
+        @endfor
+      </ul></section>
+  @endif
+</div>

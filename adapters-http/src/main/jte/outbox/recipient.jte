@@ -1,0 +1,6 @@
+@import dev.bookpost.domain.outbox.TrackedMail
+@import dev.bookpost.http.outbox.internal.Visit
+@param Visit visit
+@param TrackedMail mail
+@param String name
+<a href="${visit.link("/mails")}/${mail.id().toString()}">${visit.words().title(mail.kind())}</a><small>@if(name != null && !name.isEmpty())${name}<span class="opt">, ${mail.recipient()}</span>@else${mail.recipient()}@endif</small>@if(mail.referenceText() != null)<small class="note">${mail.referenceText()}</small>@endif

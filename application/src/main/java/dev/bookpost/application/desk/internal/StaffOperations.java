@@ -1,0 +1,54 @@
+package dev.bookpost.application.desk.internal;
+
+import dev.bookpost.application.member.Access;
+import dev.bookpost.application.outbox.internal.Operations;
+import dev.bookpost.application.outbox.internal.Operator;
+import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.Transactions;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.member.Role;
+import dev.bookpost.domain.outbox.ActionResult;
+import dev.bookpost.domain.outbox.DeskTransactions;
+import dev.bookpost.domain.outbox.MailDesk;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+
+/** Lets the studio's staff use {@link Operations}. */
+@NullMarked
+public record StaffOperations(Transactions transactions) implements DeskTransactions {
+
+    @Override
+    public <R> R manage(Function<MailDesk, R> work) {
+        return transactions.call(tx -> work.apply(tx.mailDesk()));
+    }
+
+    /** Runs the work with the member's permissions, and throws a {@link Refusal} if they do not suffice. */
+    public <R> R as(Member member, Function<Operations, R> work) {
+        Access.toRead(member);
+        boolean isOperator = member.role() == Role.OPERATOR;
+        try {
+            return work.apply(new Operations(this, new Operator(member.email().value(), isOperator, isOperator)));
+        } catch (Operator.NotPermitted e) {
+            throw new Refusal(Refusal.Code.FORBIDDEN);
+        }
+    }
+
+    /** Returns operations for a caller that has already checked who may see what it reads. */
+    public Operations readOnly() {
+        return new Operations(this, new Operator("", false, false));
+    }
+
+    /** Throws the refusal that explains the result, unless the action was done. */
+    public static void requireDone(ActionResult result) {
+        Map<String, String> objection = Map.of("mail", "objection." + result + ".one");
+        switch (result) {
+            case DONE -> {}
+            case NOT_FOUND -> throw Refusal.notFound();
+            case WRONG_STATE -> throw new Refusal(Refusal.Code.WRONG_STATE);
+            case EXPIRED, SUPERSEDED -> throw new Refusal(Refusal.Code.WRONG_STATE, objection, List.of());
+            case SUPPRESSED -> throw new Refusal(Refusal.Code.SUPPRESSED, objection, List.of());
+        }
+    }
+}

@@ -1,0 +1,325 @@
+package dev.bookpost.application.outbox.internal;
+
+import dev.bookpost.domain.Page;
+import dev.bookpost.domain.outbox.ActionResult;
+import dev.bookpost.domain.outbox.BulkResult;
+import dev.bookpost.domain.outbox.CapturedEmail;
+import dev.bookpost.domain.outbox.CapturedEmails;
+import dev.bookpost.domain.outbox.CapturedMessage;
+import dev.bookpost.domain.outbox.Delivery;
+import dev.bookpost.domain.outbox.DeliveryFigures;
+import dev.bookpost.domain.outbox.DeliveryRepository;
+import dev.bookpost.domain.outbox.DeskTransactions;
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.MailDesk.Act;
+import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
+import dev.bookpost.domain.outbox.MailDesk.DeadMail;
+import dev.bookpost.domain.outbox.MailDesk.Filter;
+import dev.bookpost.domain.outbox.MailPreview;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.MailboxStatus;
+import dev.bookpost.domain.outbox.MessageContent;
+import dev.bookpost.domain.outbox.ProviderStatus;
+import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.RequeueRule;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one operator can see of the outbox and do with it. The console, the HTTP API, commands and the library all use it.
+ *
+ * @param onDiscard is given each email that an action may have discarded
+ */
+@NullMarked
+public record Operations(DeskTransactions transactions, Operator operator, Consumer<UUID> onDiscard) {
+
+    private static final int BATCH = 500;
+    private static final int MOST_SHOWN = 20;
+
+    public Operations(DeskTransactions transactions, Operator operator) {
+        this(transactions, operator, id -> {});
+    }
+
+    /** The states as operators tell them apart. */
+    public enum Tab {
+        ALL,
+        WAITING,
+        SENT,
+        DEAD;
+
+        /** Returns null for all states. */
+        public @Nullable Set<MailState> states() {
+            return switch (this) {
+                case ALL -> null;
+                case WAITING -> EnumSet.of(MailState.PENDING, MailState.SENDING, MailState.PUBLISHED);
+                case SENT -> EnumSet.of(MailState.SENT);
+                case DEAD -> EnumSet.of(MailState.DEAD);
+            };
+        }
+    }
+
+    /**
+     * The dead emails that a bulk action would concern.
+     *
+     * @param at emails that die later are not among them
+     * @param dead at most {@link MailDesk#MOST_COUNTED}
+     * @param first the first few of those
+     */
+    public record Preview(Instant at, List<DeadMail> dead, List<TrackedMail> first) {}
+
+    /** Returns emails in the states, or in any if that is null, newest first. */
+    public Page<TrackedMail> list(@Nullable Set<MailState> states, Filter filter, Page.Request page) {
+        return transactions.manage(desk -> desk.list(states, filter, page));
+    }
+
+    /** Counts up to {@link MailDesk#MOST_COUNTED} emails for each tab. */
+    public Map<Tab, Integer> count(Filter filter) {
+        return transactions.manage(desk -> {
+            Map<Tab, Integer> counts = new EnumMap<>(Tab.class);
+            for (Tab tab : Tab.values()) {
+                counts.put(tab, desk.count(tab.states(), filter, MailDesk.MOST_COUNTED));
+            }
+            return counts;
+        });
+    }
+
+    /** Returns the email without its contents. */
+    public Optional<TrackedMail> find(UUID id) {
+        return transactions.manage(desk -> desk.find(id));
+    }
+
+    /** Returns what an operator last did with the email. */
+    public Optional<Act> latestAct(UUID id) {
+        return transactions.manage(desk -> desk.latestAct(id));
+    }
+
+    /**
+     * Returns an unfinished email with its contents, in which our own tokens are masked.
+     *
+     * @throws Operator.NotPermitted if {@link #hidesContents} is true
+     */
+    public Optional<Mail> contents(UUID id) {
+        Optional<Mail> mail = transactions.manage(desk -> desk.findUnfinished(id));
+        if (mail.filter(this::isHidden).isPresent()) {
+            throw new Operator.NotPermitted();
+        }
+        return mail.map(Mail::masked);
+    }
+
+    /** Whether the email still has contents, but this operator may not see them. */
+    public boolean hidesContents(UUID id) {
+        return !operator.mayReadContents()
+                && transactions
+                        .manage(desk -> desk.findUnfinished(id))
+                        .filter(this::isHidden)
+                        .isPresent();
+    }
+
+    /** The secrets in an application's email can have any form, so they cannot be masked. */
+    private boolean isHidden(Mail mail) {
+        return !operator.mayReadContents() && MessageContent.isPayloadOf(mail);
+    }
+
+    /** Counts the queue exactly. */
+    public MailDesk.Stats stats() {
+        return transactions.manage(MailDesk::stats);
+    }
+
+    /** Takes the time from which sent emails are counted. */
+    public MailDesk.Overview overview(Instant since) {
+        return transactions.manage(desk -> desk.overview(since));
+    }
+
+    /** Returns why the bounce mailbox cannot be read. */
+    public Optional<MailboxStatus.Failure> mailboxFailure() {
+        return transactions.manage(MailDesk::mailboxFailure);
+    }
+
+    /** Returns the state of the primary provider and then of the fallback, or nothing while no dispatcher runs. */
+    public List<ProviderStatus> providers() {
+        return ProviderStatus.combine(transactions.manage(
+                desk -> desk.deliveries().map(DeliveryRepository::reports).orElse(List.of())));
+    }
+
+    /** Adds what is known about the emails at their provider. */
+    public List<EmailStatus> withStatus(List<TrackedMail> mails) {
+        Map<UUID, Delivery> records =
+                deliveries(mails.stream().map(TrackedMail::id).toList());
+        return mails.stream()
+                .map(mail -> new EmailStatus(mail, records.get(mail.id())))
+                .toList();
+    }
+
+    /** Returns those of the bounced emails that never left their provider. */
+    public Set<UUID> notSent(List<DeliveryFigures.BouncedEmail> bounced) {
+        return deliveries(bounced.stream().map(DeliveryFigures.BouncedEmail::id).toList()).entrySet().stream()
+                .filter(record -> record.getValue().failure() != null)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns how many emails of the last 24 hours were captured and are still kept. */
+    public int recentCaptures() {
+        return transactions.manage(desk -> desk.captures()
+                .map(stored -> stored.countSince(desk.now().minus(Duration.ofDays(1))))
+                .orElse(0));
+    }
+
+    /** Returns captured emails, newest first. Their subjects are null unless the operator may read contents. */
+    public Page<CapturedEmail> captured(MailPreview preview, Page.Request page) {
+        return transactions
+                .manage(desk -> desk.captures().flatMap(preview::readerOf).map(emails -> emails.list(page)))
+                .orElseGet(() -> new Page<>(List.of(), null))
+                .map(email -> operator.mayReadContents()
+                        ? email
+                        : new CapturedEmail(email.id(), email.recipient(), null, email.capturedAt(), email.bytes()));
+    }
+
+    /** See {@link CapturedEmails#read}. */
+    public Optional<CapturedMessage> readCaptured(MailPreview preview, UUID id) {
+        if (!operator.mayReadContents()) {
+            throw new Operator.NotPermitted();
+        }
+        return transactions.manage(
+                desk -> desk.captures().flatMap(preview::readerOf).flatMap(emails -> emails.read(id)));
+    }
+
+    private Map<UUID, Delivery> deliveries(List<UUID> ids) {
+        return ids.isEmpty()
+                ? Map.of()
+                : transactions.manage(desk ->
+                        desk.deliveries().map(stored -> stored.find(ids)).orElse(Map.of()));
+    }
+
+    /** Returns the latest actions of all operators. */
+    public List<Act> acts() {
+        return transactions.manage(desk -> desk.acts(MOST_SHOWN));
+    }
+
+    /** Returns suppressed addresses in alphabetical order. */
+    public Page<MailDesk.Suppression> suppressions(Page.Request page) {
+        return transactions.manage(desk -> desk.suppressions(page));
+    }
+
+    /** Returns whether the address was suppressed. */
+    public boolean liftSuppression(EmailAddress address) {
+        return change(desk -> desk.liftSuppression(address));
+    }
+
+    /** Stops or resumes sending in all processes. Resuming also ends every wait for a provider. */
+    public void setPaused(boolean paused) {
+        change(desk -> {
+            desk.setPaused(paused, operator.name());
+            return paused;
+        });
+    }
+
+    /** Retries a dead email. An email that joins its group at the same moment may overtake it. */
+    public ActionResult requeue(UUID id, boolean liftsSuppression) {
+        return change(desk -> RequeueRule.requeue(desk, id, liftsSuppression, operator.name()));
+    }
+
+    /** Ends an email without sending it, unless it is in flight or finished. */
+    public ActionResult discard(UUID id) {
+        ActionResult result = change(
+                desk -> RequeueRule.resultOf(desk, id, desk.discard(List.of(id), UUID.randomUUID(), operator.name())));
+        if (result == ActionResult.DONE) {
+            onDiscard.accept(id);
+        }
+        return result;
+    }
+
+    /** Shows what {@link #requeueAll} or {@link #discardAll} would start with. */
+    public Preview preview(DeadFilter filter) {
+        return transactions.manage(desk -> {
+            Instant now = desk.now();
+            List<DeadMail> dead = desk.findDead(filter, 0, MailDesk.MOST_COUNTED);
+            return new Preview(
+                    now,
+                    dead,
+                    dead.stream()
+                            .limit(MOST_SHOWN)
+                            .flatMap(mail -> desk.find(mail.id()).stream())
+                            .toList());
+        });
+    }
+
+    /** Counts the matching dead emails exactly, however many there are. */
+    public MailDesk.DeadCount countDead(DeadFilter filter) {
+        return transactions.manage(desk -> desk.countDead(filter));
+    }
+
+    /** Retries at most {@code limit} dead emails, oldest first. */
+    public BulkResult requeueAll(DeadFilter filter, boolean dryRun, int limit) {
+        UUID act = UUID.randomUUID();
+        return inBatches(
+                filter,
+                limit,
+                true,
+                ids -> dryRun ? ids.size() : change(desk -> desk.requeue(ids, act, operator.name())));
+    }
+
+    /** Discards at most {@code limit} dead emails, oldest first. */
+    public BulkResult discardAll(DeadFilter filter, boolean dryRun, int limit) {
+        UUID act = UUID.randomUUID();
+        return inBatches(filter, limit, false, ids -> dryRun ? ids.size() : discardDead(ids, act));
+    }
+
+    private int discardDead(List<UUID> ids, UUID act) {
+        int discarded = change(desk -> desk.discardDead(ids, act, operator.name()));
+        ids.forEach(onDiscard);
+        return discarded;
+    }
+
+    /** Uses short transactions, so that a million dead emails are neither locked for long nor held in memory. */
+    private BulkResult inBatches(
+            DeadFilter filter, int limit, boolean heedsObjections, ToIntFunction<List<UUID>> action) {
+        operator.requireMayChange();
+        Map<ActionResult, Integer> skipped = new EnumMap<>(ActionResult.class);
+        int matched = 0;
+        int done = 0;
+        List<DeadMail> batch = List.of();
+        do {
+            long after = batch.isEmpty() ? 0 : batch.getLast().seq();
+            int size = Math.min(BATCH, limit - matched);
+            batch = transactions.manage(desk -> desk.findDead(filter, after, size));
+            List<UUID> ids = new ArrayList<>();
+            for (DeadMail mail : batch) {
+                mail.objection()
+                        .filter(any -> heedsObjections)
+                        .ifPresentOrElse(
+                                why -> skipped.merge(RequeueRule.resultOf(why), 1, Integer::sum),
+                                () -> ids.add(mail.id()));
+            }
+            int changed = ids.isEmpty() ? 0 : action.applyAsInt(ids);
+            if (changed < ids.size()) { // someone else was faster
+                skipped.merge(ActionResult.WRONG_STATE, ids.size() - changed, Integer::sum);
+            }
+            matched += batch.size();
+            done += changed;
+        } while (batch.size() == BATCH);
+        return new BulkResult(matched, done, Collections.unmodifiableMap(skipped));
+    }
+
+    private <R> R change(Function<MailDesk, R> work) {
+        operator.requireMayChange();
+        return transactions.manage(work);
+    }
+}

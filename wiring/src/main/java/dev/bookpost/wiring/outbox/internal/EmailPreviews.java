@@ -1,0 +1,25 @@
+package dev.bookpost.wiring.outbox.internal;
+
+import dev.bookpost.domain.outbox.CaptureRepository;
+import dev.bookpost.domain.outbox.CapturedEmails;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MailPreview;
+import dev.bookpost.domain.outbox.PayloadCipher;
+import dev.bookpost.smtp.outbox.provider.internal.CaptureReader;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/** Shows queued and captured emails to operators, decrypted if this process has the key. */
+@NullMarked
+public record EmailPreviews(MailPreview composer, PayloadCipher cipher) implements MailPreview {
+
+    @Override
+    public Optional<String> show(Mail mail, Part part) {
+        return cipher.decrypt(mail.contents()).flatMap(contents -> composer.show(mail.withContents(contents), part));
+    }
+
+    @Override
+    public Optional<CapturedEmails> readerOf(CaptureRepository captures) {
+        return Optional.of(new CaptureReader(captures, cipher));
+    }
+}

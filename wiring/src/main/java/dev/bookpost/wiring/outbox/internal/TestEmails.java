@@ -1,0 +1,74 @@
+package dev.bookpost.wiring.outbox.internal;
+
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.ProviderCheck;
+import dev.bookpost.domain.outbox.RelayCheck;
+import dev.bookpost.domain.outbox.Reply;
+import dev.bookpost.domain.outbox.internal.Provider;
+import dev.bookpost.domain.outbox.internal.ProviderUrl;
+import dev.bookpost.providers.outbox.internal.ApiProviders;
+import dev.bookpost.smtp.outbox.MessageComposer;
+import dev.bookpost.smtp.outbox.SmtpOptions;
+import dev.bookpost.smtp.outbox.SmtpRelayCheck;
+import dev.bookpost.smtp.outbox.provider.internal.SmtpProviders;
+import java.time.Duration;
+import java.util.List;
+import org.jooq.Result;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Sends a test email through the primary provider and the fallback, unless emails to its recipient are captured.
+ *
+ * @param checkServer tests the primary if it has no URL
+ */
+@NullMarked
+public record TestEmails(ProviderChoice choice, EmailAddress sender, Duration deadline, RelayCheck checkServer)
+        implements RelayCheck {
+
+    private static final Result CAPTURED = new Result(Finding.CAPTURED, new Reply(0, "No provider was contacted."));
+
+    /** Tests the chosen mail server as it is. */
+    public TestEmails(ProviderChoice choice, EmailAddress sender, Duration deadline) {
+        this(
+                choice,
+                sender,
+                deadline,
+                recipient -> choice.server() == null || choice.gateway() != null
+                        ? new Result(Finding.NOT_CONFIGURED, CAPTURED.reply())
+                        : new SmtpRelayCheck(choice.server(), sender, deadline, choice.options()).run(recipient));
+    }
+
+    @Override
+    public Result run(EmailAddress recipient) {
+        return checkPrimary(recipient).result();
+    }
+
+    @Override
+    public List<ProviderCheck> runAll(EmailAddress recipient) {
+        ProviderCheck primary = checkPrimary(recipient);
+        ProviderUrl fallback = choice.fallbackUrl();
+        return fallback == null || !choice.allows(recipient.value())
+                ? List.of(primary)
+                : List.of(primary, check(fallback, choice.fallbackOptions(), "BOOKPOST_MAIL_FALLBACK_URL", recipient));
+    }
+
+    private ProviderCheck checkPrimary(EmailAddress recipient) {
+        if (!choice.allows(recipient.value())) {
+            return new ProviderCheck(CAPTURED, Provider.CAPTURE.id(), null);
+        }
+        return choice.url() == null || choice.gateway() != null
+                ? new ProviderCheck(checkServer.run(recipient), null, null)
+                : check(choice.url(), choice.options(), "BOOKPOST_MAIL_URL", recipient);
+    }
+
+    private ProviderCheck check(ProviderUrl url, SmtpOptions smtp, String setting, EmailAddress recipient) {
+        RelayCheck check = url.isSmtp()
+                ? SmtpProviders.check(url, sender, deadline, smtp)
+                : ApiProviders.check(
+                        url, SmtpProviders.emails(new MessageComposer(sender, null), sender, smtp), deadline);
+        return new ProviderCheck(
+                check.run(recipient),
+                url.isSmtp() ? url.toString() : url.provider().title(),
+                setting);
+    }
+}
