@@ -3,8 +3,8 @@ package dev.bookpost.outbox;
 import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.BounceRepository;
 import dev.bookpost.domain.outbox.CaptureRepository;
-import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.MailboxStatus;
+import dev.bookpost.domain.outbox.OperatorStore;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -39,23 +39,23 @@ final class DeferredPort<T> implements InvocationHandler {
     }
 
     /** The store's parts are requested at startup, so they are deferred too. */
-    static LibraryStore store(Opener<LibraryStore> opener) {
-        DeferredPort<LibraryStore> whole = new DeferredPort<>(opener);
-        return proxy(LibraryStore.class, (proxy, method, arguments) -> switch (method.getName()) {
-            case "bounces" -> part(BounceRepository.class, whole, LibraryStore::bounces);
-            case "mailboxStatus" -> part(MailboxStatus.class, whole, LibraryStore::mailboxStatus);
+    static OperatorStore store(Opener<OperatorStore> opener) {
+        DeferredPort<OperatorStore> whole = new DeferredPort<>(opener);
+        return proxy(OperatorStore.class, (proxy, method, arguments) -> switch (method.getName()) {
+            case "bounces" -> part(BounceRepository.class, whole, OperatorStore::bounces);
+            case "mailboxStatus" -> part(MailboxStatus.class, whole, OperatorStore::mailboxStatus);
             case "captures" ->
                 Optional.of(part(
                         CaptureRepository.class,
                         whole,
                         store -> store.captures().orElseThrow()));
-            case "alerts" -> part(AlertRepository.class, whole, LibraryStore::alerts);
+            case "alerts" -> part(AlertRepository.class, whole, OperatorStore::alerts);
             case "requireWritable" -> null; // starting must not wait for the database
             default -> whole.invoke(proxy, method, arguments);
         });
     }
 
-    private static <P> P part(Class<P> port, DeferredPort<LibraryStore> whole, Function<LibraryStore, P> getter) {
+    private static <P> P part(Class<P> port, DeferredPort<OperatorStore> whole, Function<OperatorStore, P> getter) {
         return proxy(port, new DeferredPort<>(connection -> getter.apply(whole.get(connection))));
     }
 

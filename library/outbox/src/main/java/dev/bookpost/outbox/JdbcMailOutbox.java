@@ -5,14 +5,18 @@ import static dev.bookpost.outbox.OutboxStoreException.translating;
 
 import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.application.outbox.RecordBounceUseCase;
+import dev.bookpost.application.outbox.internal.Operations;
+import dev.bookpost.application.outbox.internal.Operator;
 import dev.bookpost.application.outbox.internal.OutboxAdapters;
 import dev.bookpost.application.outbox.internal.OutboxOptions;
 import dev.bookpost.application.outbox.internal.OutboxRuntime;
 import dev.bookpost.application.outbox.internal.ReceiveEventsUseCase;
 import dev.bookpost.application.outbox.internal.Running;
 import dev.bookpost.domain.Page;
+import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.BounceReport;
 import dev.bookpost.domain.outbox.BounceType;
+import dev.bookpost.domain.outbox.BulkResult;
 import dev.bookpost.domain.outbox.CaptureMode;
 import dev.bookpost.domain.outbox.CapturedEmail;
 import dev.bookpost.domain.outbox.CapturedEmails;
@@ -21,8 +25,11 @@ import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.EncodedEmail;
 import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.ProviderStatus;
+import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.References;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.smtp.outbox.BounceParser;
@@ -156,8 +163,68 @@ public abstract class JdbcMailOutbox implements MailOutbox {
      * @param limit from 1 to 200
      */
     public Page<TrackedMail> list(Set<MailState> states, @Nullable String after, int limit) {
+        Page.Request page = page(after, limit);
+        return translating(() -> store.list(states, page));
+    }
+
+    private static Page.Request page(@Nullable String after, int limit) {
         require(limit >= 1 && limit <= MAX_PAGE, "limit must be from 1 to " + MAX_PAGE);
-        return translating(() -> store.list(states, new Page.Request(after, limit)));
+        require(after == null || after.indexOf(0) < 0, "The cursor is invalid");
+        return new Page.Request(after, limit);
+    }
+
+    /** Like {@link #list}, for the emails that match the filter. */
+    public Page<TrackedMail> search(EmailFilter filter, Set<MailState> states, @Nullable String after, int limit) {
+        Page.Request page = page(after, limit);
+        return operate(operations -> operations.list(states, filter.conditions(), page));
+    }
+
+    /** Like {@link #requeue}, but says why an email was not requeued. */
+    public ActionResult tryRequeue(UUID id) {
+        return operate(operations -> operations.requeue(id, false));
+    }
+
+    /** Like {@link #discard}, but says why an email was not discarded. */
+    public ActionResult tryDiscard(UUID id) {
+        return operate(operations -> operations.discard(id));
+    }
+
+    /**
+     * Retries all dead emails that match, except those that {@link #requeue} would refuse. It uses many short transactions,
+     * so call it again if it throws.
+     *
+     * @param reason why they died, or null for any. {@link Reason#NO_SUCH_ADDRESS} also lifts their suppressions
+     * @param dryRun whether only to count them
+     */
+    public BulkResult requeueAll(EmailFilter filter, @Nullable Reason reason, boolean dryRun) {
+        DeadFilter dead = new DeadFilter(filter.conditions(), null, reason, null);
+        return operate(operations -> operations.requeueAll(dead, dryRun, Integer.MAX_VALUE));
+    }
+
+    /** Returns suppressed addresses in alphabetical order, in pages as {@link #list} does. */
+    public Page<MailDesk.Suppression> suppressions(@Nullable String after, int limit) {
+        Page.Request page = page(after, limit);
+        return operate(operations -> operations.suppressions(page));
+    }
+
+    private <R> R operate(Function<Operations, R> work) {
+        Operations operations = operationsOf(new Operator(OperatorStore.APPLICATION, true, true));
+        return translating(() -> work.apply(operations));
+    }
+
+    Operations operationsOf(Operator operator) {
+        if (!(store instanceof OperatorStore desk)) {
+            throw new UnsupportedOperationException("This needs a store that implements OperatorStore");
+        }
+        return new Operations(desk, operator, id -> listeners.publish(OutboxEvent.Type.DISCARDED, id));
+    }
+
+    LibraryWiring wiring() {
+        return wiring;
+    }
+
+    OutboxOptions options() {
+        return options;
     }
 
     /** Ends a queued or dead email without sending it. Returns false if it is in flight, finished or unknown. */
@@ -248,8 +315,8 @@ public abstract class JdbcMailOutbox implements MailOutbox {
      * @param limit from 1 to 200
      */
     public Page<CapturedEmail> listCaptured(@Nullable String after, int limit) {
-        require(limit >= 1 && limit <= MAX_PAGE, "limit must be from 1 to " + MAX_PAGE);
-        return translating(() -> captured().map(emails -> emails.list(new Page.Request(after, limit))))
+        Page.Request page = page(after, limit);
+        return translating(() -> captured().map(emails -> emails.list(page)))
                 .orElseGet(() -> new Page<>(List.of(), null));
     }
 

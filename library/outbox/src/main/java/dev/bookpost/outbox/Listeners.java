@@ -4,6 +4,7 @@ import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.application.outbox.internal.WrittenEmails;
 import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.internal.Captures;
 import java.time.Duration;
 import java.util.List;
@@ -81,6 +82,7 @@ final class Listeners {
         submit(() -> {
             try {
                 store.find(id)
+                        .filter(mail -> type != OutboxEvent.Type.DISCARDED || mail.state() == MailState.DISCARDED)
                         .ifPresent(
                                 mail -> tell(new OutboxEvent(type, id, mail.kind(), mail.recipient(), mail.reason())));
             } catch (RuntimeException e) {

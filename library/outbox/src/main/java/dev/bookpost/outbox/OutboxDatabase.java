@@ -7,6 +7,7 @@ import dev.bookpost.db.schema.SchemaPart;
 import dev.bookpost.db.schema.internal.DatabaseKind;
 import dev.bookpost.db.schema.internal.PrefixedMigrations;
 import dev.bookpost.domain.outbox.LibraryStore;
+import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import dev.bookpost.persistence.outbox.internal.mysql.MysqlOutboxStore;
 import java.sql.Connection;
@@ -99,7 +100,7 @@ record OutboxDatabase(DataSource dataSource, String schema) {
         return new PrefixedMigrations(as, database.kind(), database.requireName(), prefix());
     }
 
-    private LibraryStore store(Detected database) {
+    private OperatorStore store(Detected database) {
         return switch (database.kind()) {
             case POSTGRESQL -> new JooqOutboxStore(dataSource, schema);
             case MYSQL -> new MysqlOutboxStore(dataSource, SQLDialect.MYSQL, database.requireName(), prefix());

@@ -3,19 +3,24 @@ package dev.bookpost.spring;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.domain.Page;
+import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.Bounce;
+import dev.bookpost.domain.outbox.BulkResult;
 import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -48,23 +53,45 @@ final class MailOutboxEndpoint {
         return outbox.get().stats();
     }
 
-    /** Takes {@code emails} for a page of all emails, the id of one, or {@code providers}. Null is answered with 404. */
+    /**
+     * Takes {@code emails} or {@code suppressions} for a page of them, the id of one email, or {@code providers}. Null is
+     * answered with 404. JMX passes parameters by position, so new ones come last.
+     */
     @ReadOperation
     public @Nullable Object read(
             @Selector String what,
             @org.springframework.lang.Nullable String state,
             @org.springframework.lang.Nullable String cursor,
-            @org.springframework.lang.Nullable Integer limit) {
-        return rejectingBadInput(() -> switch (what) {
-            case "providers" -> outbox.get().providers();
-            case "emails" -> emails(outbox.get().list(states(state), cursor, requireNonNullElse(limit, DEFAULT_LIMIT)));
-            default ->
-                outbox.get()
-                        .status(uuid(what))
-                        .map(mail ->
-                                Email.of(mail, outbox.get().delivery(mail.id()).orElse(null)))
-                        .orElse(null);
+            @org.springframework.lang.Nullable Integer limit,
+            @org.springframework.lang.Nullable String recipient,
+            @org.springframework.lang.Nullable String reference,
+            @org.springframework.lang.Nullable String kind) {
+        int rows = requireNonNullElse(limit, DEFAULT_LIMIT);
+        return rejectingBadInput(() -> {
+            require(
+                    what.equals("emails")
+                            || Stream.of(recipient, reference, kind).allMatch(Objects::isNull),
+                    "Only emails can be filtered");
+            return switch (what) {
+                case "providers" -> outbox.get().providers();
+                case "suppressions" -> outbox.get().suppressions(cursor, rows);
+                case "emails" ->
+                    emails(outbox.get().search(filter(recipient, reference, kind), states(state), cursor, rows));
+                default ->
+                    outbox.get()
+                            .status(uuid(what))
+                            .map(mail -> Email.of(
+                                    mail, outbox.get().delivery(mail.id()).orElse(null)))
+                            .orElse(null);
+            };
         });
+    }
+
+    private static EmailFilter filter(@Nullable String recipient, @Nullable String reference, @Nullable String kind) {
+        EmailFilter filter =
+                recipient == null ? EmailFilter.all() : EmailFilter.all().recipient(recipient);
+        filter = reference == null ? filter : filter.reference(reference);
+        return kind == null ? filter : filter.kind(kind);
     }
 
     private Page<Email> emails(Page<TrackedMail> page) {
@@ -74,45 +101,81 @@ final class MailOutboxEndpoint {
     }
 
     private static Set<MailState> states(@Nullable String name) {
-        if (name == null) {
-            return EnumSet.allOf(MailState.class);
-        }
-        return Set.of(Stream.of(MailState.values())
-                .filter(state -> state.name().equalsIgnoreCase(name))
-                .findAny()
-                .orElseThrow(
-                        () -> new IllegalArgumentException("state must be one of " + List.of(MailState.values()))));
+        return name == null ? EnumSet.allOf(MailState.class) : Set.of(oneOf("state", MailState.values(), name));
     }
 
-    /** Returns whether the action applied. */
+    private static <E extends Enum<E>> E oneOf(String parameter, E[] values, String name) {
+        return Stream.of(values)
+                .filter(value -> value.name().equalsIgnoreCase(name))
+                .findAny()
+                .orElseThrow(() -> new IllegalArgumentException(parameter + " must be one of " + List.of(values)));
+    }
+
+    /** Returns whether the action applied, with the reason if an email was refused, or the counts of {@code requeue-all}. */
     @WriteOperation
-    public @Nullable Map<String, Boolean> act(
+    @SuppressWarnings("checkstyle:ParameterNumber") // Actuator binds no objects.
+    public @Nullable Map<String, Object> act(
             @Selector String action,
             @org.springframework.lang.Nullable String id,
-            @org.springframework.lang.Nullable String address) {
-        return rejectingBadInput(
-                () -> Map.of("done", apply(outbox.get(), action, id, requireNonNullElse(address, ""))));
+            @org.springframework.lang.Nullable String address,
+            @org.springframework.lang.Nullable String recipient,
+            @org.springframework.lang.Nullable String reference,
+            @org.springframework.lang.Nullable String kind,
+            @org.springframework.lang.Nullable String reason,
+            @org.springframework.lang.Nullable Boolean all,
+            @org.springframework.lang.Nullable Boolean dryRun) {
+        return rejectingBadInput(() -> {
+            boolean isFiltered = Stream.of(recipient, reference, kind, reason).anyMatch(Objects::nonNull);
+            if (!action.equals("requeue-all")) {
+                require(!isFiltered && all == null && dryRun == null, "Only requeue-all takes filters, all and dryRun");
+                return apply(outbox.get(), action, id, requireNonNullElse(address, ""));
+            }
+            require(
+                    id == null && address == null,
+                    "requeue-all takes recipient, reference, kind and reason as filters");
+            require(isFiltered || Boolean.TRUE.equals(all), "requeue-all needs a filter, or all set to true");
+            BulkResult result = outbox.get()
+                    .requeueAll(
+                            filter(recipient, reference, kind),
+                            reason == null ? null : oneOf("reason", Reason.values(), reason),
+                            Boolean.TRUE.equals(dryRun));
+            return new TreeMap<>(
+                    Map.of("matched", result.matched(), "requeued", result.done(), "skipped", result.skipped()));
+        });
     }
 
-    private static boolean apply(JdbcMailOutbox outbox, String action, @Nullable String id, String address) {
+    private static Map<String, Object> apply(
+            JdbcMailOutbox outbox, String action, @Nullable String id, String address) {
         switch (action) {
             case "requeue" -> {
-                return outbox.requeue(uuid(id));
+                return describe(outbox.tryRequeue(uuid(id)));
             }
             case "discard" -> {
-                return outbox.discard(uuid(id));
+                return describe(outbox.tryDiscard(uuid(id)));
             }
             case "lift-suppression" -> {
-                return outbox.liftSuppression(address);
+                return Map.of("done", outbox.liftSuppression(address));
             }
             case "erase" -> outbox.erase(address);
             case "pause" -> outbox.pause();
             case "resume" -> outbox.resume();
             default ->
                 throw new IllegalArgumentException(
-                        "The action must be requeue, discard, pause, resume, lift-suppression or erase");
+                        "The action must be requeue, requeue-all, discard, pause, resume, lift-suppression or erase");
         }
-        return true;
+        return describe(ActionResult.DONE);
+    }
+
+    private static Map<String, Object> describe(ActionResult result) {
+        return result == ActionResult.DONE
+                ? Map.of("done", true)
+                : new TreeMap<>(Map.of("done", false, "reason", result));
+    }
+
+    private static void require(boolean condition, String message) {
+        if (!condition) {
+            throw new IllegalArgumentException(message);
+        }
     }
 
     private static UUID uuid(@Nullable String id) {

@@ -56,6 +56,14 @@ class H2Test {
     }
 
     @Nested
+    class Console extends ConsoleContract {
+        @Override
+        String createDatabase() {
+            return inMemory("");
+        }
+    }
+
+    @Nested
     class Capture extends CaptureContract {
         @Override
         String createDatabase() {

@@ -70,6 +70,14 @@ abstract class MysqlContracts {
     }
 
     @Nested
+    class Console extends ConsoleContract {
+        @Override
+        String createDatabase() {
+            return server().createDatabase();
+        }
+    }
+
+    @Nested
     class Capture extends CaptureContract {
         @Override
         String createDatabase() {

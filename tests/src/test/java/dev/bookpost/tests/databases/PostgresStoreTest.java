@@ -56,6 +56,14 @@ class PostgresStoreTest {
     }
 
     @Nested
+    class Console extends ConsoleContract {
+        @Override
+        String createDatabase() {
+            return TestDatabase.createEmpty("console_contract");
+        }
+    }
+
+    @Nested
     class Capture extends CaptureContract {
         @Override
         String createDatabase() {

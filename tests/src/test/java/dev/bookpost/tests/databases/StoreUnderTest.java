@@ -10,6 +10,7 @@ import dev.bookpost.persistence.outbox.internal.mysql.MysqlOutboxStore;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -165,11 +166,6 @@ final class StoreUnderTest implements AutoCloseable {
 
     /** Adds up to 10,000 sent emails. The SQL of the recipient may use {@code n}, which counts from zero. */
     void addHistory(int emails, String recipient) {
-        String digit = IntStream.range(0, 10)
-                .mapToObj(value -> "select " + value + " as d")
-                .collect(Collectors.joining(" union all ", "(", ")"));
-        String numbers = "(select a.d + 10 * b.d + 100 * c.d + 1000 * e.d as n from X a, X b, X c, X e) numbers"
-                .replace("X", digit);
         String postgres = """
                 insert into bookpost.email_history (id, seq, kind, reference, recipient, locale, enqueued_at, due_at,
                                                     attempt_count, uncertain, state, log)
@@ -181,7 +177,48 @@ final class StoreUnderTest implements AutoCloseable {
                 select concat(substr(id, 1, 24), 100000000000 + n), kind, version, reference, %s, bulk, 0, tracking_id,
                        enqueued_at, due_at, state, next_attempt_at, log
                 from (select * from bookpost_email order by seq desc limit 1) latest, %s where n < %d""";
-        Jdbc.query(pool, (isPostgres ? postgres : others).formatted(recipient, numbers, emails));
+        Jdbc.query(pool, (isPostgres ? postgres : others).formatted(recipient, numbers(), emails));
+    }
+
+    /** Adds up to 10,000 copies of a dead email. */
+    void addCopiesOf(UUID dead, int copies) {
+        String postgres = """
+                insert into bookpost.email_outbox (kind, version, reference, recipient, locale, payload, dead, reason, log)
+                select kind, version, reference, recipient, locale, payload, dead, reason, log
+                from bookpost.email_outbox, %s where id = '%s' and n < %d""";
+        String others = """
+                insert into bookpost_email (id, kind, version, reference, recipient, bulk, payload, payload_bytes, tracking_id,
+                    enqueued_at, due_at, state, reason, next_attempt_at, log)
+                select concat(substr(id, 1, 24), 100000000000 + n), kind, version, reference, recipient, bulk, payload, payload_bytes,
+                    tracking_id, enqueued_at, due_at, state, reason, next_attempt_at, log
+                from bookpost_email, %s where id = '%s' and n < %d""";
+        Jdbc.query(pool, (isPostgres ? postgres : others).formatted(numbers(), dead, copies));
+    }
+
+    private static String numbers() {
+        String digit = IntStream.range(0, 10)
+                .mapToObj(value -> "select " + value + " as d")
+                .collect(Collectors.joining(" union all ", "(", ")"));
+        return "(select a.d + 10 * b.d + 100 * c.d + 1000 * e.d as n from X a, X b, X c, X e) numbers"
+                .replace("X", digit);
+    }
+
+    /** Whether any transaction is waiting for a row that another has locked. */
+    boolean hasLockWait() {
+        String query = switch (dialect(pool)) {
+            case POSTGRES ->
+                "select 1 from pg_stat_activity where wait_event_type = 'Lock' and datname = current_database()";
+            case H2 -> "select 1 from information_schema.sessions where blocker_id is not null";
+            default -> "show global status where variable_name = 'Innodb_row_lock_current_waits' and value > 0";
+        };
+        return !Jdbc.query(pool, query).isEmpty();
+    }
+
+    void ageReport(UUID dispatcher, Duration age) {
+        String update = isPostgres
+                ? "bookpost.outbox_dispatcher set seen_at = seen_at - interval '" + age + "'"
+                : "bookpost_dispatcher set seen_at = seen_at - " + TimeUnit.MICROSECONDS.convert(age);
+        Jdbc.query(pool, "update " + update + " where id = '" + dispatcher + "'");
     }
 
     long emailsTo(String recipient) {

@@ -107,7 +107,17 @@ class SpringOperationsTest extends SpringHost {
         assertThat(call("read", Map.of("what", "emails", "state", "dead")))
                 .contains(id, "user:42", "5.1.1")
                 .doesNotContain("Hello", "Welcome");
-        assertThat(call("act", Map.of("action", "requeue", "id", id))).isEqualTo("{done=false}");
+        assertThat(call("act", Map.of("action", "requeue", "id", id))).isEqualTo("{done=false, reason=SUPPRESSED}");
+        assertThat(call("read", Map.of("what", "emails", "recipient", ANN, "reference", "user:42", "kind", "email")))
+                .contains(id);
+        assertThat(call("read", Map.of("what", "emails", "recipient", "bob@mail.example")))
+                .doesNotContain(id);
+        assertThat(call("read", Map.of("what", "suppressions"))).contains(ANN);
+        assertThat(call("act", Map.of("action", "requeue-all", "kind", "email", "dryRun", true)))
+                .isEqualTo("{matched=1, requeued=0, skipped={SUPPRESSED=1}}");
+        assertThatThrownBy(() -> call("act", Map.of("action", "requeue-all"))).hasMessageContaining("needs a filter");
+        assertThatThrownBy(() -> call("act", Map.of("action", "discard", "id", id, "dryRun", true)))
+                .hasMessageContaining("Only requeue-all");
         assertThat(call("act", Map.of("action", "lift-suppression", "address", ANN)))
                 .isEqualTo("{done=true}");
         assertThat(call("act", Map.of("action", "requeue", "id", id))).isEqualTo("{done=true}");
@@ -120,6 +130,9 @@ class SpringOperationsTest extends SpringHost {
         for (Map<String, Object> invalid : List.<Map<String, Object>>of(
                 Map.of("what", "nothing"),
                 Map.of("what", "emails", "limit", 0),
+                Map.of("what", "emails", "recipient", "ann"),
+                Map.of("what", "emails", "kind", ""),
+                Map.of("what", "suppressions", "recipient", ANN),
                 Map.of("what", "emails", "cursor", "x"),
                 Map.of("what", "emails", "state", "x"))) {
             assertThatThrownBy(() -> call("read", invalid)).isInstanceOf(InvalidEndpointRequestException.class);

@@ -1,0 +1,57 @@
+package dev.bookpost.outbox;
+
+import dev.bookpost.domain.outbox.MailDesk.Filter;
+import dev.bookpost.domain.outbox.References;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Selects emails for {@link JdbcMailOutbox#search} and {@link JdbcMailOutbox#requeueAll}. An email must meet every condition.
+ * Each method returns a new filter, and throws {@link IllegalArgumentException} for invalid input.
+ */
+@NullMarked
+public final class EmailFilter {
+
+    private final Filter conditions;
+
+    private EmailFilter(Filter conditions) {
+        this.conditions = conditions;
+    }
+
+    /** Returns the filter that matches every email. */
+    public static EmailFilter all() {
+        return new EmailFilter(Filter.ANY);
+    }
+
+    /** Matches emails to this whole address, in any case. */
+    public EmailFilter recipient(String address) {
+        List<String> recipients =
+                List.of(EmailLimits.address("recipient", address).value());
+        return new EmailFilter(new Filter(conditions.kind(), recipients, conditions.reference(), conditions.since()));
+    }
+
+    /** Matches emails with exactly this {@link OutgoingEmail#reference}. */
+    public EmailFilter reference(String reference) {
+        UUID id = References.toId(EmailLimits.line("reference", reference, EmailLimits.MAX_KEY));
+        return new EmailFilter(new Filter(conditions.kind(), conditions.recipients(), id, conditions.since()));
+    }
+
+    /** Matches emails with exactly this {@link OutgoingEmail#kind}. */
+    public EmailFilter kind(String kind) {
+        String checked = EmailLimits.line("kind", kind, EmailLimits.MAX_KEY);
+        return new EmailFilter(
+                new Filter(checked, conditions.recipients(), conditions.reference(), conditions.since()));
+    }
+
+    /** Matches emails that were enqueued at this time or later. */
+    public EmailFilter since(Instant time) {
+        Instant checked = EmailLimits.time("since", time);
+        return new EmailFilter(new Filter(conditions.kind(), conditions.recipients(), conditions.reference(), checked));
+    }
+
+    Filter conditions() {
+        return conditions;
+    }
+}

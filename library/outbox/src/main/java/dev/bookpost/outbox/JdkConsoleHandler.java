@@ -1,0 +1,35 @@
+package dev.bookpost.outbox;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import java.io.IOException;
+import java.net.URI;
+import org.jspecify.annotations.NullMarked;
+
+/** Serves a console with the JDK's HTTP server. Give that server an executor, so that one slow request blocks no other. */
+@NullMarked
+public final class JdkConsoleHandler implements HttpHandler {
+
+    private final OutboxConsole console;
+
+    /** Takes a console with a password, whose path is that of the server's context. */
+    public JdkConsoleHandler(OutboxConsole console) {
+        this.console = console;
+    }
+
+    @Override
+    public void handle(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            URI uri = exchange.getRequestURI();
+            OutboxConsole.Response response = console.handle(OutboxConsole.Request.of(
+                    exchange.getRequestMethod(),
+                    uri.getRawPath(),
+                    uri.getRawQuery(),
+                    exchange.getRequestHeaders()::getFirst,
+                    exchange.getRequestBody()));
+            response.headers().forEach(exchange.getResponseHeaders()::set);
+            exchange.sendResponseHeaders(response.status(), response.body().length == 0 ? -1 : response.body().length);
+            exchange.getResponseBody().write(response.body());
+        }
+    }
+}

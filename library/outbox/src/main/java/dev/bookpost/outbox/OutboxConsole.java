@@ -1,0 +1,204 @@
+package dev.bookpost.outbox;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.bookpost.application.outbox.internal.Operator;
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.OperatorStore;
+import dev.bookpost.http.outbox.internal.ConsoleRequest;
+import dev.bookpost.http.outbox.internal.ConsoleResponse;
+import dev.bookpost.http.outbox.internal.PasswordGate;
+import dev.bookpost.http.outbox.internal.StandaloneConsole;
+import dev.bookpost.http.outbox.internal.StandaloneTexts;
+import dev.bookpost.smtp.outbox.MessageComposer;
+import dev.bookpost.wiring.outbox.internal.EmailPreviews;
+import dev.bookpost.wiring.outbox.internal.TestEmails;
+import java.io.InputStream;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The operators' web pages for an outbox, as a method from a request to a response that any HTTP server can call. It checks
+ * the password and the origin of changes, and sets its own security headers. {@link JdkConsoleHandler} serves it with the
+ * JDK's server. It is thread-safe.
+ */
+@NullMarked
+public final class OutboxConsole {
+
+    /**
+     * What to send back.
+     *
+     * @param headers must all be set, replacing any of the same name
+     */
+    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
+    public record Response(int status, Map<String, String> headers, byte[] body) {}
+
+    /** One HTTP request. */
+    public static final class Request {
+
+        private final ConsoleRequest request;
+
+        private Request(ConsoleRequest request) {
+            this.request = request;
+        }
+
+        /**
+         * Describes a request to the console's path or anything below it.
+         *
+         * @param path from the root of your application, without its context path
+         * @param query the query string, still URL-encoded, or null if there is none
+         * @param header looks up a request header by name, ignoring case, and returns null if there is none
+         * @param body a URL-encoded form of up to 64 KiB. It is read only after the visitor has been let in
+         */
+        public static Request of(
+                String method,
+                String path,
+                @Nullable String query,
+                Function<String, @Nullable String> header,
+                InputStream body) {
+            return new Request(new ConsoleRequest(method, path, query, header, body, null, Map.of()));
+        }
+
+        /** Lets this operator in to a console that is {@link Builder#behindOwnLogin}. The log of actions shows the name. */
+        public Request signedInAs(String operator) {
+            return with(operator, request.hiddenFields());
+        }
+
+        /** Adds your framework's CSRF token to every form of the response. */
+        public Request withCsrfToken(String parameterName, String token) {
+            return with(request.user(), Map.of(parameterName, token));
+        }
+
+        private Request with(@Nullable String user, Map<String, String> hiddenFields) {
+            return new Request(new ConsoleRequest(
+                    request.method(),
+                    request.path(),
+                    request.query(),
+                    request.header(),
+                    request.body(),
+                    user,
+                    hiddenFields));
+        }
+    }
+
+    /** Configures a console. It needs either {@link #password} or {@link #behindOwnLogin}. */
+    public static final class Builder {
+
+        private static final Pattern PATH = Pattern.compile("(/[\\w~-][\\w.~-]*)+");
+
+        private final JdbcMailOutbox outbox;
+        private String path = "/outbox";
+        private @Nullable PasswordGate gate;
+        private boolean isBehindOwnLogin;
+        private boolean isReadOnly;
+        private boolean showsContents;
+        private ZoneId zone = ZoneId.systemDefault();
+        private StandaloneTexts.Settings settings = StandaloneTexts.Settings.BUILDER;
+
+        private Builder(JdbcMailOutbox outbox) {
+            this.outbox = outbox;
+        }
+
+        /** Sets where your application serves the console. The default is {@code /outbox}. */
+        public Builder path(String path) {
+            EmailLimits.require(
+                    PATH.matcher(path).matches(),
+                    "The console's path must be like /outbox or /admin/outbox, without a trailing slash");
+            this.path = path;
+            return this;
+        }
+
+        /** Asks for this user and password with HTTP Basic. The password needs at least 16 characters. */
+        public Builder password(String user, String password) {
+            gate = new PasswordGate(user, password);
+            return this;
+        }
+
+        /** Leaves signing in to your application. Only requests with {@link Request#signedInAs} are let in. */
+        public Builder behindOwnLogin() {
+            isBehindOwnLogin = true;
+            return this;
+        }
+
+        /** Sets whether every change is refused, including test emails. The default is false. */
+        public Builder readOnly(boolean readOnly) {
+            isReadOnly = readOnly;
+            return this;
+        }
+
+        /** Sets whether subjects and contents are shown, which can hold codes and reset links. The default is false. */
+        public Builder showContents(boolean show) {
+            showsContents = show;
+            return this;
+        }
+
+        /** Sets the zone in which times are shown. The default is the JVM's. */
+        public Builder timeZone(ZoneId zone) {
+            this.zone = zone;
+            return this;
+        }
+
+        /** Makes advice name Spring Boot's properties instead of the builder's methods. */
+        public Builder namingSpringProperties() {
+            settings = StandaloneTexts.Settings.SPRING;
+            return this;
+        }
+
+        /**
+         * Returns the console.
+         *
+         * @throws IllegalStateException unless exactly one way to sign in was chosen
+         * @throws UnsupportedOperationException if the outbox has a store of its own that is no {@link OperatorStore}
+         */
+        public OutboxConsole build() {
+            if ((gate == null) != isBehindOwnLogin) {
+                throw new IllegalStateException(
+                        "The console needs either password(...) or behindOwnLogin(), but not both");
+            }
+            outbox.operationsOf(new Operator("", false, false));
+            StandaloneConsole.Options options = new StandaloneConsole.Options(
+                    path, gate, isReadOnly, showsContents, zone, new StandaloneTexts(settings));
+            return new OutboxConsole(new StandaloneConsole(options, backendOf(outbox), InstantSource.system()));
+        }
+    }
+
+    private final StandaloneConsole console;
+
+    private OutboxConsole(StandaloneConsole console) {
+        this.console = console;
+    }
+
+    /** Begins a console for this outbox, which need not be sending. */
+    public static Builder builder(JdbcMailOutbox outbox) {
+        return new Builder(outbox);
+    }
+
+    private static StandaloneConsole.Backend backendOf(JdbcMailOutbox outbox) {
+        Sending sending = outbox.wiring().sending();
+        EmailAddress sender = sending.defaultFrom();
+        Duration deadline = outbox.options().dispatching().sendDeadline();
+        return new StandaloneConsole.Backend(
+                outbox::operationsOf,
+                new EmailPreviews(
+                        new MessageComposer(sender, sending.fromName()),
+                        outbox.wiring().key()),
+                sender == null ? List.of("to", "from") : List.of("to"),
+                addresses -> new TestEmails(
+                                sending.providers(), requireNonNull(addresses.getOrDefault("from", sender)), deadline)
+                        .runAll(requireNonNull(addresses.get("to"))),
+                outbox::wakeUp);
+    }
+
+    /** Answers a request. It blocks while it uses the database, and for a second after a wrong password. */
+    public Response handle(Request request) {
+        ConsoleResponse response = console.handle(request.request);
+        return new Response(response.status(), response.headers(), response.body());
+    }
+}
