@@ -113,7 +113,10 @@ public final class MailOutboxBuilder {
         return this;
     }
 
-    /** Sends through your own gateway instead of the mail server or the URL. {@link MessageComposer#read} gives it the content. */
+    /**
+     * Sends through your own gateway instead of the mail server or the URL, unless that is {@code capture://default}.
+     * {@link MessageComposer#read} gives it the content.
+     */
     public MailOutboxBuilder gateway(MailGateway gateway) {
         this.gateway = gateway;
         return this;

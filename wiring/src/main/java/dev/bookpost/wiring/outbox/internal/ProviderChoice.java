@@ -44,16 +44,19 @@ public record ProviderChoice(
                 : Optional.empty();
     }
 
-    /** Refuses URLs that have a {@link #conflict}. */
+    /** Refuses URLs that have a {@link #conflict}. Capture replaces a gateway too, because it promises to send nothing. */
     public ProviderChoice {
         conflict(url, fallbackUrl).ifPresent(problem -> {
             throw new IllegalStateException(problem);
         });
+        if (url != null && url.isCapture()) {
+            gateway = null;
+        }
     }
 
     /** Returns which emails are stored instead of being sent. */
     public CaptureMode captureMode() {
-        if (gateway == null && url != null && url.isCapture()) {
+        if (url != null && url.isCapture()) {
             return CaptureMode.ALL;
         }
         return allowed == null ? CaptureMode.OFF : CaptureMode.ALLOW_LIST;
