@@ -128,7 +128,7 @@ public record JooqOutboxRepository(DSLContext db, ClaimCursor cursor, Set<String
             if (progress.reason() == Reason.NO_SUCH_ADDRESS) {
                 alike.forEach(suppressions::addRecipientOf);
             } else if (progress.state() == MailState.SENT) {
-                alike.stream().filter(Mail::suppressed).map(Mail::recipient).forEach(suppressions::liftRefusal);
+                alike.stream().filter(StoreConventions::liftsRefusal).map(Mail::recipient).forEach(suppressions::liftRefusal);
             }
         });
     }

@@ -12,6 +12,7 @@ import dev.bookpost.domain.outbox.CapturedMessage;
 import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutgoingEmail;
@@ -86,6 +87,26 @@ abstract class CaptureContract extends StoreFixture {
                 .asString(UTF_8)
                 .contains("From: hello@shop.example", "Date: ");
         assertThat(outbox.readCaptured(UUID.randomUUID())).isEmpty();
+    }
+
+    @Test
+    void the_capture_url_takes_precedence_over_a_custom_gateway() {
+        outbox = builder().url("capture://default").build();
+
+        UUID id = capture(welcome(ANN));
+
+        assertThat(gateway.given()).isEmpty();
+        assertThat(captured()).map(CapturedEmail::id).containsExactly(id);
+    }
+
+    @Test
+    void a_capture_does_not_lift_a_suppression() {
+        dead(welcome(ANN), Reason.NO_SUCH_ADDRESS, "550 5.1.1 Unknown");
+
+        UUID id = capture(welcome(ANN).retryRefusedAddress());
+
+        assertThat(captured()).map(CapturedEmail::id).containsExactly(id);
+        assertThat(status(capture(welcome(ANN))).reason()).isEqualTo(Reason.SUPPRESSED);
     }
 
     @Test

@@ -5,6 +5,7 @@ import dev.bookpost.domain.outbox.InvalidCursorException;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.internal.Captures;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Comparator;
@@ -58,6 +59,11 @@ public final class StoreConventions {
      */
     public static boolean wasRefusedAtRcpt(Mail mail) {
         return mail.log().getLast().code() >= 500;
+    }
+
+    /** Takes an email that ended as sent. A capture does not show that its suppressed address exists. */
+    public static boolean liftsRefusal(Mail mail) {
+        return mail.suppressed() && !Captures.wasCaptured(mail);
     }
 
     /** Returns the reason that is stored with the suppression after a hard bounce. */

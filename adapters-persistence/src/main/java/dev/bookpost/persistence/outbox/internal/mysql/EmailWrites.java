@@ -11,6 +11,7 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Publication;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.persistence.Json;
+import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -64,7 +65,10 @@ record EmailWrites(DSLContext db) {
         if (progress.reason() == Reason.NO_SUCH_ADDRESS) {
             mails.forEach(suppressions::addRecipientOf);
         } else if (progress.state() == MailState.SENT) {
-            mails.stream().filter(Mail::suppressed).map(Mail::recipient).forEach(suppressions::liftRefusal);
+            mails.stream()
+                    .filter(StoreConventions::liftsRefusal)
+                    .map(Mail::recipient)
+                    .forEach(suppressions::liftRefusal);
         }
     }
 
