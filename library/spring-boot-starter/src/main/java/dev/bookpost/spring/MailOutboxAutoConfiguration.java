@@ -135,9 +135,10 @@ public class MailOutboxAutoConfiguration {
     }
 
     @Bean
-    SmartInitializingSingleton bookpostDirectSendersWarning(
-            ObjectProvider<JdbcMailOutbox> outbox, MailSenders senders) {
+    SmartInitializingSingleton bookpostCaptureCheck(
+            ObjectProvider<JdbcMailOutbox> outbox, MailSenders senders, Environment environment) {
         return () -> {
+            outbox.forEach(each -> OutboxProperties.of(environment).requireCaptureIn(each.captureMode()));
             if (outbox.stream().anyMatch(each -> each.captureMode() != CaptureMode.OFF)) {
                 senders.warnAboutDirectSenders();
             }

@@ -1,5 +1,6 @@
 package dev.bookpost.spring;
 
+import dev.bookpost.domain.outbox.CaptureMode;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import java.net.URI;
 import java.time.Duration;
@@ -48,6 +49,16 @@ record OutboxProperties(
     /** Whether the provider is {@code capture://default}. */
     boolean capturesAll() {
         return url != null && url.strip().toLowerCase(Locale.ROOT).startsWith("capture:");
+    }
+
+    /** The application's own outbox bean ignores these properties, and a customizer can replace the URL. */
+    void requireCaptureIn(CaptureMode actual) {
+        if (capturesAll() ? actual != CaptureMode.ALL : allowedRecipients != null && actual == CaptureMode.OFF) {
+            throw new OutboxSetupException(
+                    "The outbox ignores bookpost.outbox." + (capturesAll() ? "url" : "allowed-recipients")
+                            + ", and would send emails that should be captured.",
+                    "Set the same option in your MailOutbox bean or MailOutboxCustomizer, or remove the property.");
+        }
     }
 
     void applyTo(MailOutboxBuilder builder) {
