@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.icegreen.greenmail.imap.AuthorizationException;
+import com.icegreen.greenmail.store.FolderException;
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.GreenMailUtil;
 import com.icegreen.greenmail.util.ServerSetupTest;
@@ -12,17 +14,22 @@ import dev.bookpost.domain.outbox.CaptureMode;
 import dev.bookpost.domain.outbox.CapturedEmail;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.outbox.JdbcMailOutbox;
+import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.delivery.MockEndpoint;
 import dev.bookpost.tests.delivery.MockProvider;
 import dev.bookpost.tests.delivery.Reports;
+import dev.bookpost.tests.spring.RecordingServer;
+import jakarta.mail.Flags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
+import java.util.Date;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -32,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.mail.SimpleMailMessage;
 import org.springframework.mail.javamail.JavaMailSender;
@@ -129,6 +137,64 @@ class SpringSendingTest extends SpringHost {
     }
 
     @Test
+    void a_refresh_token_opens_the_chosen_folder_of_the_bounce_mailbox()
+            throws IOException, FolderException, AuthorizationException {
+        MockEndpoint tokens = closeLater(new MockEndpoint(number -> "{\"access_token\": \"access\"}"));
+        GreenMail imap = new GreenMail(ServerSetupTest.IMAP.dynamicPort());
+        imap.start();
+        this.<AutoCloseable>closeLater(imap::stop);
+        var user = imap.setUser("bounces@shop.example", "bounces", "access"); // it compares the token with the password
+        var folder = imap.getManagers().getImapHostManager().createMailbox(user, "Bounces");
+        startWith(
+                "spring.mail.username=hello@shop.example",
+                "oauth.token-url=" + tokens.url(),
+                "oauth.client-id=shop",
+                "oauth.client-secret=s3cret",
+                "oauth.refresh-token=refresh",
+                "bounce-mailbox.host=127.0.0.1",
+                "bounce-mailbox.port=" + imap.getImap().getPort(),
+                "bounce-mailbox.security=none",
+                "bounce-mailbox.username=bounces",
+                "bounce-mailbox.folder=Bounces",
+                "bounce-mailbox.poll-interval=100ms");
+        UUID id = commit(welcome(ANN).from("hello@shop.example"));
+        String sent = awaitAccepted(1).getFirst().source();
+
+        folder.appendMessage(
+                GreenMailUtil.newMimeMessage(Reports.bounce(ANN, "failed", "5.1.1", sent)),
+                new Flags(),
+                Date.from(Instant.now()));
+
+        Eventually.until(() -> outbox.status(id).orElseThrow().bounced());
+        assertThat(tokens.requests.getFirst()).contains("grant_type=refresh_token", "refresh_token=refresh");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "spring.mail.port=PORT spring.mail.properties.mail.smtp.starttls.enable=true",
+                "spring.mail.host= url=smtp://127.0.0.1:PORT",
+                "spring.mail.properties.mail.smtp.starttls.enable=true fallback-url=smtp://127.0.0.1:PORT"
+            })
+    @Tag("full")
+    void trusted_certificates_apply_to_the_mail_server_the_url_and_the_fallback(String properties, @TempDir Path folder)
+            throws IOException, InterruptedException, GeneralSecurityException {
+        RecordingServer server = closeLater(new RecordingServer(folder));
+        Path pem = Files.writeString(folder.resolve("ca.pem"), server.certificate());
+        startWith(Stream.concat(
+                        Stream.of(properties
+                                .replace("PORT", String.valueOf(server.port()))
+                                .split(" ")),
+                        Stream.of("trusted-certificates=" + pem))
+                .toArray(String[]::new));
+
+        UUID id = commit(welcome(ANN).from("hello@shop.example"));
+
+        Eventually.until(() -> state(id) == MailState.SENT);
+        assertThat(provider.accepted).isEmpty();
+    }
+
+    @Test
     void the_capture_url_takes_precedence_over_the_mail_server_and_shows_in_the_health() {
         startWith("url=capture://default", "dispatch=false");
 
@@ -156,6 +222,19 @@ class SpringSendingTest extends SpringHost {
         assertThat(started().listCaptured(null, 1).items())
                 .map(CapturedEmail::recipient)
                 .containsExactly(BOB);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"url=capture://default", "allowed-recipients=*@mail.example"})
+    void capture_that_the_applications_own_outbox_would_ignore_stops_the_start(String property) {
+        assertThatThrownBy(() -> start(
+                        pool,
+                        beans -> beans.registerBean(
+                                JdbcMailOutbox.class,
+                                () -> MailOutbox.builder(pool).build()),
+                        "bookpost.outbox.dispatch=false",
+                        "bookpost.outbox." + property))
+                .hasStackTraceContaining("would send emails that should be captured");
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -22,7 +23,7 @@ import org.subethamail.smtp.server.SMTPServer;
 import org.subethamail.smtp.server.Session;
 
 /** A mail server that offers STARTTLS and AUTH, and records what each recipient gets. */
-final class RecordingServer implements AutoCloseable {
+public final class RecordingServer implements AutoCloseable {
 
     static final String PASSWORD = "changeit";
 
@@ -33,7 +34,7 @@ final class RecordingServer implements AutoCloseable {
     final Path keyStore;
     private final SMTPServer server;
 
-    RecordingServer(Path folder) throws IOException, InterruptedException, GeneralSecurityException {
+    public RecordingServer(Path folder) throws IOException, InterruptedException, GeneralSecurityException {
         keyStore = folder.resolve("keys.p12");
         new Shell(folder, Map.of())
                 .run(
@@ -67,7 +68,16 @@ final class RecordingServer implements AutoCloseable {
         server.start();
     }
 
-    int port() {
+    /** Returns its self-signed certificate in PEM format. */
+    public String certificate() throws IOException, GeneralSecurityException {
+        byte[] encoded = KeyStore.getInstance(keyStore.toFile(), PASSWORD.toCharArray())
+                .getCertificate("mykey")
+                .getEncoded();
+        return "-----BEGIN CERTIFICATE-----\n" + Base64.getMimeEncoder().encodeToString(encoded)
+                + "\n-----END CERTIFICATE-----\n";
+    }
+
+    public int port() {
         return server.getPortAllocated();
     }
 
