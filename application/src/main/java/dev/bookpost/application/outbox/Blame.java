@@ -62,9 +62,16 @@ final class Blame {
      */
     synchronized Verdict judge(Mail mail, String sender, SendOutcome outcome, Instant startedAt, Instant endedAt) {
         Failure failure = Failure.of(mail, sender, outcome, endedAt);
-        if (failure != null) {
-            return onFailure(mail, failure);
+        Verdict verdict =
+                failure == null ? onOther(mail, sender, outcome, startedAt, endedAt) : onFailure(mail, failure);
+        if (outcome instanceof Rejected) {
+            provider.probes().onRefusal(mail);
+            senders.getOrDefault(sender, provider).probes().onRefusal(mail);
         }
+        return verdict;
+    }
+
+    private Verdict onOther(Mail mail, String sender, SendOutcome outcome, Instant startedAt, Instant endedAt) {
         return switch (outcome) {
             case Delivered delivered -> onAccepted(mail, sender, delivered.local(), startedAt);
             case Published published -> onAccepted(mail, sender, false, startedAt);

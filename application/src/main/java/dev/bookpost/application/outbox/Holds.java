@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailRules;
+import dev.bookpost.domain.outbox.MailState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -86,7 +87,11 @@ final class Holds {
             if (rules.policy().countAllFailures() || !isHeld(mail, sender, streak)) {
                 return Decision.SEND;
             }
-            return isTurn ? probe(mail, probes) : waitFor(probes.delayFor(mail, isCostly), streak.latest());
+            // No email is given up on a guess, because the probes may all have failed for their own reasons.
+            boolean wouldBeGivenUp = MailRules.onHeld(mail, Duration.ZERO).state() == MailState.DEAD;
+            return isTurn || wouldBeGivenUp
+                    ? probe(mail, probes)
+                    : waitFor(probes.delayFor(mail, isCostly), streak.latest());
         }
     }
 
@@ -168,11 +173,14 @@ final class Holds {
         return blame.ownPartOf(streak, sender) != null || (!isFreeToTry && streak.hasSeveralSenders());
     }
 
+    /** Only the streak's latest code counts. If the email drew another, that failure may be over. */
     private static boolean hasFailedIn(Mail mail, Streak streak) {
         Instant recently = mail.readAt().minus(RETRY_REFUSED_AFTER);
-        return Failure.attemptsOf(mail).stream()
-                .anyMatch(attempt ->
-                        streak.includes(attempt.code()) && attempt.at().isAfter(recently));
+        Failure latest = streak.latest();
+        return latest != null
+                && Failure.attemptsOf(mail).stream()
+                        .anyMatch(attempt -> attempt.code() == latest.reply().code()
+                                && attempt.at().isAfter(recently));
     }
 
     /** Decrypts nothing unless some sender's last attempt has failed. */

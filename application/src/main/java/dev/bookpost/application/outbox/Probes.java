@@ -3,7 +3,9 @@ package dev.bookpost.application.outbox;
 import dev.bookpost.domain.outbox.Mail;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * When the emails that a {@link Streak} holds may find out whether it is over. New emails have turns of their own, so that a
@@ -23,7 +25,7 @@ final class Probes {
     private Duration length = Duration.ZERO;
     private Instant backlogProbedAt;
     private Instant newEmailProbedAt;
-    private boolean awaitsResult;
+    private @Nullable UUID awaitedProbe;
 
     Probes(Instant firstFailureAt) {
         this.firstFailureAt = firstFailureAt;
@@ -47,7 +49,7 @@ final class Probes {
 
     void onFailure(Mail mail, Failure failure) {
         length = Duration.between(firstFailureAt, failure.at());
-        awaitsResult = false;
+        awaitedProbe = null;
         useTurn(mail, failure.at());
         if (failure.kind() == Failure.Kind.LOST_REPLY) { // while new emails probe, the backlog saves its attempts
             backlogProbedAt = failure.at();
@@ -61,7 +63,15 @@ final class Probes {
 
     void onProbe(Mail mail) {
         useTurn(mail, mail.readAt());
-        awaitsResult = true;
+        awaitedProbe = mail.id();
+    }
+
+    /** A probe that is refused for a reason of its own tells nothing, so it gives its turn back. */
+    void onRefusal(Mail mail) {
+        if (mail.id().equals(awaitedProbe)) { // otherwise it has been added to the streak
+            awaitedProbe = null;
+            endWait();
+        }
     }
 
     /** Lets the next email probe at once. */
@@ -79,7 +89,8 @@ final class Probes {
             return clamp(Duration.between(now, turn), SHORTEST_GAP, gapAfter(Duration.between(firstTurn, now)));
         }
         Duration sinceProbe = Duration.between(Streak.later(backlogProbedAt, newEmailProbedAt), now);
-        return clamp(Duration.between(now, firstTurn), SHORTEST_GAP, gapAfter(awaitsResult ? sinceProbe : length));
+        return clamp(
+                Duration.between(now, firstTurn), SHORTEST_GAP, gapAfter(awaitedProbe == null ? length : sinceProbe));
     }
 
     /** Costly probes are rarer, and emails with fewer attempts make them first. */

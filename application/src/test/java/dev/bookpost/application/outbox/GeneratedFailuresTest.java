@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -14,8 +15,17 @@ class GeneratedFailuresTest {
 
     @Test
     void the_promises_hold_for_fixed_seeds() {
-        Long seed = Long.getLong("simulation.seed");
-        check(seed == null ? LongStream.range(0, Long.getLong("simulation.runs", 140)) : LongStream.of(seed));
+        String seeds = System.getProperty("simulation.seed");
+        check(
+                seeds == null
+                        ? LongStream.range(0, Long.getLong("simulation.runs", 140))
+                        : Stream.of(seeds.split(",")).mapToLong(Long::parseLong));
+    }
+
+    /** In these, filtered emails keep failing after an outage has ended, and take every probe. */
+    @Test
+    void the_promises_hold_when_a_filter_outlasts_an_outage() {
+        check(LongStream.of(1_000_256, 1_000_677, 1_001_063));
     }
 
     @Test

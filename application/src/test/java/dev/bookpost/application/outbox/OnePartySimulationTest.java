@@ -195,6 +195,17 @@ class OnePartySimulationTest extends SimulationFixture {
         assertSentWithin(other, Duration.ofSeconds(2));
     }
 
+    @Test
+    void a_held_email_is_tried_before_it_is_given_up() {
+        simulation.primary.hasKeys = true;
+        List<SimulatedEmail> failing = enqueue(100);
+        List<SimulatedEmail> good = enqueue(1);
+
+        run(InjectedFault.of(Scope.EMAILS, Stage.NO_REPLY, "500 Oops", failing::contains));
+
+        assertSentWithin(good, Duration.ofHours(73));
+    }
+
     private static InjectedFault blockedSender(Stage stage) {
         return InjectedFault.of(Scope.SENDER, stage, "451 4.3.0 Temporary problem", email -> email.sender == 0);
     }

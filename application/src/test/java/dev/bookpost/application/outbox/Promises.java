@@ -8,10 +8,8 @@ import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.SendOutcome;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Checks a finished scenario against the three promises. Each exception here is also listed in docs/delivery.md. */
 final class Promises {
@@ -179,30 +177,43 @@ final class Promises {
         return switch (fault.stage()) {
             case NO_REPLY ->
                 fault.length().compareTo(simulation.primary.hasKeys ? Duration.ofHours(23) : HOUR) > 0
-                        || isUnproven(email, 3);
+                        || isUnproven(email, 3)
+                        || followedAnAcceptance(email);
             case MESSAGE -> isUnproven(email, 3);
             case RCPT -> isUnproven(email, 5);
             default -> false;
         };
     }
 
-    /** Whether fewer than so many messages had failed when the email died. Each process learns that anew when it starts. */
+    /** Whether the dispatcher that made the email's last attempt had seen fewer than so many messages fail. */
     private boolean isUnproven(SimulatedEmail email, int needed) {
-        Duration since = Stream.concat(
-                        simulation.crashTimes.stream(),
-                        Stream.ofNullable(scenario.relapse).map(InjectedFault::start))
-                .filter(time -> time.compareTo(email.endedAt) < 0)
-                .max(Comparator.naturalOrder())
-                .orElse(Duration.ZERO);
+        Try last = email.tries.getLast();
+        Duration since = scenario.relapse != null && scenario.relapse.start().compareTo(last.at()) < 0
+                ? scenario.relapse.start()
+                : Duration.ZERO;
         long known = simulation.emails.stream()
-                .filter(other -> other.tries.stream()
-                        .anyMatch(each -> isFailure(each)
-                                && each.at().compareTo(since) >= 0
-                                && each.at().compareTo(email.endedAt) < 0))
+                .filter(other -> other.equals(email)
+                        || other.tries.stream()
+                                .anyMatch(each -> isFailure(each)
+                                        && each.dispatcher() == last.dispatcher()
+                                        && each.at().compareTo(since) >= 0
+                                        && each.at().compareTo(last.at()) < 0))
                 .map(other -> other.message)
                 .distinct()
                 .count();
-        return known <= (long) (needed - 1) * simulation.processes;
+        return known < needed;
+    }
+
+    /** Without a key, any accepted email ends the wait for a last attempt, even if only this email's sender is failing. */
+    private boolean followedAnAcceptance(SimulatedEmail email) {
+        Duration previous = email.tries.get(Math.max(0, email.tries.size() - 2)).at();
+        return fault.scope() == Scope.SENDER
+                && !simulation.primary.hasKeys
+                && simulation.emails.stream()
+                        .flatMap(other -> other.tries.stream())
+                        .anyMatch(each -> !isFailure(each)
+                                && each.at().compareTo(previous) > 0
+                                && each.at().compareTo(email.endedAt) < 0);
     }
 
     /** Returns how long after the end of the fault the next attempt may take. */

@@ -16,8 +16,9 @@ final class SimulatedEmail {
      * One attempt as the provider saw it.
      *
      * @param isDelivered whether a copy reached the recipient, whatever the outcome says
+     * @param dispatcher differs between processes, and after a restart
      */
-    record Try(Duration at, String provider, SendOutcome outcome, boolean isDelivered) {}
+    record Try(Duration at, String provider, SendOutcome outcome, boolean isDelivered, int dispatcher) {}
 
     final int number;
     final UUID id;

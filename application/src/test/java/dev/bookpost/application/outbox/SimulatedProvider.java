@@ -50,7 +50,8 @@ final class SimulatedProvider implements MailGateway {
         if (isDelivered) {
             keyUsedAt.put(request.idempotencyKey(), now);
         }
-        email.tries.add(new SimulatedEmail.Try(now, name, response.outcome(), isDelivered));
+        email.tries.add(
+                new SimulatedEmail.Try(now, name, response.outcome(), isDelivered, simulation.sendingDispatcher));
         simulation.onRequest(email, response);
         return new SendReceipt(response.outcome());
     }

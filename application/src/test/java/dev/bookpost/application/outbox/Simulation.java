@@ -44,6 +44,7 @@ final class Simulation {
     boolean hasFallback;
     boolean hasEvents;
     boolean usesKafka;
+    int sendingDispatcher;
 
     private final Queue<Event> events =
             new PriorityQueue<>(Comparator.comparingLong(Event::at).thenComparingLong(Event::order));
@@ -56,6 +57,7 @@ final class Simulation {
     private long order;
     private long lastRequestAt;
     private int enqueued;
+    private int dispatchers;
 
     Simulation(long seed) {
         random = new Random(seed);
@@ -161,6 +163,7 @@ final class Simulation {
     /** One dispatcher. */
     private final class Node {
 
+        private final int number = dispatchers++;
         private final int process;
         private final DispatchRounds rounds;
         private final boolean isConsumer;
@@ -252,6 +255,7 @@ final class Simulation {
                 return;
             }
             latestLatency = ROUND_TIME; // Kafka's
+            sendingDispatcher = number;
             SendEmailUseCase.Transmission transmission = lane.send().transmit(email);
             sending.merge(lane, 1, Integer::sum);
             in(latestLatency, () -> {
