@@ -42,6 +42,7 @@ class ImportLimitsTest extends StudioFixture {
         "Status,Refunded",
         "비고,3월 환불 완료",
         "Notes,pass expired",
+        "Notes,Ｒｅｆｕｎｄｅｄ",
         "Refunded,Y",
         "환불 여부,O",
         "Active,N",
@@ -62,6 +63,7 @@ class ImportLimitsTest extends StudioFixture {
     @CsvSource({
         "상태,이용중,5",
         "Status,Active,5",
+        "Status,Ａｃｔｉｖｅ.,5",
         "비고,만료 예정,5",
         "Refunded,N,5",
         "Birthday,1990-05-17,5",

@@ -1,5 +1,6 @@
 package dev.bookpost.http.csv.internal;
 
+import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -37,11 +38,12 @@ final class PassLimits {
     }
 
     static boolean saysEnded(String cell) {
-        return cell.length() <= MAX_LENGTH && ENDED.matcher(cell).find();
+        return cell.length() <= MAX_LENGTH && ENDED.matcher(plain(cell)).find();
     }
 
     /** Under a heading such as Status, a value that is not known to mean "in use" also counts. */
-    static boolean rulesOut(String heading, String cell) {
+    static boolean rulesOut(String heading, String typed) {
+        String cell = plain(typed);
         if (cell.isEmpty() || cell.equals("-")) {
             return false;
         }
@@ -70,7 +72,13 @@ final class PassLimits {
         return PRODUCT_HEADING.matcher(letters(heading)).matches();
     }
 
+    /** Ignores full-width letters and a final period. */
+    private static String plain(String text) {
+        String normal = Normalizer.normalize(text, Normalizer.Form.NFKC);
+        return normal.endsWith(".") ? normal.substring(0, normal.length() - 1) : normal;
+    }
+
     private static String letters(String heading) {
-        return heading.toLowerCase(Locale.ROOT).replaceAll("\\P{L}", "");
+        return plain(heading).toLowerCase(Locale.ROOT).replaceAll("\\P{L}", "");
     }
 }
