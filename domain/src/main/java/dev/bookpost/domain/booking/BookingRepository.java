@@ -115,10 +115,6 @@ public interface BookingRepository {
         return found;
     }
 
-    /** Gives the upcoming live bookings of a locked resource a new revision. */
-    default void revise(UUID resourceId, Instant now) {
-        withMembers(new Filter(null, resourceId, null, now, null)).keySet().stream()
-                .filter(booking -> booking.state().isLive())
-                .forEach(booking -> save(booking.with(booking.state()).withDetails(booking.details())));
-    }
+    /** Gives the upcoming live bookings of a locked resource a new revision. By default they keep theirs. */
+    default void revise(UUID resourceId, Instant now) {}
 }
