@@ -261,8 +261,8 @@ public abstract class JdbcMailOutbox implements MailOutbox {
     }
 
     /**
-     * Deletes the queued emails to this address, and removes it from the history, bounces and suppressions. It runs in a
-     * transaction of its own. An email that is in flight may still arrive.
+     * Deletes the queued emails to this address, and removes it from the history, bounces and suppressions. It uses many
+     * short transactions of its own, so call it again if it throws. An email that is in flight may still arrive.
      */
     public void erase(String address) {
         OutboxStoreException.run(() -> store.erase(EmailLimits.address("address", address)));
