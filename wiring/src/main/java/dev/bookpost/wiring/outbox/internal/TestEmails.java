@@ -13,7 +13,6 @@ import dev.bookpost.smtp.outbox.SmtpRelayCheck;
 import dev.bookpost.smtp.outbox.provider.internal.SmtpProviders;
 import java.time.Duration;
 import java.util.List;
-import org.jooq.Result;
 import org.jspecify.annotations.NullMarked;
 
 /**
