@@ -45,7 +45,7 @@ public final class Migrator {
             }
             transaction.execute("set local search_path = " + MaintenanceTransaction.quote(schema));
             transaction.execute("grant usage on schema " + MaintenanceTransaction.quote(schema) + " to " + role);
-            for (String name : UnintendedGrants.ourNames(transaction)) {
+            for (String name : UnintendedGrants.ourNames(transaction, SchemaPart.OUTBOX)) {
                 if (transaction.exists("select where to_regclass(?) is not null", name)) {
                     transaction.execute("grant select, insert, update, delete on " + name + " to " + role);
                 }

@@ -69,7 +69,7 @@ final class UnintendedGrants {
                 transaction.execute("set local search_path = " + MaintenanceTransaction.quote(schema));
             }
             transaction
-                    .query(QUERY, String.join(",", ourNames(transaction)), WARNING)
+                    .query(QUERY, String.join(",", ourNames(transaction, SchemaPart.values())), WARNING)
                     .forEach(log::warn);
         } catch (SQLException e) {
             log.warn("Could not check which database roles can use Bookpost's tables: " + e.getMessage());
@@ -77,9 +77,9 @@ final class UnintendedGrants {
     }
 
     /** Takes the names from the migrations, because the schema may also hold another application's tables. */
-    static List<String> ourNames(MaintenanceTransaction transaction) throws SQLException {
+    static List<String> ourNames(MaintenanceTransaction transaction, SchemaPart... parts) throws SQLException {
         List<String> names = new ArrayList<>();
-        for (SchemaPart part : SchemaPart.values()) {
+        for (SchemaPart part : parts) {
             if (transaction.hasTable(part.historyTable())) {
                 names.add(part.historyTable());
                 for (String file :

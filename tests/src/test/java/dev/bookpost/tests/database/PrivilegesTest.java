@@ -53,6 +53,17 @@ class PrivilegesTest {
     }
 
     @Test
+    void granting_the_outbox_leaves_out_the_booking_tables_beside_it() {
+        Cli.on(database.url(), "migrate").succeeded();
+        try (HikariDataSource owner = Cli.pool(database.url(), 1);
+                HikariDataSource user = Cli.pool(urlAsRole, 1)) {
+            Migrator.grantOutbox(owner, user, "public");
+        }
+
+        assertThat(reachable()).contains("email_outbox").doesNotContain("member", "booking");
+    }
+
+    @Test
     void the_library_warns_too() {
         database.execute("create schema \"Mail Room\"; grant usage on schema \"Mail Room\" to " + role);
         grantByDefault("\"Mail Room\"");
