@@ -175,18 +175,33 @@ public abstract class JdbcMailOutbox implements MailOutbox {
 
     /** Like {@link #list}, for the emails that match the filter. */
     public Page<TrackedMail> search(EmailFilter filter, Set<MailState> states, @Nullable String after, int limit) {
+        if (filter.conditions().equals(MailDesk.Filter.ANY)) {
+            return list(states, after, limit); // which every store has
+        }
         Page.Request page = page(after, limit);
         return operate(operations -> operations.list(states, filter.conditions(), page));
     }
 
     /** Like {@link #requeue}, but says why an email was not requeued. */
     public ActionResult tryRequeue(UUID id) {
-        return operate(operations -> operations.requeue(id, false));
+        return store instanceof OperatorStore
+                ? operate(operations -> operations.requeue(id, false))
+                : resultWithoutDesk(id, requeue(id));
     }
 
     /** Like {@link #discard}, but says why an email was not discarded. */
     public ActionResult tryDiscard(UUID id) {
-        return operate(operations -> operations.discard(id));
+        return store instanceof OperatorStore
+                ? operate(operations -> operations.discard(id))
+                : resultWithoutDesk(id, discard(id));
+    }
+
+    /** A store that is no {@link OperatorStore} does not say why it refused. */
+    private ActionResult resultWithoutDesk(UUID id, boolean isDone) {
+        if (isDone) {
+            return ActionResult.DONE;
+        }
+        return status(id).isPresent() ? ActionResult.WRONG_STATE : ActionResult.NOT_FOUND;
     }
 
     /**

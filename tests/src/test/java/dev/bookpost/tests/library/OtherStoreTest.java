@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.bootstrap.Bookpost;
 import dev.bookpost.bootstrap.Settings;
+import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import dev.bookpost.testkit.FakeGateway;
@@ -44,6 +47,23 @@ class OtherStoreTest extends HostApplication {
 
         Eventually.until(() -> state(id) == MailState.SENT && called.contains("applyRetention"));
         assertThat(called).contains("add", "call", "find");
+    }
+
+    @Test
+    void the_calls_behind_the_released_actuator_operations_need_no_desk() {
+        outbox = MailOutbox.builderFor(recordingCalls(new JooqOutboxStore(pool, "bookpost")))
+                .gateway(gateway)
+                .from("hello@shop.example")
+                .build();
+        UUID id = commit(welcome(ANN));
+
+        assertThat(outbox.search(EmailFilter.all(), Set.of(MailState.PENDING), null, 1)
+                        .items())
+                .extracting(TrackedMail::id)
+                .containsExactly(id);
+        assertThat(outbox.tryRequeue(id)).isEqualTo(ActionResult.WRONG_STATE);
+        assertThat(outbox.tryDiscard(id)).isEqualTo(ActionResult.DONE);
+        assertThat(outbox.tryDiscard(UUID.randomUUID())).isEqualTo(ActionResult.NOT_FOUND);
     }
 
     @Test
