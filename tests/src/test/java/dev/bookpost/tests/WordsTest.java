@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.ResourceBundle;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -35,7 +36,9 @@ class WordsTest {
                     .collect(toSet());
         }
         assertThat(keys).hasSizeGreaterThan(100);
-        assertThat(keys.stream().filter(key -> !new Texts(Locale.ENGLISH).has(key))).isEmpty();
+        ResourceBundle standalone = ResourceBundle.getBundle("dev.bookpost.http.outbox.internal.standalone");
+        assertThat(keys.stream().filter(key -> !new Texts(Locale.ENGLISH).has(key) && !standalone.containsKey(key)))
+                .isEmpty();
     }
 
     @Test

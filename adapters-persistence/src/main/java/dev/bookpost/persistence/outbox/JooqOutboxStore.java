@@ -3,6 +3,7 @@ package dev.bookpost.persistence.outbox;
 import static dev.bookpost.persistence.generated.Tables.EMAIL_CAPTURE;
 import static dev.bookpost.persistence.generated.tables.EmailOutbox.EMAIL_OUTBOX;
 
+import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.BounceRepository;
 import dev.bookpost.domain.outbox.CaptureRepository;
@@ -16,6 +17,7 @@ import dev.bookpost.domain.outbox.NewMessage;
 import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.RequeueRule;
 import dev.bookpost.domain.outbox.internal.VersionedContents;
 import dev.bookpost.persistence.Json;
 import dev.bookpost.persistence.jdbc.JdbcTransactions;
@@ -89,6 +91,11 @@ public final class JooqOutboxStore implements OperatorStore {
     @Override
     public <R> R manage(Function<MailDesk, R> work) {
         return transactions.call(db -> work.apply(new JooqMailDesk(db)));
+    }
+
+    @Override
+    public boolean requeue(UUID id) {
+        return manage(desk -> RequeueRule.requeue(desk, id, false, APPLICATION)) == ActionResult.DONE;
     }
 
     @Override

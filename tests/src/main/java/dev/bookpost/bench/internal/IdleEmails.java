@@ -19,15 +19,16 @@ public final class IdleEmails {
         String time =
                 state.equals("PENDING") ? "(unix_timestamp() + 365 * 86400) * 1000000" : "unix_timestamp() * 1000000";
         String group = state.equals("PENDING") ? "null" : "concat('group ', n % 10)";
+        String reason = state.equals("DEAD") ? "'ATTEMPTS'" : "null";
         for (int start = 0; start < count; start += BATCH) {
             DSL.using(database, SQLDialect.MYSQL).execute("""
                     insert into bookpost_email (id, kind, version, reference, group_key, recipient, bulk, payload,
-                        payload_bytes, tracking_id, enqueued_at, due_at, next_attempt_at, state, log)
+                        payload_bytes, tracking_id, enqueued_at, due_at, next_attempt_at, state, reason, log)
                     with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < %1$d)
                     select concat('00000000-0000-7000-800%5$d-', lpad(%6$d + n, 12, '0')), 'idle', 1, uuid(), %4$s,
-                        'idle@mail.example', n %% 2, '{}', 2, uuid(), 0, %2$s, %2$s, '%3$s', '[]'
+                        'idle@mail.example', n %% 2, '{}', 2, uuid(), 0, %2$s, %2$s, '%3$s', %7$s, '[]'
                     from numbers""".formatted(
-                            BATCH, time, state, group, MailState.valueOf(state).ordinal(), start));
+                            BATCH, time, state, group, MailState.valueOf(state).ordinal(), start, reason));
         }
     }
 }

@@ -56,6 +56,6 @@ class EmailInsertsTest {
 
         assertThat(rows.subList(2, rows.size())).isEqualTo(rows.subList(0, 2));
         assertThat(rows.get(0)).contains("\"version\": 2");
-        assertThat(rows.get(1)).contains("\"version\": 3");
+        assertThat(rows.get(1)).contains("\"version\": " + NewMail.VERSION);
     }
 }

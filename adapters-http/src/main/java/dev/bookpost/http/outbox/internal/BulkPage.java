@@ -63,15 +63,15 @@ public record BulkPage(
     }
 
     private static boolean isDiscard(Visit visit) {
-        return visit.parameters().text("do").startsWith("discard");
+        return visit.parameters().first("do").startsWith("discard");
     }
 
     private static DeadFilter selection(Visit visit) {
         Parameters given = visit.parameters();
-        boolean isAll = given.text("do").endsWith("-all");
+        boolean isAll = given.first("do").endsWith("-all");
         List<String> recipients = given.all("recipient"); // as they were found for the confirmation
         if (recipients.isEmpty()) {
-            recipients = given.text("q").isEmpty() ? null : visit.host().recipients(given.text("q"), isAll);
+            recipients = given.first("q").isEmpty() ? null : visit.host().recipients(given.first("q"), isAll);
         }
         return new DeadFilter(
                 Search.filter(visit, recipients),
@@ -109,7 +109,7 @@ public record BulkPage(
         if (preview.dead().isEmpty()) {
             lines.add(visit.text("check.none"));
         }
-        if (!visit.parameters().text("q").isEmpty()
+        if (!visit.parameters().first("q").isEmpty()
                 && visit.parameters().all("id").isEmpty()) {
             lines.add(visit.text("check.exact"));
         }

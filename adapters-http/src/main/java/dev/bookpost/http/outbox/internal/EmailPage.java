@@ -46,7 +46,7 @@ public record EmailPage(
 
     static ConsoleResponse act(Visit visit) {
         UUID id = visit.parameters().id();
-        String action = visit.parameters().text("do");
+        String action = visit.parameters().first("do");
         ConsoleError.requireDone(
                 action.equals("discard")
                         ? visit.operations().discard(id)

@@ -37,7 +37,7 @@ public record ListPage(
     static ConsoleResponse show(Visit visit) {
         Parameters given = visit.parameters();
         Operations operations = visit.operations();
-        String address = given.text("q");
+        String address = given.first("q");
         Filter filter =
                 Search.filter(visit, address.isEmpty() ? null : visit.host().recipients(address, false));
         Tab tab = requireNonNullElse(

@@ -32,7 +32,7 @@ public record OverviewPage(Visit visit, Overviews.Figures figures, MailFlow flow
     }
 
     static ConsoleResponse pauseOrResume(Visit visit) {
-        visit.operations().setPaused(visit.parameters().text("do").equals("pause"));
+        visit.operations().setPaused(visit.parameters().first("do").equals("pause"));
         return visit.redirect("");
     }
 

@@ -15,7 +15,7 @@ public record Parameters(Map<String, List<String>> values) {
     private static final int MAX_LENGTH = 254;
 
     /** Returns the first value without surrounding spaces, or an empty string. */
-    String text(String name) {
+    String first(String name) {
         List<String> all = all(name);
         return all.isEmpty() ? "" : all.getFirst().strip();
     }
@@ -32,7 +32,7 @@ public record Parameters(Map<String, List<String>> values) {
 
     /** Returns null for an empty value. The parser may throw anything. */
     <T> @Nullable T parse(String name, String errorKey, Function<String, T> parser) {
-        String text = text(name);
+        String text = first(name);
         try {
             return text.isEmpty() ? null : parser.apply(text);
         } catch (RuntimeException e) {
@@ -42,7 +42,7 @@ public record Parameters(Map<String, List<String>> values) {
 
     UUID id() {
         try {
-            return UUID.fromString(text("id"));
+            return UUID.fromString(first("id"));
         } catch (IllegalArgumentException e) {
             throw ConsoleError.notFound();
         }

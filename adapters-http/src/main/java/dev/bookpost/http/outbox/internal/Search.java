@@ -26,7 +26,7 @@ public record Search(Map<String, String> fields) {
 
     static Search of(Parameters parameters) {
         Map<String, String> fields = new LinkedHashMap<>();
-        Stream.of("q", "reference", "kind", "since").forEach(field -> fields.put(field, parameters.text(field)));
+        Stream.of("q", "reference", "kind", "since").forEach(field -> fields.put(field, parameters.first(field)));
         return new Search(fields);
     }
 

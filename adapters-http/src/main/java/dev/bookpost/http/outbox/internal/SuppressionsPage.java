@@ -20,12 +20,12 @@ public record SuppressionsPage(Visit visit, Page<MailDesk.Suppression> addresses
                 new SuppressionsPage(
                         visit,
                         visit.operations().suppressions(given.page(ListPage.ROWS)),
-                        !given.text("lifted").isEmpty()));
+                        !given.first("lifted").isEmpty()));
     }
 
     static ConsoleResponse lift(Visit visit) {
         visit.operations().operator().requireMayChange();
-        EmailAddress address = EmailAddress.parseAnyHost(visit.parameters().text("address"))
+        EmailAddress address = EmailAddress.parseAnyHost(visit.parameters().first("address"))
                 .orElseThrow(() -> ConsoleError.invalid("console.address.invalid"));
         if (!visit.operations().liftSuppression(address)) {
             throw new ConsoleError(409, "console.suppressions.unknown");

@@ -29,7 +29,7 @@ public record TestPage(Visit visit, Map<String, String> fields, List<ProviderChe
         for (String field : visit.host().testFields()) {
             addresses.put(
                     field,
-                    EmailAddress.parseAnyHost(visit.parameters().text(field))
+                    EmailAddress.parseAnyHost(visit.parameters().first(field))
                             .orElseThrow(() -> ConsoleError.invalid("console.address.invalid")));
         }
         return show(visit, visit.host().sendTest(addresses));
@@ -39,7 +39,7 @@ public record TestPage(Visit visit, Map<String, String> fields, List<ProviderChe
         Map<String, String> fields = new LinkedHashMap<>();
         visit.host()
                 .testFields()
-                .forEach(field -> fields.put(field, visit.parameters().text(field)));
+                .forEach(field -> fields.put(field, visit.parameters().first(field)));
         return visit.page(
                 "test",
                 visit.text(checks.isEmpty() ? "relay.test" : "relay.tested"),

@@ -34,6 +34,8 @@ public final class PrefixedMigrations {
             "content",
             "dedup",
             "bounce",
+            "act",
+            "capture",
             "suppression",
             "control",
             "dispatcher",

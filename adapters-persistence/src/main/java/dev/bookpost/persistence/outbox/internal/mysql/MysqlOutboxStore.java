@@ -3,6 +3,7 @@ package dev.bookpost.persistence.outbox.internal.mysql;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.CAPTURE;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
 
+import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.BounceRepository;
 import dev.bookpost.domain.outbox.CaptureRepository;
@@ -13,6 +14,7 @@ import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.RequeueRule;
 import dev.bookpost.persistence.outbox.internal.JooqCaptures;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -107,6 +109,11 @@ public final class MysqlOutboxStore implements OperatorStore {
     @Override
     public <R> R manage(Function<MailDesk, R> work) {
         return transactions.call(db -> work.apply(new MysqlMailDesk(db)));
+    }
+
+    @Override
+    public boolean requeue(UUID id) {
+        return manage(desk -> RequeueRule.requeue(desk, id, false, APPLICATION)) == ActionResult.DONE;
     }
 
     @Override
