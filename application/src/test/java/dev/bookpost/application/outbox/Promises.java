@@ -185,13 +185,14 @@ final class Promises {
         };
     }
 
-    /** Whether the dispatcher that made the email's last attempt had seen fewer than so many messages fail. */
+    /** Whether the dispatcher that made the email's last attempt had seen too few of the failing party's messages fail. */
     private boolean isUnproven(SimulatedEmail email, int needed) {
         Try last = email.tries.getLast();
         Duration since = scenario.relapse != null && scenario.relapse.start().compareTo(last.at()) < 0
                 ? scenario.relapse.start()
                 : Duration.ZERO;
         long known = simulation.emails.stream()
+                .filter(other -> fault.scope() != Scope.SENDER || other.sender == email.sender)
                 .filter(other -> other.equals(email)
                         || other.tries.stream()
                                 .anyMatch(each -> isFailure(each)
