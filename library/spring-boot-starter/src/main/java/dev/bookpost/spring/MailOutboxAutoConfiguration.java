@@ -48,7 +48,13 @@ import org.springframework.mail.javamail.JavaMailSenderImpl;
             "org.springframework.boot.mail.autoconfigure.MailHealthContributorAutoConfiguration"
         })
 @ConditionalOnProperty(name = "bookpost.outbox.enabled", havingValue = "true", matchIfMissing = true)
-@Import({OutboxHealth.Boot3.class, OutboxHealth.Boot4.class, Webhooks.Servlet.class, Webhooks.Reactive.class})
+@Import({
+    OutboxHealth.Boot3.class,
+    OutboxHealth.Boot4.class,
+    Webhooks.Servlet.class,
+    Webhooks.Reactive.class,
+    ConsoleMount.class
+})
 @NullMarked
 public class MailOutboxAutoConfiguration {
 

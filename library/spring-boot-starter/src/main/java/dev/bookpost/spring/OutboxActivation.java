@@ -32,7 +32,8 @@ final class OutboxActivation implements BeanFactoryPostProcessor, SmartInitializ
 
     private static final String OUTBOX = "bookpostMailOutbox";
     private static final String DEFAULT_SENDER = "bookpostMailSender";
-    private static final Set<String> FEATURES = Set.of("mailsender", "dispatch", "webhooks", "tracing");
+    private static final Set<String> FEATURES =
+            Set.of("mailsender", "dispatch", "webhooks", "tracing", "consoleenabled");
 
     private final ConfigurableListableBeanFactory beans;
     private final Environment environment;

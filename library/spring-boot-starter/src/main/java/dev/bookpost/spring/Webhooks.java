@@ -23,6 +23,9 @@ import org.springframework.core.Ordered;
 /** Serves the providers' webhooks, if {@code bookpost.outbox.webhooks} is set. */
 @NullMarked
 final class Webhooks {
+    /** A filter's order. It leaves room for the filters that set the encoding and observe requests. */
+    static final int BEFORE_SECURITY = Ordered.HIGHEST_PRECEDENCE + 100;
+
     private static final String PROPERTY = "bookpost.outbox.webhooks";
 
     private Webhooks() {}
@@ -55,8 +58,6 @@ final class Webhooks {
      */
     static final class WebhookFilter implements Filter, Ordered {
         private static final Pattern PATH = Pattern.compile("/webhooks/(ses|resend|postmark)");
-        /** Leaves room for the filters that set the encoding and observe requests. */
-        private static final int ORDER = HIGHEST_PRECEDENCE + 100;
 
         private final Supplier<JdbcMailOutbox> outbox;
 
@@ -89,7 +90,7 @@ final class Webhooks {
 
         @Override
         public int getOrder() {
-            return ORDER;
+            return BEFORE_SECURITY;
         }
     }
 }

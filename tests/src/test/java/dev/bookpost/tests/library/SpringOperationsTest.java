@@ -179,11 +179,15 @@ class SpringOperationsTest extends SpringHost {
                         Files.readString(
                                 Path.of(
                                         "../library/spring-boot-starter/src/main/resources/META-INF/spring-configuration-metadata.json")));
-        List<String> bound = Stream.concat(
+        List<String> bound = Stream.of(
                         propertiesOf(Class.forName("dev.bookpost.spring.OutboxProperties")),
-                        propertiesOf(Class.forName("dev.bookpost.spring.SendingProperties")))
+                        propertiesOf(Class.forName("dev.bookpost.spring.SendingProperties")),
+                        propertiesOf(Class.forName("dev.bookpost.spring.ConsoleProperties"))
+                                .map("console."::concat))
+                .flatMap(each -> each)
                 .toList();
-        List<String> names = Stream.concat(bound.stream(), Stream.of("enabled", "tracing", "webhooks"))
+        List<String> names = Stream.concat(
+                        bound.stream(), Stream.of("enabled", "tracing", "webhooks", "console.enabled"))
                 .toList();
 
         assertThat(metadata.get("properties").findValuesAsText("name"))

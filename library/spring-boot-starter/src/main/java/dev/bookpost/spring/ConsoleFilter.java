@@ -1,0 +1,115 @@
+package dev.bookpost.spring;
+
+import dev.bookpost.outbox.JdbcMailOutbox;
+import dev.bookpost.outbox.OutboxConsole;
+import jakarta.servlet.Filter;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.security.Principal;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanWrapper;
+import org.springframework.beans.BeanWrapperImpl;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.core.Ordered;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * Passes requests for the console's path to the console. Nothing else serves its pages, so a request that this filter does not
+ * recognize, such as an encoded path or a forward, cannot reach them.
+ */
+@NullMarked
+final class ConsoleFilter implements Filter, Ordered, SmartInitializingSingleton {
+
+    private static final String CSRF_TOKEN = "org.springframework.security.web.csrf.CsrfToken";
+
+    private final ConsoleProperties properties;
+    private final SingletonSupplier<OutboxConsole> console;
+
+    /** Filters are created before other beans, so the outbox is looked up later. */
+    ConsoleFilter(ConsoleProperties properties, Supplier<JdbcMailOutbox> outbox) {
+        this.properties = properties;
+        console = SingletonSupplier.of(() -> properties.consoleOf(outbox.get()));
+    }
+
+    @Override
+    public void afterSingletonsInstantiated() {
+        console.obtain(); // so that an invalid property stops the start
+    }
+
+    /** A role needs Spring Security to have run. A password must come first, or Spring Security would reject it. */
+    @Override
+    public int getOrder() {
+        return properties.hasRole() ? LOWEST_PRECEDENCE : Webhooks.BEFORE_SECURITY;
+    }
+
+    @Override
+    public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
+            throws IOException, ServletException {
+        if (request instanceof HttpServletRequest http
+                && (http.getRequestURI() + "/").startsWith(http.getContextPath() + properties.path() + "/")) {
+            answer(http, (HttpServletResponse) response);
+        } else {
+            chain.doFilter(request, response);
+        }
+    }
+
+    private void answer(HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
+        OutboxConsole.Request visit = OutboxConsole.Request.of(
+                request.getMethod(),
+                request.getRequestURI().substring(request.getContextPath().length()),
+                request.getQueryString(),
+                name -> header(request, name),
+                new FormBody(request));
+        if (properties.hasRole()) {
+            Principal user = request.getUserPrincipal();
+            if (user == null && askToSignIn(request, response)) {
+                return;
+            }
+            if (user != null && request.isUserInRole(properties.role().strip())) {
+                visit = withCsrfToken(visit.signedInAs(user.getName()), request.getAttribute(CSRF_TOKEN));
+            }
+        }
+        OutboxConsole.Response answer = console.obtain().handle(visit);
+        response.setStatus(answer.status());
+        answer.headers().forEach((name, value) -> {
+            if (name.equals("Set-Cookie")) {
+                response.addHeader(name, value); // The host may have set its session or CSRF cookie.
+            } else {
+                response.setHeader(name, value);
+            }
+        });
+        response.getOutputStream().write(answer.body());
+    }
+
+    /** Returns whether the host has answered. It does not if none of its security chains covers the path. */
+    private static boolean askToSignIn(HttpServletRequest request, HttpServletResponse response)
+            throws IOException, ServletException {
+        request.authenticate(response);
+        return response.isCommitted() || response.getStatus() != HttpServletResponse.SC_OK;
+    }
+
+    /** Spring's ForwardedHeaderFilter hides the proxy's headers, and applies them to the request's URL instead. */
+    private static @Nullable String header(HttpServletRequest request, String name) {
+        String value = request.getHeader(name);
+        return value == null && name.equals("X-Forwarded-Host")
+                ? request.getRequestURL().toString().split("/", 4)[2]
+                : value;
+    }
+
+    /** Reads the token as a bean, so that the starter depends on no version of Spring Security. */
+    private static OutboxConsole.Request withCsrfToken(OutboxConsole.Request visit, @Nullable Object token) {
+        if (token == null) {
+            return visit;
+        }
+        BeanWrapper bean = new BeanWrapperImpl(token);
+        return visit.withCsrfToken(
+                String.valueOf(bean.getPropertyValue("parameterName")), String.valueOf(bean.getPropertyValue("token")));
+    }
+}

@@ -1,0 +1,54 @@
+package dev.bookpost.spring;
+
+import dev.bookpost.outbox.JdbcMailOutbox;
+import org.jspecify.annotations.NullMarked;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
+
+/** Serves the console, if it is enabled. Otherwise none of the console's classes are loaded. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnProperty(name = ConsoleMount.PROPERTY, havingValue = "true")
+@NullMarked
+final class ConsoleMount {
+
+    static final String PROPERTY = "bookpost.outbox.console.enabled";
+
+    private static final String FILTER = "bookpostConsoleFilter";
+
+    private ConsoleMount() {}
+
+    /** A post-processor, so that it refuses before the application connects to its database. */
+    @Bean
+    static BeanFactoryPostProcessor bookpostConsoleCheck(Environment environment) {
+        return beans -> {
+            if (beans.containsBeanDefinition(FILTER)) {
+                ConsoleProperties.of(environment).requireProtection(beans.containsBean("springSecurityFilterChain"));
+            } else if (ClassUtils.isPresent("jakarta.servlet.Filter", beans.getBeanClassLoader())) {
+                // Tests and batch jobs share the web application's properties.
+                LoggerFactory.getLogger(ConsoleMount.class)
+                        .warn("The console is off, because this process does not run as a servlet application.");
+            } else {
+                throw new OutboxSetupException(
+                        "The console needs a servlet application.",
+                        "Add spring-boot-starter-web, or set " + PROPERTY + "=false for this process.");
+            }
+        };
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+    static class Servlet {
+
+        @Bean(FILTER)
+        ConsoleFilter bookpostConsoleFilter(ObjectProvider<JdbcMailOutbox> outbox, Environment environment) {
+            return new ConsoleFilter(ConsoleProperties.of(environment), outbox::getObject);
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package dev.bookpost.spring;
+
+import dev.bookpost.outbox.JdbcMailOutbox;
+import dev.bookpost.outbox.OutboxConsole;
+import java.time.ZoneId;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.core.env.Environment;
+
+/** The {@code bookpost.outbox.console} properties. An empty password or role counts as absent. */
+@NullMarked
+record ConsoleProperties(
+        @DefaultValue("/outbox") String path,
+        @DefaultValue("operator") String user,
+        @DefaultValue("") String password,
+        @DefaultValue("") String role,
+        boolean readOnly,
+        boolean showContents,
+        @Nullable ZoneId timeZone) {
+
+    private static final String PREFIX = "bookpost.outbox.console";
+    private static final int MIN_PASSWORD_LENGTH = 16;
+
+    static ConsoleProperties of(Environment environment) {
+        return Binder.get(environment).bindOrCreate(PREFIX, ConsoleProperties.class);
+    }
+
+    boolean hasRole() {
+        return !role.isBlank();
+    }
+
+    /** Throws unless exactly one way to sign in is set, and can work. */
+    void requireProtection(boolean hasSpringSecurity) {
+        String setPassword = "Set " + PREFIX + ".password to at least " + MIN_PASSWORD_LENGTH + " characters";
+        if (hasRole() && !password.isBlank()) {
+            throw new OutboxSetupException(
+                    "The console has both a password and a role.",
+                    "Remove either " + PREFIX + ".password or " + PREFIX + ".role.");
+        }
+        // Spring Boot keeps a placeholder that it cannot resolve, which would make its name the password.
+        if ((password + role).matches("(?s).*\\$\\{.+}.*")) {
+            throw new OutboxSetupException(
+                    PREFIX + (hasRole() ? ".role" : ".password") + " contains an unresolved ${...} placeholder.",
+                    "Set the variable that it refers to.");
+        }
+        if (!hasRole() && password.strip().length() < MIN_PASSWORD_LENGTH) {
+            throw new OutboxSetupException(
+                    password.isBlank()
+                            ? "The console has no password or role."
+                            : "The console's password is too short.",
+                    setPassword + ". With Spring Security, you can set " + PREFIX + ".role instead.");
+        }
+        if (role.contains("*") || role.contains(",")) {
+            throw new OutboxSetupException(PREFIX + ".role is invalid.", "Name exactly one role, such as ADMIN.");
+        }
+        if (hasRole() && !hasSpringSecurity) {
+            throw new OutboxSetupException(
+                    PREFIX + ".role needs Spring Security, which is not active.",
+                    setPassword + " instead, or add spring-boot-starter-security.");
+        }
+    }
+
+    OutboxConsole consoleOf(JdbcMailOutbox outbox) {
+        OutboxConsole.Builder builder = OutboxConsole.builder(outbox)
+                .namingSpringProperties()
+                .readOnly(readOnly)
+                .showContents(showContents);
+        Optional.ofNullable(timeZone).ifPresent(builder::timeZone);
+        OutboxProperties.set("console.path", () -> builder.path(path));
+        if (hasRole()) {
+            builder.behindOwnLogin();
+        } else {
+            OutboxProperties.set("console.user", () -> builder.password(user, password));
+        }
+        return builder.build();
+    }
+
+    /** Leaves out the password. */
+    @Override
+    public String toString() {
+        return PREFIX;
+    }
+}
