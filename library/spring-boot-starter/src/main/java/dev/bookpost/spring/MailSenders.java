@@ -52,7 +52,7 @@ final class MailSenders implements BeanPostProcessor, PriorityOrdered, SmartInit
         outbox = SingletonSupplier.of(() -> beans.getBean(TransactionalOutbox.class));
         replacesSender = properties.mailSender();
         chosenName = properties.mailSenderBean();
-        options = new OptionHeaders(properties.expireAfter(), InstantSource.system());
+        options = OptionHeaders.of(properties.expireAfter(), InstantSource.system());
     }
 
     /** Comes before the application's post-processors, so that what they wrap around the sender keeps working. */
@@ -128,7 +128,7 @@ final class MailSenders implements BeanPostProcessor, PriorityOrdered, SmartInit
         Map<String, JavaMailSender> all = senders();
         if (chosenName != null) {
             if (all.containsKey(chosenName)) {
-                return Optional.of(chosenName);
+                return isMock(all.get(chosenName)) ? Optional.empty() : Optional.of(chosenName);
             }
             throw new OutboxSetupException(
                     "There is no JavaMailSender bean named '" + chosenName + "'. The mail senders are " + all.keySet()
@@ -138,7 +138,9 @@ final class MailSenders implements BeanPostProcessor, PriorityOrdered, SmartInit
         List<String> candidates = all.keySet().stream()
                 .filter(name -> replacesSender
                         ? wrapped.containsKey(name)
-                        : all.get(name) instanceof JavaMailSenderImpl sender && isFor(sender, configuredHost))
+                        : all.get(name) instanceof JavaMailSenderImpl sender
+                                && !isMock(sender)
+                                && isFor(sender, configuredHost))
                 .toList();
         if (candidates.size() > 1) {
             throw new OutboxSetupException("The application has several mail senders: " + candidates + ".", CHOOSE_ONE);
@@ -151,7 +153,7 @@ final class MailSenders implements BeanPostProcessor, PriorityOrdered, SmartInit
         for (String name : beans.getBeanNamesForType(JavaMailSender.class)) {
             boolean mayBeReplaced = replacesSender && (chosenName == null || chosenName.equals(name));
             if (isSingleton(name) || (mayBeReplaced && !name.startsWith("scopedTarget."))) {
-                instanceOf(name).filter(sender -> !isMock(sender)).ifPresent(sender -> all.put(name, sender));
+                instanceOf(name).ifPresent(sender -> all.put(name, sender));
             }
         }
         return all;

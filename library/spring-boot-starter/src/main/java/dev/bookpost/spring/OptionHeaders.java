@@ -28,10 +28,15 @@ record OptionHeaders(@Nullable Duration defaultExpiry, InstantSource clock) {
 
     private static final String PREFIX = "x-bookpost-";
 
-    OptionHeaders {
-        if (defaultExpiry != null && defaultExpiry.toSeconds() < 1) {
+    /** Takes the value of {@code bookpost.outbox.expire-after}. */
+    static OptionHeaders of(@Nullable String expireAfter, InstantSource clock) {
+        try {
+            return new OptionHeaders(
+                    expireAfter == null || expireAfter.isBlank() ? null : duration(expireAfter.strip()), clock);
+        } catch (IllegalArgumentException e) {
             throw new OutboxSetupException(
-                    "bookpost.outbox.expire-after must be at least one second.", "Give it a unit, as in 10m.");
+                    "bookpost.outbox.expire-after is invalid: " + e.getMessage() + ".",
+                    "Set it to a duration such as 10m.");
         }
     }
 
@@ -99,8 +104,8 @@ record OptionHeaders(@Nullable Duration defaultExpiry, InstantSource clock) {
     private static Duration duration(String value) {
         Duration duration = DurationStyle.detectAndParse(value);
         require(
-                duration.isPositive() && !Character.isDigit(value.charAt(value.length() - 1)),
-                "it must be greater than zero and have a unit, as in 5m or PT5M");
+                duration.toSeconds() >= 1 && !Character.isDigit(value.charAt(value.length() - 1)),
+                "it must be at least one second and have a unit, as in 5m or PT5M");
         return duration;
     }
 

@@ -38,7 +38,7 @@ record OutboxProperties(
         boolean mailSender,
         @Nullable String mailSenderBean,
         @Nullable String dataSource,
-        @Nullable Duration expireAfter,
+        @Nullable String expireAfter,
         @DefaultValue("2") int spareConnections,
         @DefaultValue("10s") Duration shutdownWait) {
 

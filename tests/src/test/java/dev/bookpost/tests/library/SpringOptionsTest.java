@@ -62,7 +62,10 @@ class SpringOptionsTest extends SpringHost {
         outbox.sendDue();
 
         assertThat(provider.recipients()).containsExactlyInAnyOrder(BOB, "eve@mail.example");
-        assertThatThrownBy(() -> start("bookpost.outbox.expire-after=10")).hasMessageContaining("expire-after");
+        for (String invalid : List.of("10", "3600", "0s", "500ms", "soon")) {
+            assertThatThrownBy(() -> start("bookpost.outbox.expire-after=" + invalid), invalid)
+                    .hasMessageContaining("expire-after");
+        }
     }
 
     @Test

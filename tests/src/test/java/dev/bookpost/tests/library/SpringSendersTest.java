@@ -377,8 +377,8 @@ class SpringSendersTest extends SpringHost {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void a_mocked_sender_is_left_alone(boolean replacesSender) {
+    @ValueSource(strings = {"mail-sender=true", "mail-sender=false", "mail-sender-bean=own"})
+    void a_mocked_sender_is_left_alone(String property) {
         JavaMailSenderImpl likeAMock = new JavaMailSenderImpl() {
             @Override
             public synchronized Session getSession() {
@@ -386,7 +386,7 @@ class SpringSendersTest extends SpringHost {
             }
         };
 
-        start(pool, bean("own", likeAMock), "bookpost.outbox.mail-sender=" + replacesSender);
+        start(pool, bean("own", likeAMock), "bookpost.outbox." + property);
 
         assertThat(context.getBean("own")).isSameAs(likeAMock);
     }
@@ -395,7 +395,7 @@ class SpringSendersTest extends SpringHost {
     void a_test_that_mocks_the_only_sender_needs_no_mail_server() {
         usesMailProperties = false;
         try {
-            a_mocked_sender_is_left_alone(true);
+            a_mocked_sender_is_left_alone("mail-sender=true");
         } finally {
             usesMailProperties = true;
         }
