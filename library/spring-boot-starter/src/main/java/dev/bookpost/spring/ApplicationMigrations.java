@@ -2,7 +2,6 @@ package dev.bookpost.spring;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,18 +41,17 @@ record ApplicationMigrations(ApplicationContext context, DataSource database) {
 
     /** Returns a data source of Flyway or Liquibase that reaches the outbox's database as another user. */
     Optional<DataSource> otherUser() {
-        List<Object> found = new ArrayList<>();
         for (var tool : List.of(Map.entry(FLYWAY, "configuration.dataSource"), Map.entry(LIQUIBASE, "dataSource"))) {
-            beansOf(tool.getKey())
-                    .forEach(bean -> found.add(new BeanWrapperImpl(bean).getPropertyValue(tool.getValue())));
-        }
-        for (Object candidate : found) {
-            try {
-                if (candidate instanceof DataSource other && Login.of(other).isOtherUserOf(Login.of(database))) {
-                    return Optional.of(other);
+            for (Object bean : beansOf(tool.getKey())) {
+                try {
+                    if (new BeanWrapperImpl(bean).getPropertyValue(tool.getValue()) instanceof DataSource other
+                            && Login.of(other).isOtherUserOf(Login.of(database))) {
+                        return Optional.of(other);
+                    }
+                } catch (SQLException | RuntimeException unusable) {
+                    // It is a test's mock, is closed after migrating, or is for a database that the outbox does not
+                    // support.
                 }
-            } catch (SQLException | RuntimeException unusable) {
-                // It is closed after migrating, or is for a database that the outbox does not support.
             }
         }
         return Optional.empty();

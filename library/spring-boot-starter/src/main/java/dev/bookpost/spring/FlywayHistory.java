@@ -1,5 +1,6 @@
 package dev.bookpost.spring;
 
+import dev.bookpost.db.schema.internal.PrefixedMigrations;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -23,9 +24,10 @@ record FlywayHistory(String prefix) implements BeanPostProcessor {
 
     @Override
     public Object postProcessBeforeInitialization(Object bean, String name) {
-        if (bean instanceof Flyway flyway && flyway.getConfiguration().getDataSource() != null) {
+        if (bean instanceof Flyway flyway) {
             try {
-                if (hasOnlyOutboxTables(flyway.getConfiguration())) {
+                if (flyway.getConfiguration().getDataSource() != null
+                        && hasOnlyOutboxTables(flyway.getConfiguration())) {
                     createEmptyHistory(flyway);
                 }
             } catch (SQLException | RuntimeException e) { // Flyway reports it if it matters
@@ -46,7 +48,8 @@ record FlywayHistory(String prefix) implements BeanPostProcessor {
                 }
             }
             return tables.contains(prefix + "flyway")
-                    && tables.stream().allMatch(table -> table.startsWith(prefix) && !table.equals(flyway.getTable()))
+                    && PrefixedMigrations.tableNames(prefix).containsAll(tables)
+                    && !tables.contains(flyway.getTable().toLowerCase(Locale.ROOT))
                     && Stream.concat(Stream.ofNullable(flyway.getDefaultSchema()), Stream.of(flyway.getSchemas()))
                             .allMatch(named -> named.equals(schema == null ? catalog : schema));
         }

@@ -17,6 +17,8 @@ import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.flyway.FlywayMigrationInitializer;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -158,9 +160,10 @@ abstract class StarterSchemaContract {
         assertThat(Jdbc.count(pool, "shop_order")).isZero();
     }
 
-    @Test
-    void flyway_still_refuses_tables_that_are_not_the_outboxs() {
-        application(pool).run(context -> Jdbc.query(pool, "create table theirs (id int)"));
+    @ParameterizedTest
+    @ValueSource(strings = {"theirs", "bookpost_theirs"})
+    void flyway_still_refuses_tables_that_are_not_the_outboxs(String table) {
+        application(pool).run(context -> Jdbc.query(pool, "create table " + table + " (id int)"));
 
         withFlyway(application(pool), flyway().load())
                 .run(context -> assertThat(context).getFailure().hasMessageContaining("non-empty schema"));

@@ -81,6 +81,13 @@ public final class PrefixedMigrations {
         }
     }
 
+    /** Returns the names of the outbox's tables, including the history of its migrations. */
+    public static List<String> tableNames(String prefix) {
+        return Stream.concat(TABLES.stream(), Stream.of("flyway"))
+                .map(table -> prefix + table)
+                .toList();
+    }
+
     /** Returns whether every migration of this release has been applied, and this user can use the tables. It changes nothing. */
     public boolean isUsable() {
         return isUpToDate() && canUseTables();
