@@ -8,6 +8,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.NoSuchBeanDefinitionException;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -48,6 +49,13 @@ record DataSources(ConfigurableListableBeanFactory beans) {
                         "It is not clear which DataSource the outbox should use.",
                         "Set bookpost.outbox.data-source to one of " + all + "."))
                 .getFirst();
+    }
+
+    /** Whether a factory bean, such as a JNDI lookup, may turn out to be a data source once it is created. */
+    static boolean hasUntypedFactory(ConfigurableListableBeanFactory beans) {
+        return Stream.of(beans.getBeanNamesForType(FactoryBean.class, true, false))
+                .map(name -> beans.getType(BeanFactoryUtils.transformedBeanName(name), false))
+                .anyMatch(type -> type == null || type == Object.class);
     }
 
     private static List<String> only(List<String> names, Predicate<String> condition) {

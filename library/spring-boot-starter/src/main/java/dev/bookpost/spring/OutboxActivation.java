@@ -2,6 +2,7 @@ package dev.bookpost.spring;
 
 import dev.bookpost.outbox.MailOutbox;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -58,7 +59,9 @@ final class OutboxActivation implements BeanFactoryPostProcessor, SmartInitializ
         } else if (!isRequired) {
             starterBeans().forEach(name -> beans.getBeanDefinition(name).setLazyInit(true));
             try {
-                DataSources.choose(beans, null, false);
+                if (!DataSources.hasUntypedFactory(beans)) {
+                    DataSources.choose(beans, null, false);
+                }
             } catch (OutboxSetupException e) {
                 backOff(e);
             }
@@ -73,7 +76,8 @@ final class OutboxActivation implements BeanFactoryPostProcessor, SmartInitializ
                 .entrySet()
                 .stream()
                 .anyMatch(property -> !property.getValue().equalsIgnoreCase("false")
-                        || !FEATURES.contains(property.getKey().replaceAll("[-.]", "")));
+                        || !FEATURES.contains(
+                                property.getKey().toLowerCase(Locale.ROOT).replaceAll("[-._]", "")));
     }
 
     private boolean hasOwnBeans() {

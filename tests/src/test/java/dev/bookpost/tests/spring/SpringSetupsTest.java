@@ -12,12 +12,15 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.configuration.Configuration;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.config.BeanDefinitionCustomizer;
 import org.springframework.boot.actuate.autoconfigure.health.HealthEndpointAutoConfiguration;
 import org.springframework.boot.actuate.health.HealthEndpoint;
@@ -236,6 +239,51 @@ class SpringSetupsTest {
                     UUID id = outbox.listCaptured(null, 1).items().getFirst().id();
                     assertThat(outbox.readCaptured(id).orElseThrow().text()).contains("123456");
                 });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"mail-sender", "mailSender", "mail_sender"})
+    void turning_a_feature_off_does_not_ask_for_the_outbox(String spelling) {
+        APPLICATION
+                .withConfiguration(STARTER)
+                .withPropertyValues("bookpost.outbox." + spelling + "=false")
+                .run(context -> assertThat(context).hasNotFailed());
+    }
+
+    /** Like a JNDI lookup, whose type is unknown until it has been created. */
+    static class Lookup implements FactoryBean<Object> {
+        @Override
+        public Object getObject() {
+            return h2();
+        }
+
+        @Override
+        public Class<?> getObjectType() {
+            return DataSource.class;
+        }
+    }
+
+    @Test
+    void a_data_source_from_an_untyped_factory_is_found() {
+        APPLICATION
+                .withConfiguration(STARTER)
+                .withBean(Lookup.class)
+                .withBean(Service.class)
+                .run(context -> assertThat(context).hasSingleBean(TransactionalOutbox.class));
+    }
+
+    @Test
+    void a_mocked_flyway_is_left_alone() {
+        Flyway likeAMock = new Flyway(Flyway.configure()) {
+            @Override
+            public Configuration getConfiguration() {
+                return null;
+            }
+        };
+
+        on(h2()).withConfiguration(STARTER)
+                .withBean(Flyway.class, () -> likeAMock)
+                .run(context -> assertThat(context).hasSingleBean(MailOutbox.class));
     }
 
     @Test
