@@ -78,6 +78,13 @@ public final class DeliverySettings {
                     + " deadline. With 0, the send deadline includes this wait.")
     public @Nullable Duration outboxFinalReplyTimeout;
 
+    @Option(
+            names = "--smtp-pipelining",
+            arity = "0..1",
+            fallbackValue = "true",
+            description = "Send an email's SMTP commands together, if the mail server offers it.")
+    public boolean smtpPipelining = true;
+
     @Option(names = "--outbox-backoff", description = "Delay between attempts: ${COMPLETION-CANDIDATES}.")
     public Backoff outboxBackoff = Backoff.FIXED;
 

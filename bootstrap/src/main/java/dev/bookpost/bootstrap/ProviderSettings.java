@@ -43,7 +43,8 @@ public final class ProviderSettings {
                 fallback().orElse(null),
                 settings.delivery.smtpOptions(settings),
                 settings.delivery.smtpCa,
-                allowed());
+                allowed(),
+                settings.delivery.smtpPipelining);
     }
 
     private @Nullable AllowedRecipients allowed() {

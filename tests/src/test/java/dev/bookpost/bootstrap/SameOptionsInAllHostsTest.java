@@ -47,6 +47,7 @@ class SameOptionsInAllHostsTest {
             smtp-ca                    trustedCertificates trusted-certificates
             smtp-connections           connections         connections                  7
             smtp-max-per-second        maxPerSecond        max-per-second               2.5
+            smtp-pipelining            pipelining          pipelining
             dkim-domain                dkim                dkim.domain
             dkim-selector              dkim                dkim.selector
             dkim-key                   dkim                dkim.key

@@ -45,6 +45,7 @@ final class SmtpConnection extends SMTPTransport {
     private EmailAddress sender;
     private final SmtpSocket socket; // under any encryption
     private MessageStream messageStream;
+    private CommandGroup group; // null unless this email is pipelined
     private volatile boolean aborted;
     private volatile boolean awaitsReply;
     private boolean proved;
@@ -87,7 +88,7 @@ final class SmtpConnection extends SMTPTransport {
     }
 
     /** Greets the relay first, if that was not done yet. */
-    void send(AddressedMessage addressed) throws IOException, MessagingException {
+    void send(AddressedMessage addressed, boolean mayPipeline) throws IOException, MessagingException {
         sender = addressed.sender(configuredSender);
         returnPath = addressed.ownReturnPath().orElse(null);
         if (stage == Stage.CONNECT) {
@@ -99,7 +100,29 @@ final class SmtpConnection extends SMTPTransport {
         stage = Stage.CONNECT; // forgets the last mail, or a failure before MAIL would count as its success
         code = 0;
         reply = "";
+        group = mayPipeline && supportsExtension("PIPELINING")
+                ? new CommandGroup(new PlainChannel(), addressed.recipients()[0].getAddress())
+                : null;
         sendMessage(addressed.message(), addressed.recipients());
+    }
+
+    /** Whether the email failed before its message, in a way that only an attempt without pipelining can explain. */
+    boolean hasUnclearFailure() {
+        boolean isInGroup = stage == Stage.MAIL || stage == Stage.RCPT || (stage == Stage.DATA && code != 354);
+        return group != null && isInGroup && !CommandGroup.isRefusal(code);
+    }
+
+    private final class PlainChannel implements CommandGroup.Channel {
+
+        @Override
+        public void write(String lines) throws MessagingException {
+            SmtpConnection.super.sendCommand(lines);
+        }
+
+        @Override
+        public int read() throws MessagingException {
+            return SmtpConnection.super.readServerResponse();
+        }
     }
 
     @Override
@@ -238,6 +261,8 @@ final class SmtpConnection extends SMTPTransport {
         inStep = false; // until there is an answer
         if (command.equals(".")) {
             endMessage();
+        } else if (group != null) {
+            group.send(command, code);
         } else {
             super.sendCommand(command);
         }

@@ -1,7 +1,5 @@
 package dev.bookpost.smtp.outbox;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.RejectionCause;
 import dev.bookpost.domain.outbox.RelayState;
@@ -10,6 +8,7 @@ import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendOutcome.NotStarted;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
+import dev.bookpost.domain.outbox.SendRequest;
 import dev.bookpost.domain.outbox.internal.ThreadLoop;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
@@ -19,6 +18,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
@@ -37,19 +37,22 @@ final class SmtpConnectionPool implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(SmtpConnectionPool.class);
     private static final long CHECK_EVERY_MILLIS = 100;
 
-    private record Send(long deadline, BooleanSupplier mayKeepWaiting) {}
+    private record Send(UUID email, long deadline, BooleanSupplier mayKeepWaiting) {}
 
     private final Relay relay;
     private final @Nullable EmailAddress sender;
     private final Duration timeout;
     private final SmtpOptions options;
+    private final Pipelining pipelining;
     private final Session session;
     private final Deque<SmtpConnection> idle = new ConcurrentLinkedDeque<>();
     private final Map<SmtpConnection, Send> busy = new ConcurrentHashMap<>();
     private final AtomicInteger callers = new AtomicInteger();
     private volatile boolean closed;
 
-    SmtpConnectionPool(Relay relay, @Nullable EmailAddress sender, Duration timeout, SmtpOptions options) {
+    SmtpConnectionPool(
+            Relay relay, @Nullable EmailAddress sender, Duration timeout, SmtpOptions options, Pipelining pipelining) {
+        this.pipelining = pipelining;
         this.relay = relay;
         this.sender = options.envelopeFrom() == null ? sender : options.envelopeFrom();
         this.timeout = timeout;
@@ -73,13 +76,13 @@ final class SmtpConnectionPool implements AutoCloseable {
         Thread.ofPlatform().daemon().name("relay-watchdog").start(this::watch);
     }
 
-    SendOutcome send(AddressedMessage message, BooleanSupplier mayKeepWaiting) {
+    SendOutcome send(AddressedMessage message, SendRequest request) {
         callers.incrementAndGet();
         try {
             if (closed) {
                 return new NotStarted();
             }
-            Send send = new Send(System.nanoTime() + timeout.toNanos(), mayKeepWaiting);
+            Send send = new Send(request.mail().id(), System.nanoTime() + timeout.toNanos(), request.mayKeepWaiting());
             SmtpConnection kept = idle.pollFirst();
             SendOutcome outcome = kept == null ? null : sendOn(kept, message, send);
             if (outcome == null || isTokenRejected(outcome)) {
@@ -121,18 +124,19 @@ final class SmtpConnectionPool implements AutoCloseable {
         }
         try {
             SmtpConnection connection = new SmtpConnection(session, account, sender, relay.connect(send.deadline()));
-            return requireNonNull(sendOn(connection, message, send));
+            SendOutcome outcome = sendOn(connection, message, send);
+            return outcome == null ? sendOnNewConnection(message, send) : outcome; // only once, without pipelining
         } catch (IOException e) {
             return new Unreachable(new Reply(0, "Cannot connect to " + relay + ": " + e.getMessage()));
         }
     }
 
-    /** Returns null if the server had closed a reused connection and there is still time to open another. */
+    /** Returns null if the email needs another connection, and there is still time to open one. */
     private @Nullable SendOutcome sendOn(SmtpConnection connection, AddressedMessage message, Send send) {
         busy.put(connection, send);
         Exception failure = null;
         try {
-            connection.send(message);
+            connection.send(message, pipelining.isAllowedFor(send.email()));
         } catch (IOException | MessagingException | RuntimeException e) {
             failure = e;
         } catch (Error e) {
@@ -141,9 +145,23 @@ final class SmtpConnectionPool implements AutoCloseable {
             throw e;
         }
         SendOutcome outcome = connection.outcome(message.recipient(), failure);
-        boolean needsAnother =
-                outcome instanceof Unreachable && connection.isWornOut() && send.deadline() - System.nanoTime() > 0;
-        if (busy.remove(connection, send) && connection.isReusable() && !isTokenRejected(outcome)) {
+        long timeLeft = send.deadline() - System.nanoTime();
+        boolean isWornOut = outcome instanceof Unreachable && connection.isWornOut() && timeLeft > 0;
+        boolean isUnclear = connection.hasUnclearFailure();
+        release(connection, send, !isUnclear && !isTokenRejected(outcome));
+        if (isUnclear && !isWornOut) {
+            pipelining.onUnclearFailure(send.email());
+            log.info(
+                    "Suspending SMTP pipelining to {}, after this failure: {}",
+                    relay,
+                    outcome.reply().withoutAddresses());
+            return timeLeft > timeout.toNanos() / 2 ? null : new NotStarted();
+        }
+        return isWornOut ? null : outcome;
+    }
+
+    private void release(SmtpConnection connection, Send send, boolean mayReuse) {
+        if (busy.remove(connection, send) && mayReuse && connection.isReusable()) {
             idle.addFirst(connection); // another thread may use it from here on
             if (closed) {
                 closeIdleConnections();
@@ -151,7 +169,6 @@ final class SmtpConnectionPool implements AutoCloseable {
         } else {
             connection.abort();
         }
-        return needsAnother ? null : outcome;
     }
 
     private void watch() {

@@ -38,10 +38,18 @@ public final class SmtpMailGateway implements MailGateway, AutoCloseable {
     public SmtpMailGateway(
             Relay relay, EmailAddress sender, Composer composer, Duration deadline, SmtpOptions options,
             SmtpProvider provider) {
+        this(relay, sender, composer, deadline, options, provider, true);
+    }
+
+    /** @param pipelines whether to send MAIL, RCPT and DATA together if the server offers that, which is the default */
+    public SmtpMailGateway(
+            Relay relay, EmailAddress sender, Composer composer, Duration deadline, SmtpOptions options,
+            SmtpProvider provider, boolean pipelines) {
         this.provider = provider;
         this.relay = relay;
         messages = new MessagePipeline(composer, sender, options, provider.needsRepeatableMessages());
-        connections = new SmtpConnectionPool(relay, sender, deadline, options);
+        connections = new SmtpConnectionPool(
+                relay, sender, deadline, options, new Pipelining(pipelines, System::nanoTime));
     }
 
     @Override
@@ -59,7 +67,7 @@ public final class SmtpMailGateway implements MailGateway, AutoCloseable {
         SendOutcome outcome = messages.run(
                         request.mail(),
                         message -> provider.addHeaders(message, request),
-                        message -> connections.send(message, request.mayKeepWaiting()))
+                        message -> connections.send(message, request))
                 .orElseGet(() -> new Unsendable(new Reply(0, MessagePipeline.FAILURE)));
         return provider.receiptFor(outcome, relay);
     }

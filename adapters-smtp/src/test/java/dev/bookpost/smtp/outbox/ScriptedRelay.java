@@ -33,6 +33,14 @@ final class ScriptedRelay implements AutoCloseable {
         String answer(String step, int connection, int mail);
     }
 
+    /** Whether it offers pipelining, and whether it then holds its replies to MAIL and RCPT while more has arrived. */
+    enum Offer { NONE, PIPELINING, HELD_REPLIES }
+
+    volatile Offer offer = Offer.NONE;
+
+    /** The commands that had arrived before the previous one was answered. */
+    final List<String> pipelined = new CopyOnWriteArrayList<>();
+
     final AtomicInteger connections = new AtomicInteger();
     final AtomicInteger messages = new AtomicInteger();
     final BlockingQueue<String> commands = new LinkedBlockingQueue<>();
@@ -94,6 +102,8 @@ final class ScriptedRelay implements AutoCloseable {
         private final int connection;
         private Socket client;
         private BufferedReader in;
+        private final StringBuilder held = new StringBuilder();
+        private boolean hasMore;
         private int mail;
 
         Conversation(Socket client, int connection) {
@@ -112,9 +122,14 @@ final class ScriptedRelay implements AutoCloseable {
                 for (String line = in.readLine(); line != null; line = in.readLine()) {
                     commands.add(line);
                     String command = line.split("[ :]", 2)[0];
+                    if (hasMore) {
+                        pipelined.add(command);
+                    }
+                    hasMore = in.ready();
                     mail += command.equals("MAIL") ? 1 : 0;
                     String answer = answer(command, switch (command) {
-                        case "EHLO" -> "250-relay\r\n250-STARTTLS\r\n250 AUTH PLAIN";
+                        case "EHLO" -> "250-relay\r\n" + (offer == Offer.NONE ? "" : "250-PIPELINING\r\n")
+                                + "250-STARTTLS\r\n250 AUTH PLAIN";
                         case "STARTTLS" -> "220 go on";
                         case "AUTH" -> "235 welcome";
                         case "DATA" -> "354 go on";
@@ -154,6 +169,9 @@ final class ScriptedRelay implements AutoCloseable {
                 source.append(line, line.startsWith(".") ? 1 : 0, line.length()).append("\r\n");
                 line = in.readLine();
             }
+            if (line == null) {
+                throw new IOException("The client left before the final dot");
+            }
             sources.add(source.toString());
             messages.incrementAndGet();
             answer("DOT", "250 2.0.0 queued as " + mail);
@@ -175,7 +193,13 @@ final class ScriptedRelay implements AutoCloseable {
                         Thread.sleep(20);
                     }
                 }
-                default -> out.write((answer + "\r\n").getBytes(ISO_8859_1));
+                default -> {
+                    held.append(answer).append("\r\n");
+                    if (offer != Offer.HELD_REPLIES || !hasMore || answer.startsWith("421")) {
+                        out.write(held.toString().getBytes(ISO_8859_1));
+                        held.setLength(0);
+                    }
+                }
             }
             if (answer.startsWith("421")) {
                 throw new IOException("A server that says 421 closes the connection");

@@ -41,6 +41,16 @@ class SmtpMailGatewayTest {
 
     private static final Duration SHORT = Duration.ofSeconds(1);
 
+    static final Composer PLAIN_TEXT = mail -> {
+        try {
+            MimeMessage message = new MimeMessage((Session) null);
+            message.setText(mail.contents());
+            return message;
+        } catch (MessagingException e) {
+            throw new IOException(e);
+        }
+    };
+
     private Duration deadline = Duration.ofSeconds(30);
 
     @Test
@@ -313,16 +323,7 @@ class SmtpMailGatewayTest {
     }
 
     static SmtpMailGateway gateway(Relay relay, Duration deadline) {
-        Composer composer = mail -> {
-            try {
-                MimeMessage message = new MimeMessage((Session) null);
-                message.setText(mail.contents());
-                return message;
-            } catch (MessagingException e) {
-                throw new IOException(e);
-            }
-        };
-        return new SmtpMailGateway(relay, new EmailAddress("studio@hangang.example"), composer, deadline);
+        return new SmtpMailGateway(relay, new EmailAddress("studio@hangang.example"), PLAIN_TEXT, deadline);
     }
 
     static Mail mail(String recipient) {

@@ -49,6 +49,7 @@ public final class MailOutboxBuilder {
     private @Nullable EmailAddress envelopeFrom;
     private @Nullable EmailAddress replyTo;
     private final List<DkimKey> dkimKeys = new ArrayList<>();
+    private boolean pipelines = true;
     private Duration finalReplyTimeout = SmtpOptions.DEFAULT.finalReplyTimeout();
     private @Nullable Path authority;
     private @Nullable SSLContext trusted;
@@ -289,6 +290,12 @@ public final class MailOutboxBuilder {
         return this;
     }
 
+    /** Sets whether an email's SMTP commands are sent together, if the mail server offers it. The default is true. */
+    public MailOutboxBuilder pipelining(boolean enabled) {
+        pipelines = enabled;
+        return this;
+    }
+
     /** Sets how many emails are claimed at once. The default is 20. */
     public MailOutboxBuilder batch(int emails) {
         options.batch(emails);
@@ -451,7 +458,14 @@ public final class MailOutboxBuilder {
             throw new IllegalStateException("Call either smtp(...) or url(...) on the builder, not both.");
         }
         return new ProviderChoice(
-                gateway, url, smtp == null ? null : smtp.relay(), fallbackUrl, optionsFor(smtp), authority, allowed);
+                gateway,
+                url,
+                smtp == null ? null : smtp.relay(),
+                fallbackUrl,
+                optionsFor(smtp),
+                authority,
+                allowed,
+                pipelines);
     }
 
     private SmtpOptions optionsFor(@Nullable MailServer server) {

@@ -32,6 +32,7 @@ record SendingProperties(
         @Nullable String trustedCertificates,
         @Nullable Duration sendDeadline,
         @Nullable Duration finalReplyTimeout,
+        @DefaultValue("true") boolean pipelining,
         @Nullable Integer batch,
         @Nullable Backoff backoff,
         boolean countAllFailures,
@@ -53,6 +54,7 @@ record SendingProperties(
         setText("trusted-certificates", trustedCertificates, file -> builder.trustedCertificates(Path.of(file)));
         Optional.ofNullable(sendDeadline).ifPresent(builder::sendDeadline);
         Optional.ofNullable(finalReplyTimeout).ifPresent(builder::finalReplyTimeout);
+        builder.pipelining(pipelining);
         Optional.ofNullable(batch).ifPresent(builder::batch);
         Optional.ofNullable(backoff).ifPresent(builder::backoff);
         builder.countAllFailures(countAllFailures).holdUncertain(holdUncertain.toArray(String[]::new));

@@ -100,11 +100,16 @@ public final class MockProvider implements AutoCloseable {
         try (client) {
             BufferedReader in = new BufferedReader(new InputStreamReader(client.getInputStream(), UTF_8));
             write(client, reply("GREETING", "", "220 ready"));
+            client.setTcpNoDelay(true);
             Map<String, String> arguments = new HashMap<>();
+            boolean wasRefused = false;
             for (String line = in.readLine(); line != null; line = in.readLine()) {
                 String command = line.split(" ", 2)[0];
                 arguments.put(command, line.replaceAll(".*[< ]|>", ""));
-                String reply = reply(command, arguments.get(command), usualReply(command));
+                String reply = wasRefused && command.matches("RCPT|DATA")
+                        ? "503 5.5.1 Bad sequence of commands"
+                        : reply(command, arguments.get(command), usualReply(command));
+                wasRefused = reply.matches("(?s)[45].*");
                 write(client, reply);
                 if (reply.startsWith("354")) {
                     write(client, receive(in, arguments.get("MAIL"), arguments.get("RCPT")));
@@ -118,7 +123,7 @@ public final class MockProvider implements AutoCloseable {
 
     private static String usualReply(String command) {
         return switch (command) {
-            case "EHLO" -> "250-mock\r\n250 AUTH PLAIN XOAUTH2";
+            case "EHLO" -> "250-mock\r\n250-PIPELINING\r\n250 AUTH PLAIN XOAUTH2";
             case "AUTH" -> "235 2.7.0 Accepted";
             case "" -> "535 5.7.8 Credentials not accepted";
             case "DATA" -> "354 Continue";

@@ -128,11 +128,16 @@ abstract class ContractServer {
         private final MockProvider server = new MockProvider();
         private final CountDownLatch released = new CountDownLatch(1);
         private final AtomicInteger unanswered = new AtomicInteger();
+        private final boolean pipelines;
+
+        Smtp(boolean pipelines) {
+            this.pipelines = pipelines;
+        }
 
         @Override
         MailGateway open(Composer composer, Duration deadline) {
             ProviderUrl url = ProviderUrl.parse("smtp://resend:key@" + server.relay() + "?security=none");
-            return SmtpProviders.gateway(url, Emails.SENDER, composer, deadline, SmtpOptions.DEFAULT);
+            return SmtpProviders.gateway(url, Emails.SENDER, composer, deadline, SmtpOptions.DEFAULT, pipelines);
         }
 
         @Override

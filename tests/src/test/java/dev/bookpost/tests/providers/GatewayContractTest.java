@@ -31,7 +31,7 @@ import org.simplejavamail.email.EmailBuilder;
 
 /** What every gateway does, whether it speaks SMTP or a provider's API. */
 @ParameterizedClass
-@ValueSource(strings = {"smtp", "ses", "resend", "postmark"})
+@ValueSource(strings = {"smtp", "smtp with pipelining", "ses", "resend", "postmark"})
 class GatewayContractTest {
 
     private static final Duration AMPLE = Duration.ofSeconds(20);
@@ -42,7 +42,9 @@ class GatewayContractTest {
     private final ContractServer server;
 
     GatewayContractTest(String provider) {
-        server = provider.equals("smtp") ? new ContractServer.Smtp() : new ContractServer.Api(StandIn.of(provider));
+        server = provider.startsWith("smtp")
+                ? new ContractServer.Smtp(provider.endsWith("pipelining"))
+                : new ContractServer.Api(StandIn.of(provider));
     }
 
     @AfterEach

@@ -39,8 +39,8 @@ class ProviderSmtpTest {
     }
 
     private SendReceipt send(String parameters, Mail email) {
-        try (SmtpMailGateway gateway =
-                SmtpProviders.gateway(url(parameters), Emails.SENDER, Emails.COMPOSER, AMPLE, SmtpOptions.DEFAULT)) {
+        try (SmtpMailGateway gateway = SmtpProviders.gateway(
+                url(parameters), Emails.SENDER, Emails.COMPOSER, AMPLE, SmtpOptions.DEFAULT, true)) {
             return gateway.submit(new SendRequest(email, "key-1", () -> true));
         }
     }
@@ -97,7 +97,8 @@ class ProviderSmtpTest {
                 Emails.SENDER,
                 Emails.COMPOSER,
                 Duration.ofMillis(300),
-                SmtpOptions.DEFAULT)) {
+                SmtpOptions.DEFAULT,
+                true)) {
             assertThat(gateway.send(mail).reply().text()).contains("timed out", "Try port " + port, provider + "://");
         }
     }

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param options apply to both providers, except that OAuth is only for the server, and TLS only for the primary
  * @param authority a PEM file that the fallback trusts besides the JVM's certificates
  * @param allowed null if there is no allow-list
+ * @param pipelines whether SMTP commands are pipelined, if a server offers it
  */
 @NullMarked
 public record ProviderChoice(
@@ -31,7 +32,8 @@ public record ProviderChoice(
         @Nullable ProviderUrl fallbackUrl,
         SmtpOptions options,
         @Nullable Path authority,
-        @Nullable AllowedRecipients allowed) {
+        @Nullable AllowedRecipients allowed,
+        boolean pipelines) {
 
     /** Returns why these URLs cannot be used together, if they cannot. */
     public static Optional<String> conflict(@Nullable ProviderUrl url, @Nullable ProviderUrl fallbackUrl) {

@@ -25,6 +25,7 @@ import dev.bookpost.smtp.outbox.MessageWriter;
 import dev.bookpost.smtp.outbox.Relay;
 import dev.bookpost.smtp.outbox.SmtpMailGateway;
 import dev.bookpost.smtp.outbox.SmtpOptions;
+import dev.bookpost.smtp.outbox.SmtpProvider;
 import dev.bookpost.smtp.outbox.provider.internal.CaptureGateway;
 import dev.bookpost.smtp.outbox.provider.internal.SmtpProviders;
 import java.time.Clock;
@@ -169,7 +170,13 @@ public final class ProviderWiring {
         return new NamedGateway(
                 Provider.ofSmtpServer(server.host(), server.user()).id(),
                 running.add(new SmtpMailGateway(
-                        server, sender, composer, options.dispatching().sendDeadline(), choice.options())));
+                        server,
+                        sender,
+                        composer,
+                        options.dispatching().sendDeadline(),
+                        choice.options(),
+                        SmtpProvider.of(server),
+                        choice.pipelines())));
     }
 
     private NamedGateway openUrl(ProviderUrl url, SmtpOptions smtp, Running running) {
@@ -178,7 +185,7 @@ public final class ProviderWiring {
         }
         Duration deadline = options.dispatching().sendDeadline();
         MailGateway gateway = url.isSmtp()
-                ? running.add(SmtpProviders.gateway(url, sender, composer, deadline, smtp))
+                ? running.add(SmtpProviders.gateway(url, sender, composer, deadline, smtp, choice.pipelines()))
                 : running.add(ApiProviders.gateway(
                         url, SmtpProviders.emails(composer, sender, smtp), deadline, smtp.finalReplyTimeout()));
         return new NamedGateway(url.name(), gateway);

@@ -36,8 +36,14 @@ public final class SmtpProviders {
 
     /** Returns a gateway to the server of an SMTP URL. It logs in as the URL says, even if the options have OAuth. */
     public static SmtpMailGateway gateway(
-            ProviderUrl url, @Nullable EmailAddress sender, Composer composer, Duration deadline, SmtpOptions options) {
-        return new SmtpMailGateway(relay(url), sender, composer, deadline, withoutOAuth(options), providerOf(url));
+            ProviderUrl url,
+            @Nullable EmailAddress sender,
+            Composer composer,
+            Duration deadline,
+            SmtpOptions options,
+            boolean pipelines) {
+        return new SmtpMailGateway(
+                relay(url), sender, composer, deadline, withoutOAuth(options), providerOf(url), pipelines);
     }
 
     /** Returns a check of the server of an SMTP URL. */

@@ -1,0 +1,69 @@
+package dev.bookpost.smtp.outbox;
+
+import jakarta.mail.MessagingException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Sends one email's MAIL, RCPT and DATA in a single write (RFC 2920). The mail client still issues them one by one and reads
+ * each reply, so every reply means what it does without pipelining.
+ */
+@NullMarked
+final class CommandGroup {
+
+    /** The connection, without its record of stages and replies. */
+    interface Channel {
+
+        void write(String lines) throws MessagingException;
+
+        /** Returns the reply's code, or -1 if there is none. */
+        int read() throws MessagingException;
+    }
+
+    private static final int BAD_SEQUENCE = 503;
+
+    private final Channel channel;
+    private final Deque<String> sentAhead;
+    private boolean isBroken;
+
+    CommandGroup(Channel channel, String recipient) {
+        this.channel = channel;
+        sentAhead = new ArrayDeque<>(List.of("RCPT TO:<" + recipient + ">", "DATA"));
+    }
+
+    /**
+     * Whether a command that failed with this code, or 0 or -1 for none, was refused. Anything else may be due to a later
+     * command, because a server can hold its replies, or to a proxy that mishandles the group.
+     */
+    static boolean isRefusal(int code) {
+        return code >= 400 && code != BAD_SEQUENCE;
+    }
+
+    /** Takes the client's next command, and the code of the last reply that it has read. */
+    void send(String command, int lastCode) throws MessagingException {
+        if (command.startsWith("MAIL ")) {
+            channel.write(command + "\r\n" + String.join("\r\n", sentAhead));
+        } else if (command.equals(sentAhead.peekFirst())) {
+            sentAhead.removeFirst();
+        } else {
+            skipReplies(lastCode);
+            channel.write(command);
+        }
+    }
+
+    /** If the server has accepted DATA all the same, a final dot could deliver an empty email. Only closing is safe. */
+    private void skipReplies(int lastCode) throws MessagingException {
+        while (!isBroken && sentAhead.pollFirst() != null) {
+            isBroken = true; // also if the read fails
+            if (isRefusal(lastCode)) {
+                int code = channel.read();
+                isBroken = code < 200 || code / 100 == 3;
+            }
+        }
+        if (isBroken) {
+            throw new MessagingException("The mail server is not waiting for a command");
+        }
+    }
+}

@@ -1,0 +1,181 @@
+package dev.bookpost.smtp.outbox;
+
+import static dev.bookpost.smtp.outbox.SmtpMailGatewayTest.mail;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.SendOutcome;
+import dev.bookpost.domain.outbox.SendOutcome.Delivered;
+import dev.bookpost.domain.outbox.SendOutcome.NotStarted;
+import dev.bookpost.domain.outbox.SendOutcome.Rejected;
+import dev.bookpost.smtp.outbox.Relay.Security;
+import dev.bookpost.smtp.outbox.ScriptedRelay.Offer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PipeliningTest {
+
+    private static final String ANN = "ann@mail.example";
+    private static final Duration LONG = Duration.ofSeconds(30);
+    private static final List<String> STEPS = List.of("MAIL", "RCPT", "DATA", "DOT");
+
+    @ParameterizedTest
+    @EnumSource
+    void commands_are_sent_together_only_if_the_server_offers_it(Offer offer) throws IOException {
+        try (ScriptedRelay relay = offering(offer, (step, connection, mail) -> null);
+                SmtpMailGateway gateway = gateway(relay, LONG, true)) {
+            assertThat(List.of(gateway.send(mail(ANN)), gateway.send(mail(ANN))))
+                    .allMatch(Delivered.class::isInstance);
+
+            assertThat(relay.pipelined)
+                    .isEqualTo(offer == Offer.NONE ? List.of() : List.of("RCPT", "DATA", "RCPT", "DATA"));
+            assertThat(relay.connections).hasValue(1);
+        }
+    }
+
+    @Test
+    void it_can_be_turned_off() throws IOException {
+        try (ScriptedRelay relay = offering(Offer.PIPELINING, (step, connection, mail) -> null);
+                SmtpMailGateway gateway = gateway(relay, LONG, false)) {
+            assertThat(gateway.send(mail(ANN))).isInstanceOf(Delivered.class);
+            assertThat(relay.pipelined).isEmpty();
+        }
+    }
+
+    static Stream<Arguments> failures() {
+        return STEPS.stream()
+                .flatMap(step -> Stream.of(
+                                "421 4.3.2 closing",
+                                "450 4.2.1 later",
+                                "550 5.1.1 no",
+                                "503 5.5.1 bad sequence",
+                                "hello",
+                                ScriptedRelay.DROP)
+                        .map(answer -> Arguments.of(step, answer)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("failures")
+    void a_failure_has_the_same_outcome_either_way(String step, String answer) {
+        assertThat(Stream.of(Offer.PIPELINING, Offer.HELD_REPLIES).map(offer -> ending(offer, step, answer, LONG)))
+                .containsOnly(ending(Offer.NONE, step, answer, LONG));
+    }
+
+    @Test
+    void silence_has_the_same_outcome_either_way() {
+        Duration deadline = Duration.ofSeconds(2);
+        List<List<CompletableFuture<List<Object>>>> endings = STEPS.stream()
+                .map(step -> Stream.of(Offer.values())
+                        .map(offer -> CompletableFuture.supplyAsync(
+                                () -> ending(offer, step, ScriptedRelay.SILENCE, deadline), Thread.ofPlatform()::start))
+                        .toList())
+                .toList();
+
+        assertThat(endings)
+                .allSatisfy(ofStep -> assertThat(
+                                ofStep.stream().map(CompletableFuture::join).distinct())
+                        .hasSize(1));
+    }
+
+    /** Returns the first outcome that says anything, and how many messages the server received. */
+    private static List<Object> ending(Offer offer, String step, String answer, Duration deadline) {
+        try (ScriptedRelay relay = offering(offer, ScriptedRelay.script(step, answer));
+                SmtpMailGateway gateway = gateway(relay, deadline, true)) {
+            Mail email = mail(ANN);
+            SendOutcome first = gateway.send(email);
+            return List.of(first instanceof NotStarted ? gateway.send(email) : first, relay.messages.get());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void after_a_refused_recipient_the_connection_is_kept_unless_the_server_accepted_data(boolean refusesData)
+            throws IOException {
+        ScriptedRelay.Script script = (step, connection, mail) -> switch (connection + " " + mail + " " + step) {
+            case "1 1 RCPT" -> "550 5.1.1 no such user";
+            case "1 1 DATA" -> refusesData ? "554 5.5.1 no valid recipients" : null;
+            default -> null;
+        };
+        try (ScriptedRelay relay = offering(Offer.HELD_REPLIES, script);
+                SmtpMailGateway gateway = gateway(relay, LONG, true)) {
+            assertThat(gateway.send(mail(ANN))).isInstanceOf(Rejected.class);
+            assertThat(gateway.send(mail(ANN))).isInstanceOf(Delivered.class);
+
+            assertThat(relay.connections).hasValue(refusesData ? 1 : 2);
+            assertThat(relay.messages).hasValue(1);
+            assertThat(relay.pipelined).hasSize(4);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {ScriptedRelay.DROP, "354 go on", "503 5.5.1 bad sequence", "250 twice\r\n250 twice"})
+    void a_server_that_mishandles_groups_still_gets_every_email(String answer) throws IOException {
+        ScriptedRelay.Script script =
+                (step, connection, mail) -> connection == 1 && step.equals("RCPT") ? answer : null;
+        try (ScriptedRelay relay = offering(Offer.PIPELINING, script);
+                SmtpMailGateway gateway = gateway(relay, LONG, true)) {
+            assertThat(List.of(gateway.send(mail(ANN)), gateway.send(mail(ANN))))
+                    .allMatch(Delivered.class::isInstance);
+
+            assertThat(relay.messages).hasValue(2);
+            assertThat(relay.pipelined).hasSizeLessThanOrEqualTo(2);
+        }
+    }
+
+    @Test
+    void a_connection_that_the_server_closed_while_idle_does_not_stop_it() throws IOException {
+        try (ScriptedRelay relay = offering(Offer.PIPELINING, ScriptedRelay.script("IDLE", ScriptedRelay.DROP));
+                SmtpMailGateway gateway = gateway(relay, LONG, true)) {
+            assertThat(List.of(gateway.send(mail(ANN)), gateway.send(mail(ANN))))
+                    .allMatch(Delivered.class::isInstance);
+            assertThat(relay.pipelined).hasSize(4);
+        }
+    }
+
+    @Test
+    void it_resumes_after_a_while_except_for_the_email_that_failed() {
+        AtomicLong now = new AtomicLong();
+        Pipelining pipelining = new Pipelining(true, now::get);
+        UUID failed = UUID.randomUUID();
+
+        pipelining.onUnclearFailure(failed);
+        now.set(Pipelining.SUSPENSION.toNanos() - 1);
+        assertThat(pipelining.isAllowedFor(UUID.randomUUID())).isFalse();
+        now.incrementAndGet();
+        assertThat(pipelining.isAllowedFor(UUID.randomUUID())).isTrue();
+        assertThat(pipelining.isAllowedFor(failed)).isFalse();
+    }
+
+    private static ScriptedRelay offering(Offer offer, ScriptedRelay.Script script) throws IOException {
+        ScriptedRelay relay = new ScriptedRelay(script);
+        relay.offer = offer;
+        return relay;
+    }
+
+    private static SmtpMailGateway gateway(ScriptedRelay server, Duration deadline, boolean pipelines) {
+        Relay relay = new Relay("127.0.0.1", server.port(), Security.NONE, null, null);
+        return new SmtpMailGateway(
+                relay,
+                new EmailAddress("hello@shop.example"),
+                SmtpMailGatewayTest.PLAIN_TEXT,
+                deadline,
+                SmtpOptions.DEFAULT.withFinalReplyTimeout(Duration.ZERO),
+                SmtpProvider.of(relay),
+                pipelines);
+    }
+}
