@@ -29,6 +29,8 @@ public final class Bench {
         scenarios.put("claims", OutboxBench::claims);
         scenarios.put("enqueue", OutboxBench::enqueue);
         scenarios.put("library", LibraryBench::run);
+        scenarios.put("distance", DistanceBench::run);
+        scenarios.put("footprint", FootprintBench::run);
         scenarios.put("mariadb", run -> MysqlBench.run(run, SQLDialect.MARIADB));
         scenarios.put("mysql", run -> MysqlBench.run(run, SQLDialect.MYSQL));
         return scenarios;

@@ -12,9 +12,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 
-/** A relay that accepts every mail and forgets it. Its clients must wait for each answer. */
+/** A relay that accepts every mail and forgets it. It offers pipelining, as most do. */
 final class Sink {
+
+    private static final String GO_ON = "354 go on";
 
     private final ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
     private final ExecutorService threads = Executors.newCachedThreadPool(Thread.ofPlatform().daemon().factory());
@@ -80,12 +83,20 @@ final class Sink {
                         firstAcceptedAt = lastAcceptedAt;
                     }
                 }
-                mail = !mail && received[0] == 'D'; // DATA
-                answer(client, mail ? "354 go on" : "250 accepted");
+                String replies = mail ? "250 accepted" : repliesTo(new String(received, 0, size, US_ASCII));
+                mail = replies.endsWith(GO_ON);
+                answer(client, replies);
                 size = 0;
             }
         }
         return null;
+    }
+
+    private static String repliesTo(String commands) {
+        return commands.lines()
+                .map(command -> command.startsWith("EHLO") ? "250-sink\r\n250 PIPELINING"
+                        : command.equals("DATA") ? GO_ON : "250 ok")
+                .collect(Collectors.joining("\r\n"));
     }
 
     private static void answer(Socket client, String line) throws IOException {

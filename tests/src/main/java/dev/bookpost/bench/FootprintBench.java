@@ -1,0 +1,112 @@
+package dev.bookpost.bench;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import dev.bookpost.db.LocalPostgres;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jooq.DSLContext;
+import org.jooq.SQLDialect;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.NullMarked;
+
+/** What the packaged library costs an application. {@code -Dbench.baseline} names the jar of a release to compare with. */
+@NullMarked
+record FootprintBench(BenchRun run, LocalPostgres server, Sink sink) {
+
+    private static final int STARTS = 7;
+    private static final Duration IDLE = Duration.ofSeconds(30);
+
+    static void run(BenchRun run) throws IOException, InterruptedException {
+        // A server of its own, because counting statements would slow down the other scenarios.
+        try (LocalPostgres server = LocalPostgres.temporary("shared_preload_libraries=pg_stat_statements")) {
+            new FootprintBench(run, server, new Sink()).compare();
+        }
+    }
+
+    private void compare() throws IOException, InterruptedException {
+        admin().execute("create extension pg_stat_statements");
+        List<Library> libraries = new ArrayList<>(List.of(new Library("current", LibraryBench.library())));
+        Optional.ofNullable(System.getProperty("bench.baseline"))
+                .ifPresent(jar -> libraries.add(new Library("baseline", Path.of(jar))));
+        for (Library library : libraries) {
+            run.progress(library.name() + ": migrating, and counting statements");
+            admin().createDatabase(library.name()).execute();
+            Process process = start(library);
+            measure(process);
+            run.report("Statements per second when idle, " + library.name(), List.of(countStatements(library)));
+            stop(process);
+        }
+        for (int round = 0; round < (run.quick() ? 1 : STARTS); round++) {
+            for (Library library : libraries) {
+                Process process = start(library);
+                library.samples().add(measure(process));
+                stop(process);
+            }
+        }
+        for (int i = 0; i < FootprintPeer.MEASURES.size(); i++) {
+            run.report(FootprintPeer.MEASURES.get(i), libraries.getFirst().values(i));
+            if (libraries.size() > 1) {
+                run.reportRatio(
+                        "  relative to the baseline",
+                        libraries.getFirst().values(i),
+                        libraries.getLast().values(i));
+            }
+        }
+    }
+
+    /** The name is also that of its database. */
+    private record Library(String name, Path jar, List<List<Double>> samples) {
+
+        Library(String name, Path jar) {
+            this(name, jar, new ArrayList<>());
+        }
+
+        List<Double> values(int measure) {
+            return samples.stream().map(sample -> sample.get(measure)).toList();
+        }
+    }
+
+    private DSLContext admin() {
+        return DSL.using(server.dataSource("postgres"), SQLDialect.POSTGRES);
+    }
+
+    private double countStatements(Library library) throws InterruptedException {
+        Duration idle = run.quick() ? IDLE.dividedBy(10) : IDLE;
+        Thread.sleep(idle.dividedBy(6)); // the first email is settled and reported meanwhile
+        admin().fetch("select pg_stat_statements_reset()");
+        Thread.sleep(idle);
+        String calls = "select sum(calls) from pg_stat_statements join pg_database on oid = dbid where datname = ?";
+        return admin().fetchSingle(calls, library.name()).get(0, double.class) / idle.toSeconds();
+    }
+
+    private Process start(Library library) throws IOException {
+        return new ProcessBuilder(
+                        System.getProperty("java.home") + "/bin/java",
+                        "-cp",
+                        LibraryBench.classPath("postgresql", library.jar()),
+                        FootprintPeer.class.getName(),
+                        server.url(library.name()),
+                        String.valueOf(sink.port()))
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+    }
+
+    private List<Double> measure(Process process) throws IOException, InterruptedException {
+        sink.await(1);
+        process.outputWriter(UTF_8).append('\n').flush();
+        String line = requireNonNull(process.inputReader(UTF_8).readLine(), "The application has ended");
+        return Stream.of(line.split(" ", -1)).map(Double::valueOf).toList();
+    }
+
+    private static void stop(Process process) throws IOException, InterruptedException {
+        process.getOutputStream().close();
+        process.waitFor();
+    }
+}
