@@ -62,6 +62,7 @@ public final class JooqOutboxStore implements OperatorStore {
     private final JdbcTransactions dispatcherTransactions;
     private final Settings qualifiedNames;
     private final MessageInserts inserts;
+    private final IdleCheck idleCheck;
     private final ClaimCursor cursor = new ClaimCursor();
     private final DatabaseEncoding encoding = new DatabaseEncoding();
 
@@ -76,6 +77,7 @@ public final class JooqOutboxStore implements OperatorStore {
                     .withSchemata(new MappedSchema().withInput("").withOutput(schema)));
         }
         inserts = new MessageInserts(schema);
+        idleCheck = new IdleCheck(dataSource, qualifiedNames);
     }
 
     @Override
@@ -96,6 +98,11 @@ public final class JooqOutboxStore implements OperatorStore {
     @Override
     public boolean requeue(UUID id) {
         return manage(desk -> RequeueRule.requeue(desk, id, false, APPLICATION)) == ActionResult.DONE;
+    }
+
+    @Override
+    public boolean isIdle() {
+        return idleCheck.isIdle();
     }
 
     @Override

@@ -11,6 +11,7 @@ import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,13 +32,14 @@ final class DispatchRounds {
     private static final Duration BUSY_DOMAIN_DELAY = Duration.ofSeconds(1);
 
     /**
-     * How the rounds use time and threads.
+     * How the rounds use time and threads, and when they may rest.
      *
      * @param clock monotonic, in nanoseconds; the only clock that sending reads, besides the database's
      * @param settler writes results while the senders are too fast for one thread to keep up with
      * @param afterPartialBatch may wait for more commits, so that one claim serves many
+     * @param isIdle finds out cheaply that a claim would find nothing
      */
-    record Environment(LongSupplier clock, Executor settler, Runnable afterPartialBatch) {}
+    record Environment(LongSupplier clock, Executor settler, Runnable afterPartialBatch, BooleanSupplier isIdle) {}
 
     private final ClaimEmailsUseCase claim;
     private final ProviderLanes lanes;
@@ -51,12 +53,14 @@ final class DispatchRounds {
     private final SideTask renewal;
     private final SideTask reporting;
     private final Runnable afterPartialBatch;
+    private final BooleanSupplier isIdle;
     private final MemoryBudget budget = new MemoryBudget(Runtime.getRuntime().maxMemory());
     private final BlockingQueue<SendResult> results = new LinkedBlockingQueue<>();
     private volatile List<ClaimedEmail> lastAbandoned = List.of();
     private volatile boolean hasUnsettled;
     private volatile boolean closed;
     private boolean lastBatchWasFull;
+    private boolean lastBatchWasEmpty;
 
     DispatchRounds(
             OutboxTransactions transactions,
@@ -80,6 +84,7 @@ final class DispatchRounds {
         renewal = new SideTask("renew leases", clock);
         reporting = new SideTask("report the sending state", clock);
         afterPartialBatch = environment.afterPartialBatch();
+        isIdle = environment.isIdle();
     }
 
     ProviderLanes lanes() {
@@ -168,7 +173,15 @@ final class DispatchRounds {
         if (closed || lanes.demand().lane().send().isPaused() || settle.rejectedResults() >= settings.batch()) {
             return false;
         }
+        if (lastBatchWasEmpty && !hasUnsettled() && isIdle.getAsBoolean()) {
+            schedule.onProgress();
+            return false;
+        }
         claimAbandoned();
+        return claimDue();
+    }
+
+    private boolean claimDue() {
         ProviderLanes.Demand demand = lanes.demand();
         SendQueue queue = demand.lane().queue();
         int wanted = demand.emails();
@@ -181,6 +194,7 @@ final class DispatchRounds {
             schedule.onProgress(); // there is nothing to send
         }
         lastBatchWasFull = batch.found() == wanted;
+        lastBatchWasEmpty = batch.found() == 0;
         if (!lastBatchWasFull) {
             afterPartialBatch.run();
         }

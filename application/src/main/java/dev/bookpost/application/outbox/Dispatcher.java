@@ -3,6 +3,7 @@ package dev.bookpost.application.outbox;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.OutboxRepository;
+import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.internal.ThreadLoop;
 import java.time.Duration;
@@ -10,6 +11,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,11 +44,18 @@ public final class Dispatcher implements AutoCloseable {
     public Dispatcher(
             OutboxTransactions transactions, MailRules rules, DispatcherSettings settings, DispatchObserver observer,
             Providers providers) {
+        this(transactions, rules, settings, observer, providers, () -> false);
+    }
+
+    /** @param isIdle is asked before a claim that follows an empty one; true skips it. See {@link OutboxStore#isIdle} */
+    public Dispatcher(
+            OutboxTransactions transactions, MailRules rules, DispatcherSettings settings, DispatchObserver observer,
+            Providers providers, BooleanSupplier isIdle) {
         settings.requireShorterThan(rules.leaseLength());
         this.settings = settings;
         rounds = new DispatchRounds(
                 transactions, rules, settings, observer, providers,
-                new DispatchRounds.Environment(System::nanoTime, settler, this::gatherCommits));
+                new DispatchRounds.Environment(System::nanoTime, settler, this::gatherCommits, isIdle));
         lanes = rounds.lanes();
         schedule = rounds.schedule();
     }

@@ -74,6 +74,10 @@ final class SimulatedStore implements OutboxTransactions, OutboxRepository, Deli
         index(email);
     }
 
+    boolean isIdle() {
+        return call(outbox -> nextDue().filter(due -> !due.isAfter(clock.get())).isEmpty());
+    }
+
     boolean isEmpty() {
         return rows.isEmpty();
     }

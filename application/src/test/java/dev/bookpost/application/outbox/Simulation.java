@@ -181,7 +181,8 @@ final class Simulation {
                     settings,
                     new DispatchObserver() {},
                     providers,
-                    new DispatchRounds.Environment(() -> now, Runnable::run, () -> {}));
+                    new DispatchRounds.Environment(
+                            () -> now, Runnable::run, () -> {}, () -> !isConsumer && store.isIdle()));
         }
 
         private void in(Duration delay, Runnable action) {

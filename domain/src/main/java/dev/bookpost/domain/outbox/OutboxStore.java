@@ -34,6 +34,14 @@ public interface OutboxStore extends OutboxTransactions {
      */
     boolean parkLongGroups();
 
+    /**
+     * Returns true only if no email is due, parked or has an expired lease. While it does, polls skip their transaction, so it
+     * should be much cheaper than a claim. False is always safe.
+     */
+    default boolean isIdle() {
+        return false;
+    }
+
     /** Returns the state of the primary provider and then of the fallback, as running dispatchers report them. */
     default List<ProviderStatus> providers() {
         return ProviderStatus.combine(call(

@@ -16,6 +16,7 @@ import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.persistence.Database;
 import dev.bookpost.persistence.outbox.JooqMailDesk;
 import dev.bookpost.persistence.outbox.JooqOutboxRepository;
+import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -24,6 +25,8 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jooq.DSLContext;
+import org.jooq.SQLDialect;
+import org.jooq.impl.DSL;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -114,6 +117,36 @@ class QueryPlansTest {
 
         assertThat(rowsRead(outbox -> assertThat(outbox.lockLeased(ids)).hasSize(20)))
                 .isBetween(20L, 199L);
+    }
+
+    @Test
+    void the_idle_check_reads_no_scheduled_emails_even_after_many_polls_of_an_empty_table() {
+        JooqOutboxStore store = new JooqOutboxStore(pool, null);
+        database.execute("vacuum analyze email_outbox");
+        for (int poll = 0; poll < 15; poll++) {
+            assertThat(store.isIdle()).isTrue();
+        }
+        database.execute(ADD_EMAILS);
+        database.execute("update email_outbox set next_attempt_at = now() + interval '1 day'");
+        long before = rowsScannedByPool();
+
+        assertThat(store.isIdle()).isTrue();
+
+        assertThat(rowsScannedByPool() - before).isZero();
+    }
+
+    private long rowsScannedByPool() {
+        DSLContext db = DSL.using(pool, SQLDialect.POSTGRES);
+        db.fetch("select pg_stat_force_next_flush()");
+        return db.fetchSingle("select seq_tup_read from pg_stat_user_tables where relname = 'email_outbox'")
+                .get(0, Long.class);
+    }
+
+    @Test
+    void the_idle_check_reads_nothing_in_a_serializable_session() {
+        DSL.using(pool, SQLDialect.POSTGRES).execute("set default_transaction_isolation = serializable");
+
+        assertThat(new JooqOutboxStore(pool, null).isIdle()).isFalse();
     }
 
     @Test

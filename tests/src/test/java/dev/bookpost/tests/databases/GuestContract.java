@@ -81,6 +81,7 @@ abstract class GuestContract extends StoreFixture {
             LibraryStore store = new MysqlOutboxStore(one, JDBCUtils.dialect(database.url), "bookpost_");
             MailOutbox.builder(one).build().close();
             store.stats();
+            store.isIdle();
             store.call(tx -> "reads nothing");
 
             try (Connection application = Jdbc.begin(one)) {

@@ -6,10 +6,12 @@ import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.tests.Eventually;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -57,6 +59,34 @@ abstract class ParkingContract extends StoreFixture {
 
         Eventually.until(() -> gateway.given().size() == 10);
         assertThat(gateway.given()).extracting(Mail::id).isEqualTo(ids.subList(10, 20));
+    }
+
+    @Test
+    void a_store_is_idle_only_while_a_claim_would_have_nothing_to_do() {
+        LibraryStore store = database.store;
+        dead(welcome("gone@mail.example"), Reason.REFUSED, "550 no");
+        commit(welcome(ANN).dueAt(Instant.now().plus(Duration.ofDays(1))));
+        assertThat(store.isIdle()).as("dead and scheduled").isTrue();
+
+        UUID bulk = commit(welcome(ANN).bulk());
+        assertThat(store.isIdle()).as("due").isFalse();
+
+        end(bulk, new MailProgress(MailState.SENDING, null, UUID.randomUUID(), Duration.ZERO, 0, null, false), null);
+        assertThat(store.isIdle()).as("abandoned").isFalse();
+    }
+
+    @Test
+    void a_store_with_only_parked_emails_is_not_idle() throws SQLException {
+        List<UUID> ids = commitGroup(20);
+        park(database.store);
+        try (Connection application = begin()) {
+            for (UUID id : ids.subList(0, 5)) {
+                outbox.withdraw(application, id);
+            }
+            application.commit();
+        }
+
+        assertThat(database.store.isIdle()).isFalse();
     }
 
     @Test

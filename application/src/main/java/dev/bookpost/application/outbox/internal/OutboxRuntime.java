@@ -60,6 +60,7 @@ public final class OutboxRuntime implements AutoCloseable {
     private final CachedStats<List<ProviderStatus>> providers;
     private final Running running = new Running();
     private final AtomicBoolean wasStalled = new AtomicBoolean();
+    private volatile boolean wasIdle;
     private volatile List<Dispatcher> dispatchers = List.of();
 
     public OutboxRuntime(OutboxOptions options, OutboxStore store, InstantSource clock) {
@@ -72,6 +73,7 @@ public final class OutboxRuntime implements AutoCloseable {
 
     /** Starts the background work. Call it after everything else that can fail, so that a failed start claims nothing. */
     public synchronized void start(OutboxAdapters adapters) {
+        wasIdle = false;
         Set<Role> roles = adapters.providers().keySet();
         DispatchObserver observer = new GivenUpLog(store).before(adapters.metrics());
         dispatchers = roles.stream()
@@ -81,11 +83,12 @@ public final class OutboxRuntime implements AutoCloseable {
                         options.rules(),
                         settings(role, roles),
                         observer,
-                        requireNonNull(adapters.providers().get(role)))))
+                        requireNonNull(adapters.providers().get(role)),
+                        role == Role.CONSUMER ? () -> false : this::checkIdle))) // a consumer's work is in Kafka
                 .toList();
         dispatchers.forEach(Dispatcher::start);
         if (!roles.isEmpty()) {
-            running.everyUntilShutdown(PARKING_PERIOD, () -> repeatWhile(store::parkLongGroups));
+            running.everyUntilShutdown(PARKING_PERIOD, () -> repeatWhile(() -> !wasIdle && store.parkLongGroups()));
             running.everyUntilShutdown(CHECK_PERIOD, this::logStall);
         }
         if (adapters.appliesRetention()) {
@@ -104,6 +107,12 @@ public final class OutboxRuntime implements AutoCloseable {
         if (alerts != null) {
             running.every(CHECK_PERIOD, new AlertOperatorUseCase(store, this::isStalled, alerts, clock)::check);
         }
+    }
+
+    private boolean checkIdle() {
+        boolean isIdle = store.isIdle();
+        wasIdle = isIdle;
+        return isIdle;
     }
 
     private DispatcherSettings settings(Role role, Set<Role> roles) {

@@ -97,6 +97,18 @@ record Claims(DSLContext db, ClaimLimits limits, Set<String> skippedDomains) {
                 .orderBy(email.GROUP_KEY, email.HOLDS_GROUP, email.SEQ);
     }
 
+    /** Any email that comes due soon counts as work, because telling parked ones from others would read them all. */
+    static boolean isIdle(DSLContext db) {
+        return db.select(EMAIL.SEQ)
+                .from(Lane.index(db))
+                .where(
+                        EMAIL.LANE.in(Lane.URGENT.name(), Lane.BULK.name(), Lane.SENDING.name()),
+                        EMAIL.NEXT_ATTEMPT_AT.le(Sql.after(ParkedGroups.PARK_FOR)))
+                .limit(DSL.inline(1))
+                .fetch()
+                .isEmpty();
+    }
+
     List<Mail> lockDue(int limit) {
         Condition isReady = skippedDomains.stream()
                 .map(domain -> DSL.not(EMAIL.RECIPIENT.endsWith("@" + domain)))

@@ -15,6 +15,7 @@ import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.RequeueRule;
+import dev.bookpost.persistence.outbox.internal.Autocommit;
 import dev.bookpost.persistence.outbox.internal.JooqCaptures;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -124,6 +125,11 @@ public final class MysqlOutboxStore implements OperatorStore {
     @Override
     public void erase(EmailAddress address) {
         new Erasure(transactions::call, address).run();
+    }
+
+    @Override
+    public boolean isIdle() {
+        return Autocommit.test(transactions.dataSource(), connection -> Claims.isIdle(transactions.on(connection)));
     }
 
     @Override

@@ -41,7 +41,7 @@ final class ParkedGroups {
     private static final int UNPARKED_PER_GROUP = 5;
     private static final int EMAILS_PER_PASS = 5_000;
     private static final int EMAILS_PER_SAMPLE = 100;
-    private static final Duration PARK_FOR = Duration.ofMinutes(10);
+    static final Duration PARK_FOR = Duration.ofMinutes(10);
     private static final long SEARCH_EVERY = TimeUnit.SECONDS.toNanos(30);
 
     /**

@@ -1,0 +1,58 @@
+package dev.bookpost.persistence.outbox;
+
+import static dev.bookpost.persistence.generated.tables.EmailOutbox.EMAIL_OUTBOX;
+
+import dev.bookpost.persistence.outbox.internal.Autocommit;
+import javax.sql.DataSource;
+import org.jooq.Condition;
+import org.jooq.Field;
+import org.jooq.SQLDialect;
+import org.jooq.conf.Settings;
+import org.jooq.conf.SettingsTools;
+import org.jooq.conf.StatementType;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.NullMarked;
+
+/** Finds out with one statement that a claim would have nothing to do. */
+@NullMarked
+final class IdleCheck {
+
+    private static final int TIMEOUT_SECONDS = 10;
+
+    private final DataSource dataSource;
+    private final Settings settings;
+
+    /** Takes the settings that qualify the tables' names. */
+    IdleCheck(DataSource dataSource, Settings qualifiedNames) {
+        this.dataSource = dataSource;
+        // Not prepared, because a plan that was cached while the table was empty would scan all of it.
+        settings = SettingsTools.clone(qualifiedNames)
+                .withStatementType(StatementType.STATIC_STATEMENT)
+                .withQueryTimeout(TIMEOUT_SECONDS);
+    }
+
+    boolean isIdle() {
+        // A serializable read could make an application's transaction fail.
+        Condition isSerializable = DSL.function("current_setting", String.class, DSL.inline("transaction_isolation"))
+                .eq("serializable");
+        Condition hasNoWork = first(ClaimQueries.IS_WAITING, EMAIL_OUTBOX.NEXT_ATTEMPT_AT, ClaimQueries.IS_DUE)
+                .isNull()
+                .and(first(EMAIL_OUTBOX.LEASE.isNotNull(), EMAIL_OUTBOX.NEXT_ATTEMPT_AT, ClaimQueries.IS_DUE)
+                        .isNull())
+                .and(first(ParkedGroups.IS_PARKED, EMAIL_OUTBOX.GROUP_KEY, DSL.noCondition())
+                        .isNull());
+        return Autocommit.test(
+                dataSource,
+                connection -> DSL.using(connection, SQLDialect.POSTGRES, settings)
+                        .fetchValue(DSL.when(isSerializable, false).else_(DSL.field(hasNoWork))));
+    }
+
+    /** Reads the first entry of a partial index. With EXISTS, the planner may expect an early match and scan the table. */
+    private static <T> Field<T> first(Condition ofIndex, Field<T> firstColumn, Condition range) {
+        return DSL.field(DSL.select(firstColumn)
+                .from(EMAIL_OUTBOX)
+                .where(ofIndex, range)
+                .orderBy(firstColumn)
+                .limit(DSL.inline(1)));
+    }
+}

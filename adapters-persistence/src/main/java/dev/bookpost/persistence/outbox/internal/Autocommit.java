@@ -1,0 +1,44 @@
+package dev.bookpost.persistence.outbox.internal;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.function.Predicate;
+import javax.sql.DataSource;
+import org.jooq.exception.DataAccessException;
+import org.jspecify.annotations.NullMarked;
+
+/** Runs a single query without the statements that begin and end a transaction. */
+@NullMarked
+public final class Autocommit {
+
+    private static final int NETWORK_TIMEOUT_MILLIS = 30_000;
+
+    private Autocommit() {}
+
+    /** Returns the query's answer, and leaves the connection as it was found. */
+    public static boolean test(DataSource dataSource, Predicate<Connection> query) {
+        try (Connection connection = dataSource.getConnection()) {
+            boolean autoCommit = connection.getAutoCommit();
+            boolean needsTimeout = connection.getNetworkTimeout() == 0;
+            try {
+                if (needsTimeout) {
+                    connection.setNetworkTimeout(Runnable::run, NETWORK_TIMEOUT_MILLIS);
+                }
+                if (!autoCommit) {
+                    connection.rollback(); // the pool's own queries may have begun a transaction
+                    connection.setAutoCommit(true);
+                }
+                return query.test(connection);
+            } finally {
+                if (!autoCommit && !connection.isClosed()) {
+                    connection.setAutoCommit(false);
+                }
+                if (needsTimeout && !connection.isClosed()) {
+                    connection.setNetworkTimeout(Runnable::run, 0);
+                }
+            }
+        } catch (SQLException e) {
+            throw new DataAccessException("Query failed", e);
+        }
+    }
+}
