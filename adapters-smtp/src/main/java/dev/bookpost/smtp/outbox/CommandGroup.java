@@ -4,6 +4,7 @@ import jakarta.mail.MessagingException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -16,7 +17,10 @@ final class CommandGroup {
     /** The connection, without its record of stages and replies. */
     interface Channel {
 
-        void write(String lines) throws MessagingException;
+        void write(String command) throws MessagingException;
+
+        /** Writes the commands at once, without the mail client's check for line breaks. */
+        void writeTogether(List<String> commands) throws MessagingException;
 
         /** Returns the reply's code, or -1 if there is none. */
         int read() throws MessagingException;
@@ -44,12 +48,21 @@ final class CommandGroup {
     /** Takes the client's next command, and the code of the last reply that it has read. */
     void send(String command, int lastCode) throws MessagingException {
         if (command.startsWith("MAIL ")) {
-            channel.write(command + "\r\n" + String.join("\r\n", sentAhead));
+            start(Stream.concat(Stream.of(command), sentAhead.stream()).toList());
         } else if (command.equals(sentAhead.peekFirst())) {
             sentAhead.removeFirst();
         } else {
             skipReplies(lastCode);
             channel.write(command);
+        }
+    }
+
+    private void start(List<String> commands) throws MessagingException {
+        if (commands.stream().flatMapToInt(String::chars).allMatch(character -> character >= ' ' && character <= '~')) {
+            channel.writeTogether(commands);
+        } else { // the mail client encodes or refuses them
+            sentAhead.clear();
+            channel.write(commands.getFirst());
         }
     }
 

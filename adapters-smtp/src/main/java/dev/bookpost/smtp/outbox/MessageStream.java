@@ -31,6 +31,14 @@ final class MessageStream extends SMTPOutputStream {
         }
     }
 
+    /** Sends commands between two messages, in one write. */
+    void writeCommands(List<String> commands) throws IOException {
+        for (String command : commands) {
+            out.write((command + "\r\n").getBytes(US_ASCII));
+        }
+        out.flush();
+    }
+
     /** Sends the rest of the message and the final dot. The stream is then ready for the next message. */
     void endMessage() throws IOException {
         ensureAtBOL();

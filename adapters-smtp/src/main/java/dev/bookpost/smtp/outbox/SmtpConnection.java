@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.List;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import org.eclipse.angus.mail.smtp.SMTPTransport;
@@ -115,8 +116,17 @@ final class SmtpConnection extends SMTPTransport {
     private final class PlainChannel implements CommandGroup.Channel {
 
         @Override
-        public void write(String lines) throws MessagingException {
-            SmtpConnection.super.sendCommand(lines);
+        public void write(String command) throws MessagingException {
+            SmtpConnection.super.sendCommand(command);
+        }
+
+        @Override
+        public void writeTogether(List<String> commands) throws MessagingException {
+            try {
+                messageStream.writeCommands(commands);
+            } catch (IOException e) {
+                throw new MessagingException("Could not send the commands", e);
+            }
         }
 
         @Override

@@ -11,9 +11,11 @@ import dev.bookpost.domain.outbox.SendOutcome.NotStarted;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.smtp.outbox.Relay.Security;
 import dev.bookpost.smtp.outbox.ScriptedRelay.Offer;
+import jakarta.mail.MessagingException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -53,6 +55,34 @@ class PipeliningTest {
             assertThat(gateway.send(mail(ANN))).isInstanceOf(Delivered.class);
             assertThat(relay.pipelined).isEmpty();
         }
+    }
+
+    @Test
+    void a_line_break_in_a_command_is_left_for_the_mail_client_to_refuse() throws MessagingException {
+        List<String> checked = new ArrayList<>();
+        CommandGroup.Channel channel = new CommandGroup.Channel() {
+            @Override
+            public void write(String command) {
+                checked.add(command);
+            }
+
+            @Override
+            public void writeTogether(List<String> commands) {
+                throw new AssertionError(commands);
+            }
+
+            @Override
+            public int read() {
+                return 250;
+            }
+        };
+        List<String> commands = List.of("MAIL FROM:<>", "RCPT TO:<a\r\nRSET>", "DATA");
+        CommandGroup group = new CommandGroup(channel, "a\r\nRSET");
+        for (String command : commands) {
+            group.send(command, 250);
+        }
+
+        assertThat(checked).isEqualTo(commands);
     }
 
     static Stream<Arguments> failures() {
