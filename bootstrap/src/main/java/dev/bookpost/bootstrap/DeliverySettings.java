@@ -85,6 +85,13 @@ public final class DeliverySettings {
             description = "Send an email's SMTP commands together, if the mail server offers it.")
     public boolean smtpPipelining = true;
 
+    @Option(
+            names = "--smtp-combine-recipients",
+            arity = "0..1",
+            fallbackValue = "true",
+            description = "Send the copies of an application's message in one SMTP transaction.")
+    public boolean smtpCombineRecipients;
+
     @Option(names = "--outbox-backoff", description = "Delay between attempts: ${COMPLETION-CANDIDATES}.")
     public Backoff outboxBackoff = Backoff.FIXED;
 

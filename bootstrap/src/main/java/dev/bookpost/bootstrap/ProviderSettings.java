@@ -4,6 +4,7 @@ import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.internal.AllowedRecipients;
 import dev.bookpost.domain.outbox.internal.Loopback;
 import dev.bookpost.domain.outbox.internal.ProviderUrl;
+import dev.bookpost.smtp.outbox.SmtpFeatures;
 import dev.bookpost.wiring.outbox.internal.ProviderChoice;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +45,7 @@ public final class ProviderSettings {
                 settings.delivery.smtpOptions(settings),
                 settings.delivery.smtpCa,
                 allowed(),
-                settings.delivery.smtpPipelining);
+                new SmtpFeatures(settings.delivery.smtpPipelining, settings.delivery.smtpCombineRecipients));
     }
 
     private @Nullable AllowedRecipients allowed() {

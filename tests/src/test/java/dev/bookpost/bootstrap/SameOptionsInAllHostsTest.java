@@ -48,6 +48,7 @@ class SameOptionsInAllHostsTest {
             smtp-connections           connections         connections                  7
             smtp-max-per-second        maxPerSecond        max-per-second               2.5
             smtp-pipelining            pipelining          pipelining
+            smtp-combine-recipients    combineRecipients   combine-recipients
             dkim-domain                dkim                dkim.domain
             dkim-selector              dkim                dkim.selector
             dkim-key                   dkim                dkim.key

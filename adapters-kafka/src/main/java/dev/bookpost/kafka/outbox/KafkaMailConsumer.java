@@ -130,6 +130,16 @@ public final class KafkaMailConsumer implements MailGateway, AutoCloseable {
     }
 
     @Override
+    public boolean combines(Mail mail) {
+        return relay.combines(mail);
+    }
+
+    @Override
+    public List<SendReceipt> submitTogether(List<SendRequest> copies) {
+        return relay.submitTogether(copies);
+    }
+
+    @Override
     public boolean recognisesRepeats() {
         return relay.recognisesRepeats();
     }

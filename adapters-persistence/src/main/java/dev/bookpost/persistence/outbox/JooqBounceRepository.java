@@ -78,6 +78,11 @@ public final class JooqBounceRepository implements BounceRepository {
     }
 
     @Override
+    public List<TrackingCode> findCombined(TrackingCode ofMessage) {
+        return transactions.call(db -> new JooqDeliveries(db).findCodes(ofMessage.text()));
+    }
+
+    @Override
     public boolean add(UUID emailId, BounceType type, @Nullable String status) {
         return transactions.call(db -> {
             int added = db.insertInto(EMAIL_BOUNCE)

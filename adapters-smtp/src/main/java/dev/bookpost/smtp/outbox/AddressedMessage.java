@@ -6,13 +6,35 @@ import jakarta.mail.MessagingException;
 import jakarta.mail.internet.AddressException;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** A finished message, and whom it goes to. */
+/**
+ * A finished message, and whom it goes to.
+ *
+ * @param combined null unless it goes to several recipients, of whom {@code recipient} is the first
+ */
 @NullMarked
-record AddressedMessage(MimeMessage message, EmailAddress recipient, Envelope envelope) {
+record AddressedMessage(
+        MimeMessage message,
+        EmailAddress recipient,
+        Envelope envelope,
+        @Nullable CombinedRecipients combined) {
+
+    AddressedMessage(MimeMessage message, EmailAddress recipient, Envelope envelope) {
+        this(message, recipient, envelope, null);
+    }
+
+    AddressedMessage toAll(CombinedRecipients recipients) {
+        return new AddressedMessage(message, recipient, envelope, recipients);
+    }
+
+    /** Returns the addresses for RCPT. */
+    List<String> spellings() {
+        return combined == null ? List.of(envelope.spellingOf(recipient.value())) : combined.spellings();
+    }
 
     InternetAddress[] recipients() throws AddressException {
         return new InternetAddress[] {new InternetAddress(envelope.spellingOf(recipient.value()))};

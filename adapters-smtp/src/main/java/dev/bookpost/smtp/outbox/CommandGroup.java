@@ -32,9 +32,15 @@ final class CommandGroup {
     private final Deque<String> sentAhead;
     private boolean isBroken;
 
-    CommandGroup(Channel channel, String recipient) {
+    CommandGroup(Channel channel, List<String> recipients) {
         this.channel = channel;
-        sentAhead = new ArrayDeque<>(List.of("RCPT TO:<" + recipient + ">", "DATA"));
+        sentAhead =
+                new ArrayDeque<>(recipients.stream().map(CommandGroup::rcptTo).toList());
+        sentAhead.add("DATA");
+    }
+
+    static String rcptTo(String address) {
+        return "RCPT TO:<" + address + ">";
     }
 
     /**

@@ -1,8 +1,6 @@
 package dev.bookpost.smtp.outbox;
 
 import java.time.Duration;
-import java.util.LinkedHashSet;
-import java.util.SequencedSet;
 import java.util.UUID;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
@@ -14,11 +12,9 @@ final class Pipelining {
     /** Otherwise every email of a backlog would wait for a silent server once before the outage is noticed. */
     static final Duration SUSPENSION = Duration.ofMinutes(10);
 
-    private static final int REMEMBERED_EMAILS = 1_000;
-
     private final boolean isEnabled;
     private final LongSupplier clock;
-    private final SequencedSet<UUID> excluded = new LinkedHashSet<>();
+    private final RecentIds excluded = new RecentIds();
     private long resumesAt;
 
     /** Takes a monotonic clock in nanoseconds. */
@@ -35,9 +31,6 @@ final class Pipelining {
     /** Call it when a group has failed without a refusal. It stops for that email, and for a while for all others. */
     synchronized void onUnclearFailure(UUID email) {
         resumesAt = clock.getAsLong() + SUSPENSION.toNanos();
-        excluded.addLast(email);
-        if (excluded.size() > REMEMBERED_EMAILS) {
-            excluded.removeFirst();
-        }
+        excluded.add(email);
     }
 }

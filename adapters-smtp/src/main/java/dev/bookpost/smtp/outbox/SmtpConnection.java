@@ -47,6 +47,7 @@ final class SmtpConnection extends SMTPTransport {
     private final SmtpSocket socket; // under any encryption
     private MessageStream messageStream;
     private CommandGroup group; // null unless this email is pipelined
+    private CombinedRecipients combined; // null unless it has several
     private volatile boolean aborted;
     private volatile boolean awaitsReply;
     private boolean proved;
@@ -91,6 +92,7 @@ final class SmtpConnection extends SMTPTransport {
     /** Greets the relay first, if that was not done yet. */
     void send(AddressedMessage addressed, boolean mayPipeline) throws IOException, MessagingException {
         sender = addressed.sender(configuredSender);
+        combined = addressed.combined();
         returnPath = addressed.ownReturnPath().orElse(null);
         if (stage == Stage.CONNECT) {
             connect(relay.security() == Security.TLS
@@ -102,14 +104,15 @@ final class SmtpConnection extends SMTPTransport {
         code = 0;
         reply = "";
         group = mayPipeline && supportsExtension("PIPELINING")
-                ? new CommandGroup(new PlainChannel(), addressed.recipients()[0].getAddress())
+                ? new CommandGroup(new PlainChannel(), addressed.spellings())
                 : null;
         sendMessage(addressed.message(), addressed.recipients());
     }
 
     /** Whether the email failed before its message, in a way that only an attempt without pipelining can explain. */
     boolean hasUnclearFailure() {
-        boolean isInGroup = stage == Stage.MAIL || stage == Stage.RCPT || (stage == Stage.DATA && code != 354);
+        boolean isInGroup = stage == Stage.MAIL || (stage == Stage.RCPT && combined == null)
+                || (stage == Stage.DATA && code != 354);
         return group != null && isInGroup && !CommandGroup.isRefusal(code);
     }
 
@@ -144,6 +147,24 @@ final class SmtpConnection extends SMTPTransport {
         }
     }
 
+    @Override
+    protected void rcptTo() throws MessagingException {
+        if (combined == null) {
+            super.rcptTo();
+        } else if (!combined.offerAll(address -> simpleCommand(CommandGroup.rcptTo(address)))) {
+            inStep = false; // the transaction is still open
+            throw new MessagingException("the mail server did not take the recipients together");
+        }
+    }
+
+    /** Like {@link #outcome}, and also tells combined recipients theirs. */
+    SendOutcome finish(AddressedMessage message, Exception failure) {
+        if (message.combined() != null) {
+            message.combined().settle(stage.compareTo(Stage.DATA) >= 0, recipient -> outcome(recipient, failure));
+        }
+        return outcome(message.recipient(), failure);
+    }
+
     /** The mail client alone would do without a password if the relay does not ask for one. */
     @Override
     protected boolean protocolConnect(String host, int port, String user, String password)
@@ -156,7 +177,7 @@ final class SmtpConnection extends SMTPTransport {
     }
 
     /** @param failure null: there was none */
-    SendOutcome outcome(EmailAddress recipient, Exception failure) {
+    private SendOutcome outcome(EmailAddress recipient, Exception failure) {
         lastUsed = System.nanoTime();
         proved |= stage.compareTo(Stage.RCPT) >= 0;
         if (stage == Stage.DOT && code / 100 == 2) {

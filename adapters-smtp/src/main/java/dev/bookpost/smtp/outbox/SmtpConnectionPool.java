@@ -144,7 +144,7 @@ final class SmtpConnectionPool implements AutoCloseable {
             connection.abort(); // or the server would keep waiting for the rest of the message
             throw e;
         }
-        SendOutcome outcome = connection.outcome(message.recipient(), failure);
+        SendOutcome outcome = connection.finish(message, failure);
         long timeLeft = send.deadline() - System.nanoTime();
         boolean isWornOut = outcome instanceof Unreachable && connection.isWornOut() && timeLeft > 0;
         boolean isUnclear = connection.hasUnclearFailure();

@@ -9,6 +9,7 @@ import dev.bookpost.domain.outbox.SendOutcome.Unsendable;
 import dev.bookpost.domain.outbox.SendReceipt;
 import dev.bookpost.domain.outbox.SendRequest;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.simplejavamail.api.mailer.Mailer;
 
@@ -22,6 +23,8 @@ public final class SmtpMailGateway implements MailGateway, AutoCloseable {
     private final Relay relay;
     private final MessagePipeline messages;
     private final SmtpConnectionPool connections;
+    private final boolean combines;
+    private final CombinedSends combined;
 
     /** The deadline covers the whole send, including the wait for the final reply. */
     public SmtpMailGateway(Relay relay, EmailAddress sender, Composer composer, Duration deadline) {
@@ -38,18 +41,20 @@ public final class SmtpMailGateway implements MailGateway, AutoCloseable {
     public SmtpMailGateway(
             Relay relay, EmailAddress sender, Composer composer, Duration deadline, SmtpOptions options,
             SmtpProvider provider) {
-        this(relay, sender, composer, deadline, options, provider, true);
+        this(relay, sender, composer, deadline, options, provider, SmtpFeatures.DEFAULT);
     }
 
-    /** @param pipelines whether to send MAIL, RCPT and DATA together if the server offers that, which is the default */
+    /** For other features than the {@linkplain SmtpFeatures#DEFAULT default} ones. */
     public SmtpMailGateway(
             Relay relay, EmailAddress sender, Composer composer, Duration deadline, SmtpOptions options,
-            SmtpProvider provider, boolean pipelines) {
+            SmtpProvider provider, SmtpFeatures features) {
         this.provider = provider;
         this.relay = relay;
         messages = new MessagePipeline(composer, sender, options, provider.needsRepeatableMessages());
         connections = new SmtpConnectionPool(
-                relay, sender, deadline, options, new Pipelining(pipelines, System::nanoTime));
+                relay, sender, deadline, options, new Pipelining(features.pipelining(), System::nanoTime));
+        combines = features.combinedRecipients() && provider.takesCombinedRecipients();
+        combined = new CombinedSends(messages, connections);
     }
 
     @Override
@@ -70,6 +75,16 @@ public final class SmtpMailGateway implements MailGateway, AutoCloseable {
                         message -> connections.send(message, request))
                 .orElseGet(() -> new Unsendable(new Reply(0, MessagePipeline.FAILURE)));
         return provider.receiptFor(outcome, relay);
+    }
+
+    @Override
+    public boolean combines(Mail mail) {
+        return combines && combined.accepts(mail);
+    }
+
+    @Override
+    public List<SendReceipt> submitTogether(List<SendRequest> copies) {
+        return combined.send(copies);
     }
 
     @Override

@@ -58,6 +58,11 @@ public final class SmtpProvider {
         return provider == Provider.RESEND; // the others have no idempotency key
     }
 
+    /** The others tag each email for its delivery events. */
+    boolean takesCombinedRecipients() {
+        return provider == Provider.SMTP;
+    }
+
     void addHeaders(MimeMessage message, SendRequest request) throws MessagingException {
         switch (provider) {
             case SES -> {

@@ -46,7 +46,8 @@ public record SmtpRelayCheck(Relay relay, EmailAddress sender, Duration deadline
                 id, "relay-test", id, recipient.value(), Locale.ENGLISH, "", Instant.EPOCH, null, false, Instant.EPOCH,
                 null, List.of());
         try (SmtpMailGateway gateway =
-                new SmtpMailGateway(relay, sender, this::compose, deadline, options, provider, false)) {
+                new SmtpMailGateway(relay, sender, this::compose, deadline, options, provider,
+                        new SmtpFeatures(false, false))) {
             SendOutcome outcome = gateway.send(mail);
             Reply reply = outcome.reply();
             boolean denied = reply != null && RelayDenial.matches(reply);

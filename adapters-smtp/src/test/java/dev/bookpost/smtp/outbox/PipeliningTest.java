@@ -77,7 +77,7 @@ class PipeliningTest {
             }
         };
         List<String> commands = List.of("MAIL FROM:<>", "RCPT TO:<a\r\nRSET>", "DATA");
-        CommandGroup group = new CommandGroup(channel, "a\r\nRSET");
+        CommandGroup group = new CommandGroup(channel, List.of("a\r\nRSET"));
         for (String command : commands) {
             group.send(command, 250);
         }
@@ -206,6 +206,6 @@ class PipeliningTest {
                 deadline,
                 SmtpOptions.DEFAULT.withFinalReplyTimeout(Duration.ZERO),
                 SmtpProvider.of(relay),
-                pipelines);
+                new SmtpFeatures(pipelines, false));
     }
 }

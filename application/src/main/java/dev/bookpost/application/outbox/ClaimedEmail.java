@@ -10,9 +10,12 @@ import dev.bookpost.domain.outbox.internal.Captures;
 import dev.bookpost.domain.outbox.internal.Provider;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +28,7 @@ public final class ClaimedEmail {
     private final ProviderAssignments.Choice choice;
     private final InstantSource databaseClock;
     private final long claimedAt;
+    private final List<ClaimedEmail> copies = new ArrayList<>();
     private volatile Lease lease;
     private volatile @Nullable SendReceipt receipt;
 
@@ -49,6 +53,18 @@ public final class ClaimedEmail {
     /** Returns the email as it was claimed. */
     public Mail mail() {
         return mail;
+    }
+
+    /** Lets another copy of its message take its place in the queue, and share its send. Call it before it is queued. */
+    void attach(ClaimedEmail copy) {
+        copies.add(copy);
+    }
+
+    /** Returns this email, followed by those that are attached to it. */
+    List<ClaimedEmail> withCopies() {
+        return copies.isEmpty()
+                ? List.of(this)
+                : Stream.concat(Stream.of(this), copies.stream()).toList();
     }
 
     /** Returns the current time by the clock that the email's own times come from. */

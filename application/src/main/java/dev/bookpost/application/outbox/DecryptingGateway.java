@@ -71,6 +71,19 @@ public final class DecryptingGateway implements MailGateway {
     }
 
     @Override
+    public boolean combines(Mail mail) {
+        return next.combines(mail) && cipher.decrypt(mail.contents()).isPresent();
+    }
+
+    @Override
+    public List<SendReceipt> submitTogether(List<SendRequest> copies) {
+        return next.submitTogether(copies.stream()
+                .map(copy ->
+                        copy.withContents(cipher.decrypt(copy.mail().contents()).orElseThrow()))
+                .toList());
+    }
+
+    @Override
     public boolean recognisesRepeats() {
         return next.recognisesRepeats();
     }

@@ -189,7 +189,7 @@ final class DispatchRounds {
             return false;
         }
         ClaimEmailsUseCase.Batch batch = claim.claimDue(wanted, queue.busyDomains(), assignTo(demand.lane()));
-        assignToLanes(batch).forEach((lane, emails) -> lane.queue().add(emails));
+        assignToLanes(batch).forEach((lane, emails) -> lane.queue().add(Copies.combine(emails, lane.gateway())));
         if (queue.isEmpty()) {
             schedule.onProgress(); // there is nothing to send
         }
@@ -234,7 +234,9 @@ final class DispatchRounds {
     }
 
     private void release(List<ClaimedEmail> emails, Duration delay) {
-        emails.forEach(email -> results.add(lanes.of(email).send().release(email, delay)));
+        emails.stream()
+                .flatMap(email -> email.withCopies().stream())
+                .forEach(email -> results.add(lanes.of(email).send().release(email, delay)));
     }
 
     private void settleResults() {
@@ -279,7 +281,9 @@ final class DispatchRounds {
     }
 
     private Stream<ClaimedEmail> inFlight() {
-        return lanes.all().stream().flatMap(lane -> lane.queue().inFlight().stream());
+        return lanes.all().stream()
+                .flatMap(lane -> lane.queue().inFlight().stream())
+                .flatMap(email -> email.withCopies().stream());
     }
 
     /**

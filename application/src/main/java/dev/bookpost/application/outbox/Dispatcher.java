@@ -163,7 +163,7 @@ public final class Dispatcher implements AutoCloseable {
             return false;
         }
         try {
-            rounds.add(lane.send().send(email));
+            lane.send().sendWithCopies(email).forEach(rounds::add);
         } finally {
             queue.finish(email);
         }

@@ -2,6 +2,11 @@ package dev.bookpost.application.outbox;
 
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MessageContent;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
@@ -15,7 +20,7 @@ final class Origin {
     private static final Pattern FROM = Pattern.compile("\\{\"message\": ?\\{\"from\": ?\"([^\"]*)");
     private static final Pattern ENVELOPE_SENDER = Pattern.compile("\"sender\": ?\"([^\"]*)");
     private static final Pattern RETRIES_REFUSED = Pattern.compile("\"retriesRefused\": ?true");
-    private static final Pattern NAMES_RECIPIENTS = Pattern.compile("\"name\": ?\"To\"|\"mime\": ?\"");
+    private static final Pattern NAMES_RECIPIENTS = Pattern.compile("\"name\": ?\"To\", ?\"value\"|\"mime\": ?\"");
 
     /** What makes an envelope sender differ for each recipient, as in bounce+ann=mail.example@shop.example. */
     private static final Pattern TAG = Pattern.compile("[+=][^@]*");
@@ -39,12 +44,33 @@ final class Origin {
 
     /** Returns a key that is equal only for the copies of one message, as for its To, Cc and Bcc recipients. */
     static String messageOf(Mail mail) {
+        return sharedMessage(mail).map(Origin::digest).orElseGet(mail.id()::toString);
+    }
+
+    /** Returns a key that is equal only for emails with the same message and the same envelope sender. */
+    static Optional<String> transactionOf(Mail mail) {
+        Matcher envelope = ENVELOPE_SENDER.matcher(mail.contents());
+        return sharedMessage(mail)
+                .map(json -> digest(json) + (envelope.find(endOfMessage(mail)) ? envelope.group(1) : ""));
+    }
+
+    /** Returns the message, unless its To header is made from the email's own recipient. */
+    private static Optional<String> sharedMessage(Mail mail) {
         if (!MessageContent.isPayloadOf(mail)
                 || !NAMES_RECIPIENTS.matcher(mail.contents()).find()) {
-            return mail.id().toString();
+            return Optional.empty();
         }
         int end = mail.contents().lastIndexOf('}', endOfMessage(mail) - 2); // the message's own closing brace
-        return Long.toString(mail.contents().chars().limit(end).asLongStream().reduce(0, (hash, c) -> 257 * hash + c));
+        return end < 0 ? Optional.empty() : Optional.of(mail.contents().substring(0, end));
+    }
+
+    private static String digest(String text) {
+        try {
+            return HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     /** See {@link dev.bookpost.domain.outbox.internal.Envelope#retriesRefused}. The envelope is never encrypted. */

@@ -77,16 +77,30 @@ public final class RecordBounceUseCase {
                 .findFirst();
         if (match.isEmpty()) {
             boolean isOurs = report.codes().stream().anyMatch(code -> bounces.matches(code, recipient));
-            return isOurs ? Result.ALREADY_RECORDED : Result.UNMATCHED;
+            return isOurs ? Result.ALREADY_RECORDED : processCombined(report, recipient);
         }
         if (report.type() == BounceType.COMPLAINT) {
             onComplaint.accept(recipient); // first, because a recorded report is never handled again
         }
-        UUID id = match.get().emailId();
-        if (!bounces.add(id, report.type(), report.status())) {
+        return add(match.get().emailId(), report.type(), report);
+    }
+
+    /** Any recipient of a combined message could forge a report about another, so it is recorded without any effect. */
+    private Result processCombined(BounceReport report, EmailAddress recipient) {
+        BounceType type = report.type() == BounceType.HARD ? BounceType.SOFT : report.type();
+        return report.codes().stream()
+                .flatMap(code -> bounces.findCombined(code).stream())
+                .filter(code -> bounces.matches(code, recipient))
+                .findFirst()
+                .map(code -> add(code.emailId(), type, report))
+                .orElse(Result.UNMATCHED);
+    }
+
+    private Result add(UUID id, BounceType type, BounceReport report) {
+        if (!bounces.add(id, type, report.status())) {
             return Result.ALREADY_RECORDED;
         }
-        onRecorded.accept(id, report.type());
+        onRecorded.accept(id, type);
         return Result.RECORDED;
     }
 }

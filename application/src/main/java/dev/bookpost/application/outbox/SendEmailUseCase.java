@@ -24,9 +24,14 @@ import dev.bookpost.domain.outbox.internal.EmailNames;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
@@ -81,6 +86,32 @@ public final class SendEmailUseCase {
     /** Attempts the email, unless the mail server is being left alone or the send could outlast the lease. */
     public SendResult send(ClaimedEmail email) {
         return mayStart(email) ? judge(transmit(email)) : release(email, Duration.ZERO);
+    }
+
+    /** Returns the results of the email and of the copies that are attached to it. Together they take one turn of the pace. */
+    List<SendResult> sendWithCopies(ClaimedEmail first) {
+        List<ClaimedEmail> emails = first.withCopies();
+        if (emails.size() == 1) {
+            return List.of(send(first));
+        }
+        if (!emails.stream().allMatch(this::mayStart)) {
+            return emails.stream().map(email -> release(email, Duration.ZERO)).toList();
+        }
+        String sender = Origin.senderOf(decrypted(first.mail()));
+        Instant startedAt = first.now();
+        long turn = pacer.onStart();
+        List<SendReceipt> receipts = attempt(emails, gateway::submitTogether);
+        pacer.onFinish(new NotStarted());
+        List<SendResult> results = new ArrayList<>();
+        for (int i = 0; i < emails.size(); i++) {
+            if (receipts.get(i).outcome() instanceof NotStarted) {
+                results.add(release(emails.get(i), Duration.ZERO));
+            } else {
+                pacer.onStart(); // judging finishes it
+                results.add(judge(new Transmission(emails.get(i), sender, startedAt, turn, receipts.get(i))));
+            }
+        }
+        return results;
     }
 
     Transmission transmit(ClaimedEmail email) {
@@ -243,22 +274,32 @@ public final class SendEmailUseCase {
     }
 
     private SendReceipt attempt(ClaimedEmail email) {
-        Mail mail = email.mail();
+        return attempt(List.of(email), requests -> List.of(gateway.submit(requests.getFirst())))
+                .getFirst();
+    }
+
+    private List<SendReceipt> attempt(
+            List<ClaimedEmail> emails, Function<List<SendRequest>, List<SendReceipt>> submit) {
+        Mail mail = emails.getFirst().mail();
         try {
-            SendReceipt receipt =
-                    gateway.submit(new SendRequest(mail, email.idempotencyKey(), () -> mayKeepWaiting(email)));
-            SendOutcome outcome = requireNonNull(receipt.outcome(), "The gateway returned null");
-            if (outcome instanceof Rejected || outcome instanceof Unreachable) {
-                requireNonNull(outcome.reply(), "The gateway returned a failure without a reply");
+            BooleanSupplier mayKeepWaiting = () -> emails.stream().allMatch(this::mayKeepWaiting);
+            List<SendReceipt> receipts = submit.apply(emails.stream()
+                    .map(email -> new SendRequest(email.mail(), email.idempotencyKey(), mayKeepWaiting))
+                    .toList());
+            for (int i = 0; i < emails.size(); i++) {
+                SendOutcome outcome = requireNonNull(receipts.get(i).outcome(), "The gateway returned null");
+                if (outcome instanceof Rejected || outcome instanceof Unreachable) {
+                    requireNonNull(outcome.reply(), "The gateway returned a failure without a reply");
+                }
             }
-            return receipt;
+            return receipts;
         } catch (Throwable e) { // also an Error: without a result, the email would stay in flight
             log.atError()
                     .addKeyValue("mail", mail.id())
                     .setCause(e)
                     .log("The gateway failed on email {}", EmailNames.of(mail));
-            return new SendReceipt(
-                    new Rejected(new Reply(0, "The sender failed. See the log for the cause."), null, false, true));
+            Reply reply = new Reply(0, "The sender failed. See the log for the cause.");
+            return Collections.nCopies(emails.size(), new SendReceipt(new Rejected(reply, null, false, true)));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.bookpost.domain.outbox;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
@@ -23,6 +24,14 @@ public interface BounceRepository {
      */
     default Optional<EmailAddress> recipientOf(TrackingCode code) {
         return Optional.empty();
+    }
+
+    /**
+     * Returns the codes of the emails that were sent as one message with this code. If a store does not override this, bounces
+     * of such messages are not recorded.
+     */
+    default List<TrackingCode> findCombined(TrackingCode ofMessage) {
+        return List.of();
     }
 
     /**

@@ -34,6 +34,7 @@ import dev.bookpost.domain.outbox.References;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.smtp.outbox.BounceParser;
 import dev.bookpost.smtp.outbox.provider.internal.CaptureReader;
+import dev.bookpost.wiring.outbox.internal.ProviderChoice;
 import dev.bookpost.wiring.outbox.internal.ProviderWiring;
 import java.io.IOException;
 import java.io.InputStream;
@@ -73,6 +74,7 @@ public abstract class JdbcMailOutbox implements MailOutbox {
     private final ReceiveEventsUseCase events;
     private final Listeners listeners;
     private final EmailEncoder encoder;
+    private final ManyCopiesHint manyCopies;
     private final Running running = new Running();
 
     JdbcMailOutbox(OutboxOptions options, LibraryStore store, LibraryWiring wiring) {
@@ -82,6 +84,9 @@ public abstract class JdbcMailOutbox implements MailOutbox {
         providers = wiring.providers(options, store);
         runtime = new OutboxRuntime(options, store, clock);
         encoder = new EmailEncoder(wiring.sending(), wiring.cipher());
+        ProviderChoice choice = wiring.sending().providers();
+        manyCopies = new ManyCopiesHint(
+                choice.usesPlainMailServer() && !choice.features().combinedRecipients());
         listeners = new Listeners(wiring.listeners(), store);
         recordBounce = new RecordBounceUseCase(
                 store.bounces(),
@@ -122,6 +127,7 @@ public abstract class JdbcMailOutbox implements MailOutbox {
                     "The connection is in auto-commit mode, so the email would be sent even if your"
                             + " other changes fail. Call setAutoCommit(false), and enqueue on the connection that makes them.");
         }
+        submissions.forEach(manyCopies::onEnqueue);
         OutboxTracing tracing = wiring.tracing();
         return tracing == null
                 ? add(connection, submissions, Map.of())

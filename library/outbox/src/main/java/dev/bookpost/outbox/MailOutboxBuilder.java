@@ -14,6 +14,7 @@ import dev.bookpost.http.outbox.WebhookAlertChannel;
 import dev.bookpost.persistence.outbox.AesPayloadCipher;
 import dev.bookpost.smtp.outbox.DkimKey;
 import dev.bookpost.smtp.outbox.MessageComposer;
+import dev.bookpost.smtp.outbox.SmtpFeatures;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.smtp.outbox.TrustedCertificates;
 import dev.bookpost.wiring.outbox.internal.ProviderChoice;
@@ -50,6 +51,7 @@ public final class MailOutboxBuilder {
     private @Nullable EmailAddress replyTo;
     private final List<DkimKey> dkimKeys = new ArrayList<>();
     private boolean pipelines = true;
+    private boolean combinesRecipients;
     private Duration finalReplyTimeout = SmtpOptions.DEFAULT.finalReplyTimeout();
     private @Nullable Path authority;
     private @Nullable SSLContext trusted;
@@ -296,6 +298,15 @@ public final class MailOutboxBuilder {
         return this;
     }
 
+    /**
+     * Sets whether the copies of a message for its To, Cc and Bcc recipients share an SMTP transaction. The default is false. A
+     * bounce of a combined message suppresses no address.
+     */
+    public MailOutboxBuilder combineRecipients(boolean enabled) {
+        combinesRecipients = enabled;
+        return this;
+    }
+
     /** Sets how many emails are claimed at once. The default is 20. */
     public MailOutboxBuilder batch(int emails) {
         options.batch(emails);
@@ -465,7 +476,7 @@ public final class MailOutboxBuilder {
                 optionsFor(smtp),
                 authority,
                 allowed,
-                pipelines);
+                new SmtpFeatures(pipelines, combinesRecipients));
     }
 
     private SmtpOptions optionsFor(@Nullable MailServer server) {

@@ -80,22 +80,24 @@ public final class OutboxTracing {
         return new TracedGateway(gateway, this);
     }
 
-    private SendReceipt send(Mail mail, Supplier<SendReceipt> send) {
+    /** Copies that are sent together are one observation, that of the first. */
+    private List<SendReceipt> send(Mail mail, Supplier<List<SendReceipt>> send) {
         ReceiverContext<Map<String, String>> context = new ReceiverContext<>(Map::get, Kind.CONSUMER);
         context.setCarrier(traceOf(mail));
         Observation observation = observation("send", context, mail.kind())
                 .lowCardinalityKeyValue("outcome", "error")
                 .highCardinalityKeyValue("email.id", mail.id().toString());
         // A failing handler must not lose the result of a send, or the email would be sent again.
-        AtomicReference<@Nullable SendReceipt> result = new AtomicReference<>();
+        AtomicReference<@Nullable List<SendReceipt>> result = new AtomicReference<>();
         AtomicBoolean started = new AtomicBoolean();
         try {
             observation.observe(() -> {
                 started.set(true);
-                SendReceipt receipt = send.get();
-                result.set(receipt);
+                List<SendReceipt> receipts = send.get();
+                result.set(receipts);
                 observation.lowCardinalityKeyValue(
-                        "outcome", receipt.outcome().getClass().getSimpleName().toLowerCase(Locale.ROOT));
+                        "outcome",
+                        receipts.getFirst().outcome().getClass().getSimpleName().toLowerCase(Locale.ROOT));
             });
         } catch (RuntimeException e) {
             if (started.get() && result.get() == null) {
@@ -103,8 +105,8 @@ public final class OutboxTracing {
             }
             LoggerFactory.getLogger(OutboxTracing.class).warn("Could not trace email {}", mail.id(), e);
         }
-        SendReceipt receipt = result.get();
-        return receipt == null ? send.get() : receipt;
+        List<SendReceipt> receipts = result.get();
+        return receipts == null ? send.get() : receipts;
     }
 
     private static Map<String, String> traceOf(Mail mail) {
@@ -129,7 +131,18 @@ public final class OutboxTracing {
 
         @Override
         public SendReceipt submit(SendRequest request) {
-            return tracing.send(request.mail(), () -> next.submit(request));
+            return tracing.send(request.mail(), () -> List.of(next.submit(request)))
+                    .getFirst();
+        }
+
+        @Override
+        public boolean combines(Mail mail) {
+            return next.combines(mail);
+        }
+
+        @Override
+        public List<SendReceipt> submitTogether(List<SendRequest> copies) {
+            return tracing.send(copies.getFirst().mail(), () -> next.submitTogether(copies));
         }
 
         @Override

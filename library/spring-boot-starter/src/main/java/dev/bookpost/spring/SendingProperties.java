@@ -33,6 +33,7 @@ record SendingProperties(
         @Nullable Duration sendDeadline,
         @Nullable Duration finalReplyTimeout,
         @DefaultValue("true") boolean pipelining,
+        boolean combineRecipients,
         @Nullable Integer batch,
         @Nullable Backoff backoff,
         boolean countAllFailures,
@@ -54,7 +55,7 @@ record SendingProperties(
         setText("trusted-certificates", trustedCertificates, file -> builder.trustedCertificates(Path.of(file)));
         Optional.ofNullable(sendDeadline).ifPresent(builder::sendDeadline);
         Optional.ofNullable(finalReplyTimeout).ifPresent(builder::finalReplyTimeout);
-        builder.pipelining(pipelining);
+        builder.pipelining(pipelining).combineRecipients(combineRecipients);
         Optional.ofNullable(batch).ifPresent(builder::batch);
         Optional.ofNullable(backoff).ifPresent(builder::backoff);
         builder.countAllFailures(countAllFailures).holdUncertain(holdUncertain.toArray(String[]::new));

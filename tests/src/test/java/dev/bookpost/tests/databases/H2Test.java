@@ -41,6 +41,14 @@ class H2Test {
     }
 
     @Nested
+    class CombinedRecipients extends CombinedRecipientsContract {
+        @Override
+        String createDatabase() {
+            return inMemory("");
+        }
+    }
+
+    @Nested
     class Outages extends OutageContract {
         @Override
         String createDatabase() {

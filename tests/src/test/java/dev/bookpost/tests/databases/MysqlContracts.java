@@ -62,6 +62,14 @@ abstract class MysqlContracts {
     }
 
     @Nested
+    class CombinedRecipients extends CombinedRecipientsContract {
+        @Override
+        String createDatabase() {
+            return server().createDatabase();
+        }
+    }
+
+    @Nested
     class Outages extends OutageContract {
         @Override
         String createDatabase() {

@@ -48,6 +48,14 @@ class PostgresStoreTest {
     }
 
     @Nested
+    class CombinedRecipients extends CombinedRecipientsContract {
+        @Override
+        String createDatabase() {
+            return TestDatabase.createEmpty("combined_contract");
+        }
+    }
+
+    @Nested
     class Outages extends OutageContract {
         @Override
         String createDatabase() {

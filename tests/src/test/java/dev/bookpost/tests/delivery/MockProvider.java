@@ -12,17 +12,15 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 
 /** An SMTP server on loopback whose replies a test decides. It keeps the messages that it accepts. */
 public final class MockProvider implements AutoCloseable {
@@ -32,7 +30,7 @@ public final class MockProvider implements AutoCloseable {
         String reply(String stage, String argument) throws InterruptedException;
     }
 
-    /** The envelope and source of one message. */
+    /** A message, for one of its recipients. */
     public record Accepted(String sender, String recipient, String source) {}
 
     public final List<Accepted> accepted = new CopyOnWriteArrayList<>();
@@ -101,18 +99,12 @@ public final class MockProvider implements AutoCloseable {
             BufferedReader in = new BufferedReader(new InputStreamReader(client.getInputStream(), UTF_8));
             write(client, reply("GREETING", "", "220 ready"));
             client.setTcpNoDelay(true);
-            Map<String, String> arguments = new HashMap<>();
-            boolean wasRefused = false;
+            Transaction transaction = new Transaction();
             for (String line = in.readLine(); line != null; line = in.readLine()) {
-                String command = line.split(" ", 2)[0];
-                arguments.put(command, line.replaceAll(".*[< ]|>", ""));
-                String reply = wasRefused && command.matches("RCPT|DATA")
-                        ? "503 5.5.1 Bad sequence of commands"
-                        : reply(command, arguments.get(command), usualReply(command));
-                wasRefused = reply.matches("(?s)[45].*");
+                String reply = transaction.answer(line.split(" ", 2)[0], line.replaceAll(".*[< ]|>", ""));
                 write(client, reply);
                 if (reply.startsWith("354")) {
-                    write(client, receive(in, arguments.get("MAIL"), arguments.get("RCPT")));
+                    write(client, transaction.receive(in));
                 }
             }
         } catch (IOException | UncheckedIOException | InterruptedException closed) { // either side ended the connection
@@ -131,13 +123,41 @@ public final class MockProvider implements AutoCloseable {
         };
     }
 
-    private String receive(BufferedReader in, String sender, String recipient) throws InterruptedException {
-        String source = in.lines().takeWhile(line -> !line.equals(".")).collect(Collectors.joining("\r\n", "", "\r\n"));
-        String reply = reply("DOT", recipient, "250 Queued");
-        if (reply.startsWith("250")) {
-            accepted.add(new Accepted(sender, recipient, source));
+    /** What one connection has been told about its current message. */
+    private final class Transaction {
+
+        private final List<String> recipients = new ArrayList<>();
+        private String sender;
+
+        String answer(String command, String argument) throws InterruptedException {
+            if ((command.equals("RCPT") && sender == null) || (command.equals("DATA") && recipients.isEmpty())) {
+                return "503 5.5.1 Bad sequence of commands";
+            }
+            String reply = reply(command, argument, usualReply(command));
+            if (command.equals("MAIL")) {
+                sender = reply.startsWith("250") ? argument : null;
+                recipients.clear();
+            } else if (command.equals("RCPT") && reply.startsWith("25")) {
+                recipients.add(argument);
+            }
+            return reply;
         }
-        return reply;
+
+        String receive(BufferedReader in) throws IOException, InterruptedException {
+            StringBuilder lines = new StringBuilder();
+            for (String line = in.readLine(); !".".equals(line); line = in.readLine()) {
+                if (line == null) {
+                    throw new IOException("The client left before the final dot");
+                }
+                lines.append(line).append("\r\n");
+            }
+            String source = lines.toString();
+            String reply = reply("DOT", recipients.getFirst(), "250 Queued");
+            if (reply.startsWith("250")) {
+                recipients.forEach(recipient -> accepted.add(new Accepted(sender, recipient, source)));
+            }
+            return reply;
+        }
     }
 
     private String reply(String stage, String argument, String usual) throws InterruptedException {

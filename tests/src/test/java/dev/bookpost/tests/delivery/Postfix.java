@@ -1,6 +1,7 @@
 package dev.bookpost.tests.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import dev.bookpost.tests.Program;
 import java.io.File;
@@ -33,6 +34,10 @@ final class Postfix implements AutoCloseable {
             virtual_gid_maps = static:65534
             smtpd_reject_unlisted_recipient = no
             smtpd_reject_unlisted_sender = yes
+            smtpd_recipient_restrictions = check_recipient_access inline:{ {gone@mail.example = 550 5.1.1 Gone} }
+            smtpd_recipient_limit = 3
+            smtpd_tls_security_level = may
+            smtpd_tls_chain_files = %1$s/key.pem, %1$s/certificate.pem
             """;
     private static final String SERVICES = """
             127.0.0.1:%d inet n - n - - smtpd
@@ -45,6 +50,7 @@ final class Postfix implements AutoCloseable {
             proxymap unix - - n - - proxymap
             error unix - - n - - error
             virtual unix - n n - - virtual
+            tlsmgr unix - - n 1000? 1 tlsmgr
             anvil unix - - n - 1 anvil
             postlog unix-dgram n - n - 1 postlogd
             """;
@@ -57,6 +63,7 @@ final class Postfix implements AutoCloseable {
         Files.writeString(folder.resolve("main.cf"), SETTINGS.formatted(folder));
         Files.writeString(folder.resolve("master.cf"), SERVICES.formatted(port));
         run("chmod 755 . && mkdir queue data mail && chown postfix data && chown 65534 mail");
+        run("openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost -keyout key.pem -out certificate.pem");
         run("/usr/sbin/postfix -c \"$PWD\" start");
     }
 
@@ -67,6 +74,10 @@ final class Postfix implements AutoCloseable {
         assertThat(process.onExit().join().exitValue())
                 .as("%s (needs root and the postfix package)", command)
                 .isZero();
+    }
+
+    String log() {
+        return contentOf(folder.resolve("log").toFile());
     }
 
     /** Returns the files in the sender's mailbox. */

@@ -6,19 +6,35 @@ import dev.bookpost.bootstrap.Bookpost;
 import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.bootstrap.Inbox;
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayCheck;
+import dev.bookpost.domain.outbox.SendOutcome.Delivered;
+import dev.bookpost.domain.outbox.SendOutcome.Rejected;
+import dev.bookpost.domain.outbox.SendRequest;
+import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.smtp.outbox.Relay;
+import dev.bookpost.smtp.outbox.SmtpFeatures;
+import dev.bookpost.smtp.outbox.SmtpMailGateway;
+import dev.bookpost.smtp.outbox.SmtpOptions;
+import dev.bookpost.smtp.outbox.SmtpProvider;
 import dev.bookpost.smtp.outbox.SmtpRelayCheck;
+import dev.bookpost.smtp.outbox.TrustedCertificates;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.Program;
 import dev.bookpost.tests.TestDatabase;
+import dev.bookpost.tests.providers.Emails;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("full")
 class PostfixTest {
@@ -65,5 +81,53 @@ class PostfixTest {
             assertThat(result.reply().text()).startsWith("550 5.1.0");
             assertThat(result.finding()).isEqualTo(RelayCheck.Finding.SENDER_REFUSED);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void single_and_combined_emails_are_sent_over_tls(boolean pipelines, @TempDir Path folder) throws IOException {
+        try (Postfix postfix = new Postfix(folder)) {
+            SmtpMailGateway gateway = encryptedGateway(postfix.port, folder, new SmtpFeatures(pipelines, true));
+            Mail mail = Emails.of(OutgoingEmail.to(Emails.ANN)
+                    .cc("bob@mail.example")
+                    .subject("Hello")
+                    .text("Hello"));
+            List<SendRequest> copies = Stream.of("ann", "gone", "bob", "cat", "dan")
+                    .map(name -> Emails.of(mail.kind(), name + "@mail.example", mail.contents()))
+                    .map(copy -> new SendRequest(copy, () -> true))
+                    .toList();
+
+            assertThat(gateway.send(mail)).isInstanceOf(Delivered.class);
+            assertThat(gateway.send(copies.get(1).mail()))
+                    .isInstanceOfSatisfying(
+                            Rejected.class,
+                            refusal -> assertThat(refusal.forGood()).isEqualTo(Reason.NO_SUCH_ADDRESS));
+            assertThat(gateway.submitTogether(copies))
+                    .extracting(receipt -> receipt.outcome().getClass().getSimpleName())
+                    .containsExactly("Delivered", "NotStarted", "Delivered", "Delivered", "NotStarted");
+            assertThat(copies)
+                    .extracting(copy -> gateway.combines(copy.mail()))
+                    .containsExactly(true, false, true, true, true);
+
+            gateway.close();
+            Eventually.until(() -> postfix.log().contains("disconnect from"));
+            assertThat(postfix.log())
+                    .as("one connection, with a DATA for the refused recipient only if it was pipelined")
+                    .containsPattern("starttls=1 mail=3 .*" + (pipelines ? "data=2/3" : "data=2 "))
+                    .doesNotContain("improper command pipelining");
+        }
+    }
+
+    private static SmtpMailGateway encryptedGateway(int port, Path folder, SmtpFeatures features) throws IOException {
+        Relay relay = new Relay("localhost", port, Relay.Security.STARTTLS, null, null);
+        SmtpOptions options = SmtpOptions.DEFAULT.withTls(TrustedCertificates.read(folder.resolve("certificate.pem")));
+        return new SmtpMailGateway(
+                relay,
+                new EmailAddress("studio@hangang.example"),
+                Emails.COMPOSER,
+                Duration.ofMinutes(1),
+                options,
+                SmtpProvider.of(relay),
+                features);
     }
 }

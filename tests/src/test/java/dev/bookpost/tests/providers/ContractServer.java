@@ -8,6 +8,7 @@ import dev.bookpost.domain.outbox.internal.ComposedEmails;
 import dev.bookpost.domain.outbox.internal.ProviderUrl;
 import dev.bookpost.providers.outbox.internal.ApiProviders;
 import dev.bookpost.smtp.outbox.Composer;
+import dev.bookpost.smtp.outbox.SmtpFeatures;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.smtp.outbox.provider.internal.SmtpProviders;
 import dev.bookpost.tests.delivery.MockProvider;
@@ -137,7 +138,8 @@ abstract class ContractServer {
         @Override
         MailGateway open(Composer composer, Duration deadline) {
             ProviderUrl url = ProviderUrl.parse("smtp://resend:key@" + server.relay() + "?security=none");
-            return SmtpProviders.gateway(url, Emails.SENDER, composer, deadline, SmtpOptions.DEFAULT, pipelines);
+            return SmtpProviders.gateway(
+                    url, Emails.SENDER, composer, deadline, SmtpOptions.DEFAULT, new SmtpFeatures(pipelines, false));
         }
 
         @Override

@@ -8,6 +8,7 @@ import dev.bookpost.domain.outbox.SendReceipt;
 import dev.bookpost.domain.outbox.SendRequest;
 import dev.bookpost.domain.outbox.internal.ProviderUrl;
 import dev.bookpost.smtp.outbox.Relay;
+import dev.bookpost.smtp.outbox.SmtpFeatures;
 import dev.bookpost.smtp.outbox.SmtpMailGateway;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.smtp.outbox.provider.internal.SmtpProviders;
@@ -40,7 +41,7 @@ class ProviderSmtpTest {
 
     private SendReceipt send(String parameters, Mail email) {
         try (SmtpMailGateway gateway = SmtpProviders.gateway(
-                url(parameters), Emails.SENDER, Emails.COMPOSER, AMPLE, SmtpOptions.DEFAULT, true)) {
+                url(parameters), Emails.SENDER, Emails.COMPOSER, AMPLE, SmtpOptions.DEFAULT, SmtpFeatures.DEFAULT)) {
             return gateway.submit(new SendRequest(email, "key-1", () -> true));
         }
     }
@@ -98,7 +99,7 @@ class ProviderSmtpTest {
                 Emails.COMPOSER,
                 Duration.ofMillis(300),
                 SmtpOptions.DEFAULT,
-                true)) {
+                SmtpFeatures.DEFAULT)) {
             assertThat(gateway.send(mail).reply().text()).contains("timed out", "Try port " + port, provider + "://");
         }
     }

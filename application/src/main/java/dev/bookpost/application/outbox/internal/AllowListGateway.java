@@ -42,6 +42,16 @@ public record AllowListGateway(Predicate<String> isAllowed, MailGateway next, Ma
     }
 
     @Override
+    public boolean combines(Mail mail) {
+        return !captures(mail) && next.combines(mail);
+    }
+
+    @Override
+    public List<SendReceipt> submitTogether(List<SendRequest> copies) {
+        return next.submitTogether(copies);
+    }
+
+    @Override
     public boolean recognisesRepeats() {
         return next.recognisesRepeats();
     }

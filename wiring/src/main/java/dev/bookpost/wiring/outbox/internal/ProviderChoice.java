@@ -3,8 +3,10 @@ package dev.bookpost.wiring.outbox.internal;
 import dev.bookpost.domain.outbox.CaptureMode;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.internal.AllowedRecipients;
+import dev.bookpost.domain.outbox.internal.Provider;
 import dev.bookpost.domain.outbox.internal.ProviderUrl;
 import dev.bookpost.smtp.outbox.Relay;
+import dev.bookpost.smtp.outbox.SmtpFeatures;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.smtp.outbox.TrustedCertificates;
 import java.io.IOException;
@@ -22,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  * @param options apply to both providers, except that OAuth is only for the server, and TLS only for the primary
  * @param authority a PEM file that the fallback trusts besides the JVM's certificates
  * @param allowed null if there is no allow-list
- * @param pipelines whether SMTP commands are pipelined, if a server offers it
  */
 @NullMarked
 public record ProviderChoice(
@@ -33,7 +34,7 @@ public record ProviderChoice(
         SmtpOptions options,
         @Nullable Path authority,
         @Nullable AllowedRecipients allowed,
-        boolean pipelines) {
+        SmtpFeatures features) {
 
     /** Returns why these URLs cannot be used together, if they cannot. */
     public static Optional<String> conflict(@Nullable ProviderUrl url, @Nullable ProviderUrl fallbackUrl) {
@@ -67,6 +68,14 @@ public record ProviderChoice(
     /** Whether an email to this recipient is sent, and not captured. */
     public boolean allows(String recipient) {
         return captureMode() != CaptureMode.ALL && (allowed == null || allowed.test(recipient));
+    }
+
+    /** Whether the primary is a mail server that could be sent {@link SmtpFeatures#combinedRecipients}. */
+    public boolean usesPlainMailServer() {
+        if (gateway != null || url != null) {
+            return gateway == null && url != null && url.provider() == Provider.SMTP;
+        }
+        return server != null && Provider.ofSmtpServer(server.host(), server.user()) == Provider.SMTP;
     }
 
     /** Returns the URLs of the primary and the fallback, as far as they are set. */

@@ -176,7 +176,7 @@ public final class ProviderWiring {
                         options.dispatching().sendDeadline(),
                         choice.options(),
                         SmtpProvider.of(server),
-                        choice.pipelines())));
+                        choice.features())));
     }
 
     private NamedGateway openUrl(ProviderUrl url, SmtpOptions smtp, Running running) {
@@ -185,7 +185,7 @@ public final class ProviderWiring {
         }
         Duration deadline = options.dispatching().sendDeadline();
         MailGateway gateway = url.isSmtp()
-                ? running.add(SmtpProviders.gateway(url, sender, composer, deadline, smtp, choice.pipelines()))
+                ? running.add(SmtpProviders.gateway(url, sender, composer, deadline, smtp, choice.features()))
                 : running.add(ApiProviders.gateway(
                         url, SmtpProviders.emails(composer, sender, smtp), deadline, smtp.finalReplyTimeout()));
         return new NamedGateway(url.name(), gateway);

@@ -8,6 +8,7 @@ import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.TrackingCode;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.jooq.DSLContext;
@@ -35,6 +36,11 @@ record MysqlBounceRepository(OwnTransactions transactions) implements BounceRepo
                 .where(EMAIL.ID.eq(code.emailId()), EMAIL.TRACKING_ID.eq(code.secret()))
                 .fetchOptional(EMAIL.RECIPIENT)
                 .flatMap(EmailAddress::parseAnyHost));
+    }
+
+    @Override
+    public List<TrackingCode> findCombined(TrackingCode ofMessage) {
+        return transactions.call(db -> new MysqlDeliveries(db).findCodes(ofMessage.text()));
     }
 
     @Override

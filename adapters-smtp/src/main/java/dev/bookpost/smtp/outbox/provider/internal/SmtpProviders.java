@@ -6,6 +6,7 @@ import dev.bookpost.domain.outbox.internal.ComposedEmails;
 import dev.bookpost.domain.outbox.internal.ProviderUrl;
 import dev.bookpost.smtp.outbox.Composer;
 import dev.bookpost.smtp.outbox.Relay;
+import dev.bookpost.smtp.outbox.SmtpFeatures;
 import dev.bookpost.smtp.outbox.SmtpMailGateway;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.smtp.outbox.SmtpProvider;
@@ -41,9 +42,9 @@ public final class SmtpProviders {
             Composer composer,
             Duration deadline,
             SmtpOptions options,
-            boolean pipelines) {
+            SmtpFeatures features) {
         return new SmtpMailGateway(
-                relay(url), sender, composer, deadline, withoutOAuth(options), providerOf(url), pipelines);
+                relay(url), sender, composer, deadline, withoutOAuth(options), providerOf(url), features);
     }
 
     /** Returns a check of the server of an SMTP URL. */
