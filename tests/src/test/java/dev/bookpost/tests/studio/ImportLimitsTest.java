@@ -79,6 +79,13 @@ class ImportLimitsTest extends StudioFixture {
     }
 
     @Test
+    void a_refund_is_found_in_a_long_note() {
+        upload(OWNER, file("Memo", "Prefers mornings. ".repeat(50) + "Refunded in March"))
+                .expect(200);
+        assertThat(passes()).isEmpty();
+    }
+
+    @Test
     void a_refund_is_found_however_far_down_it_is() {
         String others = IntStream.range(0, 120)
                 .mapToObj(n -> "Bo," + n + email + ",0,\n")

@@ -27,7 +27,6 @@ final class PassLimits {
             "(?i)birth|\\bdob\\b|join|since|creat|regist|sign|updat|modif|added|last|first|purchas|생년|생일|가입|등록|최근|마지막|방문|결제|구매|수정");
     private static final Pattern PRODUCT_HEADING =
             Pattern.compile("(pass|package|plan|product|membership)(name|type)?|(이용권|수강권|회원권|상품)(명|이름|종류)?");
-    private static final int MAX_LENGTH = 500;
 
     private PassLimits() {}
 
@@ -38,7 +37,7 @@ final class PassLimits {
     }
 
     static boolean saysEnded(String cell) {
-        return cell.length() <= MAX_LENGTH && ENDED.matcher(plain(cell)).find();
+        return ENDED.matcher(plain(cell)).find();
     }
 
     /** Under a heading such as Status, a value that is not known to mean "in use" also counts. */
