@@ -46,7 +46,8 @@ public record PassCharges() implements BookingListener {
 
     private static BookingDetails charge(Booking booking, Resource resource, boolean moved, BookingLocks locks) {
         BookingDetails details = booking.details();
-        Optional<Booking> paid = new BookingFacts(locks.tx()).paidSeat(booking.memberId(), resource, booking.slot());
+        Optional<Booking> paid =
+                new BookingFacts(locks.tx()).lateCancellation(booking.memberId(), resource, booking.slot());
         if (paid.isPresent()) {
             locks.seats().retake(locks.lock(paid.get()), booking.id());
             BookingDetails charged = details.withPass(paid.get().details().passId());
@@ -74,14 +75,27 @@ public record PassCharges() implements BookingListener {
                 && !booking.state().isLive()
                 && booking.details().passId() != null) {
             Resource resource = locks.resource(booking.resourceId());
-            boolean byStudio = booking.state().cancelledBy() == BookingState.Actor.OPERATOR
-                    || (booking.state().failure() != null
-                            && !changed.before().details().offered())
-                    || new BookingFacts(locks.tx()).policy(booking, resource).isChangedByStudio();
-            if (byStudio) {
+            if (isEndedByStudio(changed, resource, locks)) {
                 new PassExtension(locks.tx()).keepUsable(booking, resource);
             }
         }
+    }
+
+    private static boolean isEndedByStudio(BookingEvent.StatusChanged changed, Resource resource, BookingLocks locks) {
+        BookingState state = changed.booking().state();
+        return state.cancelledBy() == BookingState.Actor.OPERATOR
+                || (state.failure() != null && !waitedForMember(changed, resource, locks))
+                || new BookingFacts(locks.tx())
+                        .policy(changed.booking(), resource)
+                        .isChangedByStudio();
+    }
+
+    /** An offer waits for the member's answer. Without manual approval, a request waits for their address. */
+    private static boolean waitedForMember(BookingEvent.StatusChanged changed, Resource resource, BookingLocks locks) {
+        return changed.before().details().offered()
+                || (changed.booking().state().failure() == BookingState.Failure.HOLD_EXPIRED
+                        && resource.approval() == Resource.Approval.AUTOMATIC
+                        && !locks.member(changed.booking().memberId()).emailConfirmed());
     }
 
     @Override

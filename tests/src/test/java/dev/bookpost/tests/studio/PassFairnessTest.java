@@ -108,4 +108,42 @@ class PassFairnessTest extends StudioFixture {
         assertThat(List.of(member.page("/bookings"), STUDIO.operator.page(classList(group, 40))))
                 .allSatisfy(page -> assertThat(page).contains("Skipped for now: no pass"));
     }
+
+    private void expire(String booking) {
+        STUDIO.db.execute("update booking set hold_until = created_at where id = ?::uuid", booking);
+        STUDIO.transactions.run(STUDIO.useCases.approvals()::expireHolds);
+    }
+
+    @Test
+    void a_seat_that_was_offered_back_in_vain_still_costs_one_visit() {
+        Person other = STUDIO.member("Other");
+        issue(other, "'visits': 1");
+        issue(member, "'visits': 3");
+        act(member, book(member, group, 40), "cancel").expect(200);
+        String taken = book(other, group, 40);
+        join(member, group, 40).expect(201);
+        act(other, taken, "cancel").expect(200);
+        expire(values(member.client(), "/api/bookings?status=PENDING", "id").getFirst());
+        assertThat(balances(member)).containsExactly("2");
+
+        book(member, group, 40);
+        assertThat(balances(member)).containsExactly("2");
+    }
+
+    @Test
+    void a_request_extends_a_pass_only_if_it_was_the_studio_that_let_it_expire() {
+        issue(member, "'visits': 1, 'validUntil': '2027-03-02'");
+        STUDIO.db.execute("update member set email_confirmed = false where email = ?", member.email());
+        String unconfirmed = book(member, group, 40);
+        STUDIO.db.execute(
+                "update booking set status = 'PENDING', hold_until = starts_at where id = ?::uuid", unconfirmed);
+        expire(unconfirmed);
+        assertThat(values(member.client(), path(member) + "/passes", "validUntil"))
+                .containsExactly("2027-03-02");
+
+        edit(group, "'approval': 'manual'");
+        expire(book(member, group, 40));
+        assertThat(values(member.client(), path(member) + "/passes", "validUntil"))
+                .containsExactly("2027-03-09");
+    }
 }

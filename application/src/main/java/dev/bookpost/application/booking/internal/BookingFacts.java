@@ -67,15 +67,15 @@ public record BookingFacts(Transaction tx) {
                 .findFirst()
                 .or(() -> covering.isEmpty()
                         ? Optional.empty()
-                        : paidSeat(memberId, resource, slot)
+                        : lateCancellation(memberId, resource, slot)
                                 .map(paid -> passes(List.of(paid)).getFirst()));
     }
 
-    /** Finds a late cancellation of this very seat whose visit can pay for taking it back. */
-    public Optional<Booking> paidSeat(UUID memberId, Resource resource, Slot slot) {
+    /** Finds a late cancellation of this very seat, or an expired offer of it, whose visit can pay for taking it back. */
+    public Optional<Booking> lateCancellation(UUID memberId, Resource resource, Slot slot) {
         return tx
                 .bookings()
-                .withMembers(new Filter(Status.CANCELLED, resource.id(), memberId, slot.start(), slot.end()))
+                .withMembers(new Filter(null, resource.id(), memberId, slot.start(), slot.end()))
                 .keySet()
                 .stream()
                 .filter(booking -> booking.details().cancelledLate()
