@@ -227,7 +227,7 @@ public final class BookingLifecycle {
         List<Booking> decided = dates.stream()
                 .map(date -> locks.seats().changeStatusQuietly(locks.lock(date), outcome))
                 .toList();
-        new SeriesEmails(locks.tx()).send(decided, resource, locks.member(booking.memberId()), false);
+        new SeriesEmails(locks.tx()).sendDecision(decided, resource, locks.member(booking.memberId()));
         return locks.lock(booking);
     }
 

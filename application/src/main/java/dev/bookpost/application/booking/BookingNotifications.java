@@ -64,7 +64,9 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
         return switch (event) {
             case BookingEvent.Created created
             when created.fromWaitlist() -> Optional.of(Change.of(Topic.PROMOTED, booking));
-            case BookingEvent.StatusChanged changed when changed.notifyMember() -> Change.ofEnded(booking);
+            case BookingEvent.StatusChanged changed
+            when changed.notifyMember() ->
+                isApproval(changed) ? Optional.of(Change.of(Topic.APPROVED, booking)) : Change.ofEnded(booking);
             case BookingEvent.Moved moved
             when !locks.isMoveSummarized(booking.id())
                     && !moved.before().slot().start().equals(booking.slot().start())
@@ -76,6 +78,12 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
                         moved.before().slot().start()));
             default -> Optional.empty();
         };
+    }
+
+    private static boolean isApproval(BookingEvent.StatusChanged changed) {
+        return isPending(changed.before())
+                && !changed.before().details().offered()
+                && changed.booking().state().status() == BookingState.Status.CONFIRMED;
     }
 
     private static boolean needsOwnDecision(Booking booking) {

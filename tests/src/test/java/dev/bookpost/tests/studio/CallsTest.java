@@ -12,6 +12,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Staff see whom an email cannot reach before a change, and whom it did not reach afterwards. */
@@ -148,5 +149,20 @@ class CallsTest extends StudioFixture {
         } finally {
             STUDIO.db.execute("delete from outbox_dispatcher");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            quoteCharacter = '"',
+            value = {"/api/bookings,\"\",Adult APPROVED", "/api/series,'weeks': 2,Adult APPROVED APPROVED"})
+    void an_approval_that_bounces_is_listed(String path, String more, String call) {
+        edit(group, "'approval': 'manual'");
+        adult.client().post(path, request(group, 40, more)).expect(201);
+        act(STUDIO.operator, bookings(adult, "id").getFirst(), "approve").expect(200);
+        assertThat(toCall()).isEmpty();
+        STUDIO.db.execute("""
+                insert into email_bounce (email_id, type) select id, 'HARD' from email_outbox
+                where recipient = ? and kind in ('booking-confirmed', 'series-booked')""", adult.email());
+        assertThat(toCall()).containsExactly(call);
     }
 }

@@ -34,6 +34,19 @@ public record SeriesEmails(Transaction tx) {
                 dates.stream().flatMap(date -> Change.ofEnded(date).stream()).toList());
     }
 
+    /** Like {@link #send}, for the outcome of a request. */
+    public void sendDecision(List<Booking> dates, Resource resource, Member member) {
+        send(dates, resource, member, false);
+        CallRepository.follow(
+                tx,
+                member,
+                dates.getFirst().id(),
+                dates.stream()
+                        .filter(date -> date.state().isLive())
+                        .map(date -> Change.of(CallRepository.Topic.APPROVED, date))
+                        .toList());
+    }
+
     private void enqueue(List<Booking> dates, Resource resource, Member member, boolean byDesk) {
         Booking first = dates.getFirst();
         BookingState state = first.state();

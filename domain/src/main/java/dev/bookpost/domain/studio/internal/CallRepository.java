@@ -34,6 +34,7 @@ public interface CallRepository {
     enum Topic {
         CANCELLED,
         MOVED,
+        APPROVED,
         DECLINED,
         PROMOTED,
         WAITLIST_ENDED,
