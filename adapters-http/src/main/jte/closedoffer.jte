@@ -3,7 +3,7 @@
 !{var page = form.page();}
 !{var reason = group.closure().map(closure -> closure.reason()).orElse("");}
 <form class="panel wait stack" method="post" action="${group.link()}">
-  <h2>${page.text(group.resource() == null || group.closure().isPresent() || !group.resource().isClass() ? "group.closed" : "group.dropped")}</h2>
+  <h2>${group.calledOffTitle()}</h2>
   <p>${page.text("group.cancel.text", group.closedBookings())} ${page.text("group.closed.text")}</p>
   @template.unreachable(page = page, filter = group.filter(), times = group::isCalledOff)
   @template.field(id = "closure-reason", name = "reason", label = page.text("group.cancel.reason"), css = "mid",

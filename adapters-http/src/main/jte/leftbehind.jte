@@ -1,5 +1,4 @@
 @import dev.bookpost.domain.booking.Resource
-@import dev.bookpost.domain.booking.Slot
 @import gg.jte.Content
 @param Page page
 @param Resource resource
@@ -14,11 +13,10 @@
   @endfor
 `;}
 !{var path = "/studio/resources/" + resource.id();}
-!{var calledOff = left.visits().stream().map(visit -> visit.booking().slot()).filter(resource::isCalledOff).toList();}
+!{var calledOff = left.calledOff(resource);}
 !{Content cancel = @`
-  @if(!calledOff.isEmpty())
-    !{var span = new Slot(calledOff.getFirst().start(), calledOff.getLast().end());}
-    <a href="${page.base()}${ClassListPage.path(resource.id(), span)}">${page.text("settings.closures.look")}</a>
+  @if(calledOff.isPresent())
+    <a href="${page.base()}${ClassListPage.path(resource.id(), calledOff.get())}">${page.text("settings.closures.look")}</a>
   @endif
 `;}
 @if(!left.result().isEmpty())<p class="panel" role="status">${left.result()}</p>@endif

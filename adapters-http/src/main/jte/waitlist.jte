@@ -17,8 +17,8 @@
               <strong>${page.text(row.resource().name())}</strong>
             @endif
             <p class="soft small">${page.join(when, page.text("waitlist.position", entry.position()))}</p>
-            !{var obstacle = page.useCases().waitlists().obstacle(row);}
-            @if(obstacle.isPresent())<p class="state wait small">@template.icon(name = "alert")${page.text("waitlist.skipped." + obstacle.get())}</p>@endif
+            !{var skipped = page.whySkipped(row);}
+            @if(skipped.isPresent())<p class="state wait small">@template.icon(name = "alert")${skipped.get()}</p>@endif
             @if(byName && !row.member().hasEmail())<p class="soft small">${page.text("group.noEmail")}<br>${row.member().phone()}</p>@endif
           </div>
           @if(page.runsDesk() || !page.isForStaff())

@@ -97,6 +97,12 @@ record ClassListPage(Pages pages) {
             return resource == null || resource.isCalledOff(slot);
         }
 
+        String calledOffTitle() {
+            boolean dropped =
+                    resource != null && resource.isClass() && closure().isEmpty();
+            return form().page().text(dropped ? "group.dropped" : "group.closed");
+        }
+
         String headCount() {
             Page page = form().page();
             if (resource == null || !(isOneSession() || isOneTime())) {

@@ -55,7 +55,7 @@ record DayCell(Page page, Agenda agenda, Agenda.Piece piece, List<WaitingMember>
                 page.text("minutes", slot().length().toMinutes()));
     }
 
-    /** The column's heading names the regular teacher . */
+    /** The column's heading names the regular teacher. */
     private String teacher() {
         String teacher = agenda.shared().teacherAt(resource(), piece.from());
         return teacher.equalsIgnoreCase(resource().requirements().teacher())

@@ -11,7 +11,6 @@ import java.util.Set;
 enum Look {
     CONFIRMED("ok", "ok"), PAST("off", "clock"), WAITING("wait", "clock"), UNPROVED("wait", "mail"),
     OFFERED("wait", "clock"), CLOSED("bad", "alert"), DROPPED("bad", "alert"),
-   
     FAILED("bad", "x"), CANCELLED("off", "x"),
 
     SENT("ok", "ok"), ON_ITS_WAY("off", "mail"), LATER("off", "clock"), REFUSED("bad", "alert"), NOT_SENT("off", "x");

@@ -2,6 +2,7 @@ package dev.bookpost.http.pages;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.bookpost.application.waitlist.Waitlists;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.booking.Studio.Letterhead;
@@ -143,6 +144,11 @@ record Page(
     /** Joins the parts that are not empty with a middle dot. */
     String join(String... parts) {
         return Stream.of(parts).filter(part -> !part.isEmpty()).collect(Collectors.joining(" · "));
+    }
+
+    /** Says why someone on a waitlist would not get a seat that became free now. */
+    Optional<String> whySkipped(Waitlists.WaitingMember waiting) {
+        return useCases.waitlists().obstacle(waiting).map(code -> text("waitlist.skipped." + code));
     }
 
     /** Only for pages that staff see. */

@@ -34,6 +34,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
@@ -65,6 +66,14 @@ public record SettingsPages(Pages pages) {
             List<Bookings.Visit> visits, int total, List<ClassMoves.OldTime> times, String result,
             int toTell) {
         static final LeftBehind NOTHING = new LeftBehind(List.of(), 0, List.of(), "", 0);
+
+        /** The period of those bookings that can be cancelled together. */
+        Optional<Slot> calledOff(Resource resource) {
+            return visits.stream()
+                    .map(visit -> visit.booking().slot())
+                    .filter(resource::isCalledOff)
+                    .reduce((first, later) -> new Slot(first.start(), later.end()));
+        }
     }
 
     /**
