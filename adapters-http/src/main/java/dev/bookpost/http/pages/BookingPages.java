@@ -65,7 +65,7 @@ public record BookingPages(Pages pages) {
             Look look = Look.of(booking, form.page().now(), unproved);
             if (booking.isAhead(form.page().now()) && visit.resource().rules().isClosed(booking.slot())) {
                 look = Look.CLOSED;
-            } else if (booking.isAhead(form.page().now()) && visit.resource().isCalledOff(booking.slot())
+            } else if (booking.isAhead(form.page().now()) && ChangePolicy.isCalledOff(booking, visit.resource(), form.page().now())
                     && look != Look.OFFERED && !ChangePolicy.isAttended(booking)) {
                 look = Look.DROPPED;
             }
@@ -145,6 +145,9 @@ public record BookingPages(Pages pages) {
             BookingState state = booking.state();
             if (isOwn() && look == Look.PAST && booking.details().waived() && resource.rules().isClosed(booking.slot())) {
                 return page().text("booking.PAST.CLOSED");
+            }
+            if (isOwn() && look == Look.PAST && ChangePolicy.isCalledOff(booking, resource, page().now())) {
+                return page().text("booking.PAST.DROPPED");
             }
             Object cause = terms.has(BookingTerms.Mark.CANCELLED_BY_DESK) ? "DESK"
                     : terms.has(BookingTerms.Mark.OFFER_EXPIRED) ? "OFFER"

@@ -6,17 +6,21 @@ import static dev.bookpost.persistence.generated.Tables.SESSION_SUCCESSOR;
 import dev.bookpost.domain.studio.internal.ScheduleRepository;
 import dev.bookpost.domain.studio.internal.ScheduleRepository.Successor;
 import dev.bookpost.persistence.generated.tables.records.SessionSuccessorRecord;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 @NullMarked
 record JooqScheduleRepository(DSLContext db) implements ScheduleRepository {
+    private static final Duration LONGEST_DAY = Duration.ofHours(25);
+
     @Override
     public List<Successor> successors(UUID resourceId) {
         return db.fetch(SESSION_SUCCESSOR, SESSION_SUCCESSOR.RESOURCE_ID.eq(resourceId))
@@ -39,7 +43,11 @@ record JooqScheduleRepository(DSLContext db) implements ScheduleRepository {
     public void expireSuccessors(Instant now) {
         db.deleteFrom(SESSION_SUCCESSOR)
                 .where(SESSION_SUCCESSOR.OLD_START.le(now))
-                .and(SESSION_SUCCESSOR.CANCELLED.isFalse().or(SESSION_SUCCESSOR.NEW_START.le(now)))
+                .and(SESSION_SUCCESSOR
+                        .CANCELLED
+                        .isFalse()
+                        .or(DSL.greatest(SESSION_SUCCESSOR.OLD_START, SESSION_SUCCESSOR.NEW_START)
+                                .le(now.minus(LONGEST_DAY))))
                 .execute();
     }
 

@@ -230,7 +230,7 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
                 TermsRepository.of(tx).recordArchived(id, clock.instant());
             }
             closuresChanged(tx, List.of(changed), present.ownRules().closures(), changed.ownRules().closures());
-            if (sessions.any()) {
+            if (sessions.mayDiffer()) {
                 Slot upcoming = Slot.of(clock.instant(), ChronoUnit.CENTURIES.getDuration());
                 new ClosureRefunds(lifecycle).during(tx, Map.of(changed, upcoming));
             }
@@ -238,7 +238,7 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
                 lifecycle.revise(locks, id);
             }
             lifecycle.availabilityChanged(locks);
-            if (sessions.any() || !told(changed).equals(told(present))) {
+            if (sessions.mayDiffer() || !told(changed).equals(told(present))) {
                 refreshReminders(tx, reminders.upcoming(id, null));
             }
             return changed;

@@ -15,6 +15,7 @@ import dev.bookpost.domain.booking.SharedSchedule;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.Substitution;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.studio.internal.ChangePolicy;
 import dev.bookpost.domain.studio.internal.ScheduleRepository;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -92,7 +93,7 @@ record FeedEntries(Transactions transactions, Member reader, Slot period, Instan
         Stream<Slot> scheduled = Stream.iterate(LocalDate.ofInstant(first, zone), end::isAfter, day -> day.plusDays(1))
                 .flatMap(day -> resource.scheduledOn(day).stream());
         return Stream.concat(booked.keySet().stream(), scheduled)
-                .filter(wanted.and(slot -> takesPlace(resource, slot)))
+                .filter(wanted.and(slot -> !resource.isCalledOff(slot, now)))
                 .distinct()
                 .sorted(Comparator.comparing(Slot::start))
                 .map(slot -> entry(resource, slot, booked.getOrDefault(slot, 0), revision));
@@ -107,14 +108,7 @@ record FeedEntries(Transactions transactions, Member reader, Slot period, Instan
                         last -> last.next() == null ? null : batch(filter, last.next())))
                 .flatMap(batch -> batch.items().stream())
                 .filter(visit -> visit.booking().state().isLive()
-                        && takesPlace(visit.resource(), visit.booking().slot()));
-    }
-
-    /** Today's timetable says nothing about the past, but closures do. */
-    private boolean takesPlace(Resource resource, Slot slot) {
-        return slot.end().isAfter(now)
-                ? !resource.isCalledOff(slot)
-                : !resource.rules().isClosed(slot);
+                        && !ChangePolicy.isCalledOff(visit.booking(), visit.resource(), now));
     }
 
     private Page<Visit> batch(Filter filter, @Nullable String cursor) {

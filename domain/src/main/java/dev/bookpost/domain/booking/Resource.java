@@ -9,6 +9,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
+import java.util.regex.Pattern;
 
 /**
  * Something that can be booked.
@@ -112,6 +113,11 @@ public record Resource(
                 && (archived || !ownRules.isScheduled(slot) && !ownRules.isScheduled(sessionAt(slot.start())));
     }
 
+    /** Like {@link #isCalledOff(Slot)}, but today's timetable says nothing about a session that began before a moment. */
+    public boolean isCalledOff(Slot slot, Instant timetableSince) {
+        return slot.start().isBefore(timetableSince) ? rules().isClosed(slot) : isCalledOff(slot);
+    }
+
     /** Removes the closure that cancels exactly this period, if there is one. */
     public Resource reopened(Slot period) {
         Closure exact = Closure.covering(period, ownRules.zone());
@@ -124,7 +130,8 @@ public record Resource(
     public String place(Locale locale) {
         String where = location.in(locale);
         String room = requirements.room();
-        if (where.toLowerCase(Locale.ROOT).contains(room.toLowerCase(Locale.ROOT))) {
+        Pattern wholeName = Pattern.compile("(?iU)(?<!\\w)" + Pattern.quote(room) + "(?!\\w)");
+        if (room.isEmpty() || wholeName.matcher(where).find()) {
             return where;
         }
         return where.isEmpty() ? room : where + " · " + room;

@@ -26,10 +26,10 @@ import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -91,7 +91,9 @@ class StudioChangesPropertyTest {
             .toList());
     private final UUID group =
             STUDIO.resource("'capacity': 2, 'lengths': [60], 'requiresPass': true, 'hours': " + hours());
-    private final Set<Session> cancelled = new HashSet<>();
+    /** The cancelled sessions, each with the time from which its cancellation has moved. */
+    private final Map<Session, Slot> cancelled = new HashMap<>();
+
     private final Random random = new Random();
 
     @AfterEach
@@ -124,12 +126,11 @@ class StudioChangesPropertyTest {
                 case 7 -> cancelAsMember();
                 default -> bookOrWait();
             }
-            cancelled.removeIf(session -> !isUpcoming(slot(session)));
             TimeRules rules = useCases.resources().get(group).rules();
-            assertThat(cancelled)
+            assertThat(nearSessions())
                     .as("cancelled dates after step %d of seed %d", step, seed)
                     .allMatch(session ->
-                            rules.objectionTo(slot(session), CLOCK.now).isPresent());
+                            rules.objectionTo(slot(session), CLOCK.now).isPresent() == cancelled.containsKey(session));
         }
     }
 
@@ -185,7 +186,7 @@ class StudioChangesPropertyTest {
                     .isEqualTo(old.visits() + old.bookings().size());
             for (Booking booking : old.bookings()) {
                 if (now.bookings().stream().noneMatch(kept -> kept.id().equals(booking.id()))) {
-                    assertThat(cancelled).contains(Session.of(booking.slot()));
+                    assertThat(cancelled).containsKey(Session.of(booking.slot()));
                     assertVisitIsUsable(member, booking);
                 }
             }
@@ -205,7 +206,12 @@ class StudioChangesPropertyTest {
                         && !pass.hasEnded(day(missed.slot()).plusWeeks(1)));
     }
 
+    /** A cancellation follows its session until both the day that was cancelled and the current one are over. */
     private void changeTimetable() {
+        LocalDate today = LocalDate.ofInstant(CLOCK.now, ZoneOffset.UTC);
+        Map<Session, Slot> latest = new HashMap<>(cancelled);
+        latest.replaceAll((session, from) -> from.start().isAfter(slot(session).start()) ? from : slot(session));
+        cancelled.keySet().removeIf(session -> day(latest.get(session)).isBefore(today));
         for (int changes = 1 + random.nextInt(2); changes > 0; changes--) {
             int which = random.nextInt(2);
             timetable.set(which, new WeeklyTime(pick(DAYS.get(which)), pick(STARTS)));
@@ -214,31 +220,32 @@ class StudioChangesPropertyTest {
                 .client()
                 .send("PATCH", "/api/resources/" + group, "{'hours': " + hours() + "}")
                 .expect(200);
+        cancelled.replaceAll((session, from) -> isUpcoming(slot(session)) ? from : latest.get(session));
     }
 
     private void moveBookings() {
         ClassMoves moves =
                 new ClassMoves(STUDIO.transactions, useCases.approvals().lifecycle(), CLOCK);
-        moves.move(
-                owner,
-                group,
-                moves.list(owner, group).stream()
-                        .map(ClassMoves.OldTime::from)
-                        .collect(Collectors.toMap(
-                                from -> from,
-                                from -> timetable.get(DAYS.getFirst().contains(from.day()) ? 0 : 1))));
+        Map<WeeklyTime, WeeklyTime> chosen = moves.list(owner, group).stream()
+                .map(ClassMoves.OldTime::from)
+                .collect(Collectors.toMap(
+                        from -> from, from -> timetable.get(DAYS.getFirst().contains(from.day()) ? 0 : 1)));
+        moves.move(owner, group, chosen);
+
+        cancelled.replaceAll((session, from) ->
+                chosen.containsKey(weekly(from)) && isUpcoming(slot(session)) ? slot(session) : from);
         for (Member member : members) {
             assertThat(standing(member).bookings())
                     .as("%s has a seat at the new time", member.name())
                     .filteredOn(booking -> isUpcoming(slot(Session.of(booking.slot())))
-                            && !cancelled.contains(Session.of(booking.slot())))
+                            && !cancelled.containsKey(Session.of(booking.slot())))
                     .allMatch(booking -> booking.slot().equals(slot(Session.of(booking.slot()))));
         }
     }
 
     private void cancelDate() {
         Session session = nearSession();
-        cancelled.add(session);
+        cancelled.putIfAbsent(session, slot(session));
         useCases.bookings().cancelAll(owner, group, slot(session), "The teacher is ill");
     }
 
@@ -297,11 +304,15 @@ class StudioChangesPropertyTest {
 
     /** Picks one of the next three. */
     private Session nearSession() {
-        return pick(IntStream.iterate(0, number -> number + 1)
+        return pick(nearSessions().subList(0, 3));
+    }
+
+    private List<Session> nearSessions() {
+        return IntStream.iterate(0, number -> number + 1)
                 .mapToObj(number -> new Session(number % 2, number / 2))
                 .filter(session -> isUpcoming(slot(session)))
-                .limit(3)
-                .toList());
+                .limit(6)
+                .toList();
     }
 
     private Slot slot(Session session) {
@@ -316,6 +327,10 @@ class StudioChangesPropertyTest {
 
     private boolean isUpcoming(Slot slot) {
         return slot.start().isAfter(CLOCK.now);
+    }
+
+    private static WeeklyTime weekly(Slot slot) {
+        return new WeeklyTime(day(slot).getDayOfWeek(), LocalTime.ofInstant(slot.start(), ZoneOffset.UTC));
     }
 
     private static LocalDate day(Slot slot) {

@@ -6,9 +6,11 @@ import dev.bookpost.tests.Client;
 import dev.bookpost.tests.booking.TestStudio.Person;
 import java.io.IOException;
 import java.util.List;
+import java.util.Locale;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What happens to a class's seats and cancelled dates between a change of its hours and the decision of staff. */
@@ -48,6 +50,16 @@ class TimetableChangesTest extends StudioFixture {
         edit(group, "'closures': []");
         edit(group, "'hours': {'thu': '16:00-17:00'}");
         assertThat(tryToBook(THURSDAY + WEEK)).isEqualTo("booked");
+    }
+
+    @Test
+    void a_cancelled_date_survives_a_move_to_a_time_that_has_passed() {
+        book(regular, group, TUESDAY + WEEK);
+        cancelDate(TUESDAY);
+        edit(group, "'hours': {'sun': '16:00-17:00'}");
+        moveBookings("TUESDAY 16:00", "SUNDAY 16:00");
+        edit(group, "'hours': {'tue': '18:00-19:00'}");
+        assertThat(tryToBook(TUESDAY + 2)).isEqualTo("outside-hours");
     }
 
     @Test
@@ -156,6 +168,9 @@ class TimetableChangesTest extends StudioFixture {
         assertThat(STUDIO.operator.submit(settings + "/details", "send=1")).doesNotContain("Email the new details");
 
         assertThat(emails(regular)).containsOnlyOnce("details-changed");
+        assertThat(STUDIO.column("select kind from email_outbox where recipient = ? and version > 3", regular.email()))
+                .as("what a 0.4 process leaves to newer ones")
+                .containsExactly("details-changed");
         assertThat(email(regular, "details-changed")).contains("Annex", "Your teacher is Kim", "9 March");
         assertThat(QueuedEmails.of(STUDIO, regular, "details-changed")
                         .getFirst()
@@ -163,5 +178,52 @@ class TimetableChangesTest extends StudioFixture {
                         .getFirst()
                         .readAllData())
                 .contains("LOCATION:Annex", "SEQUENCE:1");
+    }
+
+    @Test
+    void a_session_that_is_under_way_takes_place_although_the_timetable_changes() {
+        edit(group, "'hours': {'mon': '10:00-11:00'}, 'requiresPass': true");
+        issue(regular, "'visits': 1");
+        String id = OWNER.post(
+                        "/api/bookings",
+                        request(
+                                group,
+                                10,
+                                "'override': true, 'memberId': '"
+                                        + regular.member().id() + "'"))
+                .expect(201)
+                .text("id");
+        edit(group, "'hours': {'mon': '18:00-19:00'}");
+        STUDIO.useCases.resources().returnClosedVisits();
+
+        assertThat(balances(regular)).containsExactly("0");
+        assertThat(regular.page("/bookings/" + id)).doesNotContain("no longer meets");
+        assertThat(STUDIO.operator.page(classList(group, 10))).doesNotContain("Nobody loses a visit");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"30,no longer meets", "32,didn’t take place"})
+    void a_session_that_was_dropped_before_its_start_says_so_afterwards(int hoursLater, String text) {
+        String id = book(regular, group, TUESDAY);
+        edit(group, "'hours': {'thu': '16:00-17:00'}");
+        STUDIO.db.execute("""
+                update booking set waived = true, starts_at = starts_at - shift, ends_at = ends_at - shift
+                from make_interval(hours => ?) shift where id = ?::uuid""", hoursLater, id);
+        assertThat(regular.page("/bookings/" + id)).contains(text);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Main building,B,Main building · B", "Floor 12,2,Floor 12 · 2", "'Annex, room b',Room B,'Annex, room b'"
+    })
+    void the_room_is_left_out_only_if_the_location_names_it(String location, String room, String place) {
+        book(regular, group, TUESDAY);
+        edit(group, "'locations': {'en': '%s'}, 'room': '%s'".formatted(location, room));
+        try {
+            assertThat(email(regular, "booking-reminder")).contains(place);
+            assertThat(STUDIO.useCases.resources().get(group).place(Locale.ENGLISH))
+                    .isEqualTo(place);
+        } finally {
+            edit(group, "'room': null");
+        }
     }
 }

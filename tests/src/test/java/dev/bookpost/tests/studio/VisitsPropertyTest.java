@@ -131,6 +131,7 @@ class VisitsPropertyTest {
 
     private void run(int seed, int steps) {
         random.setSeed(seed);
+        useCases.resources().returnClosedVisits(); // the first run only records the time
         members.forEach(member ->
                 useCases.passes().issue(owner, member.id(), new Passes.NewPass(VISITS, null, null, null), "key"));
         for (int step = 0; step < steps; step++) {
@@ -200,7 +201,7 @@ class VisitsPropertyTest {
     }
 
     private boolean isLate(Entry entry) {
-        boolean studioChanged = entry.movedByStudio || isClosed(entry);
+        boolean studioChanged = entry.movedByStudio || isOffSchedule(entry) || isClosed(entry);
         Instant deadline = entry.slot.start().minus(Duration.ofHours(entry.deadlineHours));
         return !studioChanged && (entry.movedLate || entry.retaken || CLOCK.now.isAfter(deadline));
     }
@@ -293,7 +294,7 @@ class VisitsPropertyTest {
             new ClosedBookings(STUDIO.transactions, useCases.approvals().lifecycle(), CLOCK)
                     .cancel(owner, group, null, null);
             ahead.stream()
-                    .filter(entry -> isClosed(entry) && !entry.present)
+                    .filter(entry -> isCalledOff(entry, CLOCK.now) && !entry.present)
                     .forEach(VisitsPropertyTest::noteStudioCancellation);
             return;
         }
@@ -341,8 +342,8 @@ class VisitsPropertyTest {
         refundIfClosed(entry, CLOCK.now);
     }
 
-    private void refundIfClosed(Entry entry, Instant endsAfter) {
-        if (isClosed(entry) && !entry.present && entry.slot.end().isAfter(endsAfter)) {
+    private void refundIfClosed(Entry entry, Instant since) {
+        if (isCalledOff(entry, since) && !entry.present && entry.slot.end().isAfter(since)) {
             entry.usesVisit = false;
         }
     }
@@ -351,11 +352,17 @@ class VisitsPropertyTest {
         return entry.live && entry.slot.end().isAfter(CLOCK.now);
     }
 
-    /** A time that is off the timetable counts as closed. */
+    /** A time that is off the timetable counts as closed, unless it had begun. */
+    private boolean isCalledOff(Entry entry, Instant since) {
+        return isClosed(entry) || (isOffSchedule(entry) && !entry.slot.start().isBefore(since));
+    }
+
+    private boolean isOffSchedule(Entry entry) {
+        return entry.slot.start().atZone(ZoneOffset.UTC).getMinute() != shiftMinutes;
+    }
+
     private boolean isClosed(Entry entry) {
-        return entry.slot.start().atZone(ZoneOffset.UTC).getMinute() != shiftMinutes
-                || Stream.concat(classClosures.stream(), studioClosures.stream())
-                        .anyMatch(entry.slot::overlaps);
+        return Stream.concat(classClosures.stream(), studioClosures.stream()).anyMatch(entry.slot::overlaps);
     }
 
     /** Picks one of the next five sessions. */

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +35,7 @@ public record ChangedSessions(Transaction tx, Resource before, Resource after, I
     private static final int EDGE_DAYS = 4;
 
     /** Whether a class's sessions may differ, in which case bookings may have been called off or restored. */
-    public boolean any() {
+    public boolean mayDiffer() {
         return (before.isClass() || after.isClass()) && !sessionRules(before).equals(sessionRules(after));
     }
 
@@ -51,7 +52,7 @@ public record ChangedSessions(Transaction tx, Resource before, Resource after, I
 
     /** Returns the resource to save, with its cancelled dates at their new times. */
     public Resource carry() {
-        if (!any()) {
+        if (!mayDiffer()) {
             return after;
         }
         Optional<ScheduleRepository> schedules = ScheduleRepository.of(tx);
@@ -70,7 +71,7 @@ public record ChangedSessions(Transaction tx, Resource before, Resource after, I
             } else if (known.cancelled()) {
                 carried = carried.reopened(before.sessionAt(known.newStart()));
             }
-            starts.forEach(start -> successors.add(new Successor(known.oldStart(), start, known.cancelled())));
+            starts.forEach(start -> successors.add(movedTo(start, known)));
         }
         for (Successor successor : successors) {
             if (successor.cancelled() && isSession(successor.newStart())) {
@@ -83,10 +84,25 @@ public record ChangedSessions(Transaction tx, Resource before, Resource after, I
         return carried;
     }
 
-    /** Adds the sessions that this edit drops to those that earlier edits left open, unless staff have reopened them. */
+    /** A cancellation that moves into the past remembers its latest time, so that undoing the edit restores it. */
+    private Successor movedTo(Instant start, Successor known) {
+        boolean intoThePast = known.cancelled() && !start.isAfter(now);
+        return new Successor(intoThePast ? latest(known) : known.oldStart(), start, known.cancelled());
+    }
+
+    private static Instant latest(Successor successor) {
+        return Collections.max(List.of(successor.oldStart(), successor.newStart()));
+    }
+
+    /**
+     * Adds the sessions that this edit drops to those that earlier edits left open. A cancellation ends when staff reopen
+     * its time, or once its old and new days are both over.
+     */
     private List<Successor> affected(List<Successor> earlier) {
         List<Successor> all = new ArrayList<>(earlier);
-        all.removeIf(known -> known.cancelled() && !after.rules().isClosed(before.sessionAt(known.newStart())));
+        all.removeIf(known -> known.cancelled()
+                && (day(latest(known)).isBefore(day(now))
+                        || !after.rules().isClosed(before.sessionAt(known.newStart()))));
         Set<Instant> cancelled = all.stream()
                 .filter(Successor::cancelled)
                 .map(Successor::newStart)
@@ -109,7 +125,7 @@ public record ChangedSessions(Transaction tx, Resource before, Resource after, I
     private Stream<Instant> cancelledSessions() {
         TimeRules own = after.ownRules();
         TimeRules scheduled = before.ownRules().withOnlyClosures(List.of());
-        LocalDate today = LocalDate.ofInstant(now, own.zone());
+        LocalDate today = day(now);
         return own.closures().stream()
                 .flatMap(closure -> Stream.of(
                         closure.from().toLocalDate().minusDays(1),
@@ -160,6 +176,10 @@ public record ChangedSessions(Transaction tx, Resource before, Resource after, I
     private boolean isSettled(Successor successor) {
         return isSession(successor.oldStart())
                 && (!successor.cancelled() || successor.oldStart().equals(successor.newStart()));
+    }
+
+    private LocalDate day(Instant moment) {
+        return LocalDate.ofInstant(moment, after.ownRules().zone());
     }
 
     private boolean isSession(Instant start) {

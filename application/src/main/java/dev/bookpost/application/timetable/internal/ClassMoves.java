@@ -111,8 +111,8 @@ public record ClassMoves(Transactions transactions, BookingLifecycle lifecycle, 
             }
             BookingLocks locks = lifecycle.lockToChange(
                     tx, resourceId, bookings.stream().map(Booking::memberId).toList());
-            MoveDecision decision = MoveDecision.of(tx, resource, moves);
-            locks.seats().saveClosures(decision.withCancelledDates(clock.instant()));
+            MoveDecision decision = MoveDecision.of(tx, resource, moves, clock.instant());
+            locks.seats().saveClosures(decision.withCancelledDates());
             Result result = new ClassMove(locks, locks.resource(resourceId), decision, clock.instant()).run(bookings);
             lifecycle.availabilityChanged(locks);
             return result;

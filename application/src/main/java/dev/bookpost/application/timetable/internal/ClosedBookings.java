@@ -60,7 +60,7 @@ public record ClosedBookings(Transactions transactions, BookingLifecycle lifecyc
         for (Booking seen : bookings) {
             Booking booking = locks.lock(seen);
             Resource resource = locks.resource(booking.resourceId());
-            if (isCancellable(booking) && resource.isCalledOff(booking.slot())) {
+            if (isCancellable(booking) && resource.isCalledOff(booking.slot(), clock.instant())) {
                 String why = reason != null
                         ? reason
                         : reasonFor(resource.rules(), booking.slot()).orElse(null);
@@ -89,7 +89,7 @@ public record ClosedBookings(Transactions transactions, BookingLifecycle lifecyc
                     ? new Filter(null, resource.id(), null, clock.instant(), null)
                     : new Filter(null, resource.id(), null, period.start(), period.end());
             tx.bookings().countLiveByTime(filter).keySet().stream()
-                    .filter(slot -> slot.end().isAfter(clock.instant()) && resource.isCalledOff(slot))
+                    .filter(slot -> slot.end().isAfter(clock.instant()) && resource.isCalledOff(slot, clock.instant()))
                     .sorted(Comparator.comparing(Slot::start))
                     .flatMap(slot -> tx.bookings().liveAt(resource.id(), slot).keySet().stream())
                     .filter(this::isCancellable)

@@ -21,15 +21,17 @@ import org.jspecify.annotations.NullMarked;
 
 /** Replaces what was guessed when a class's hours changed with the new times that staff have chosen. */
 @NullMarked
-record MoveDecision(Transaction tx, Resource resource, Map<WeeklyTime, WeeklyTime> moves, List<Successor> guessed) {
-    static MoveDecision of(Transaction tx, Resource resource, Map<WeeklyTime, WeeklyTime> moves) {
+record MoveDecision(
+        Transaction tx, Resource resource, Map<WeeklyTime, WeeklyTime> moves, List<Successor> guessed, Instant now) {
+    static MoveDecision of(Transaction tx, Resource resource, Map<WeeklyTime, WeeklyTime> moves, Instant now) {
         return new MoveDecision(
                 tx,
                 resource,
                 moves,
                 ScheduleRepository.of(tx)
                         .map(stored -> stored.successors(resource.id()))
-                        .orElse(List.of()));
+                        .orElse(List.of()),
+                now);
     }
 
     /** Returns the session that one at an old time becomes, whether or not it can be booked. */
@@ -41,16 +43,14 @@ record MoveDecision(Transaction tx, Resource resource, Map<WeeklyTime, WeeklyTim
     }
 
     /** Returns the resource with its cancelled dates at the chosen times. A session that has bookings stays open. */
-    Resource withCancelledDates(Instant now) {
+    Resource withCancelledDates() {
         Set<Instant> undecided = undecided()
                 .filter(Successor::cancelled)
                 .map(Successor::newStart)
                 .collect(Collectors.toSet());
         List<Successor> cancelled = Stream.concat(guessed.stream(), cancelledAtOldTimes())
                 .filter(guess -> guess.cancelled() && resource.rules().isClosed(resource.sessionAt(guess.newStart())))
-                .filter(guess -> target(guess.oldStart())
-                        .filter(slot -> slot.end().isAfter(now))
-                        .isPresent())
+                .filter(this::isDecided)
                 .toList();
         Resource decided = resource;
         for (Successor guess : cancelled) {
@@ -68,10 +68,12 @@ record MoveDecision(Transaction tx, Resource resource, Map<WeeklyTime, WeeklyTim
         return decided;
     }
 
-    /** These were cancelled after the hours had changed. */
+    /** These were cancelled after the hours had changed. A cancellation ends with its day. */
     private Stream<Successor> cancelledAtOldTimes() {
         TimeRules own = resource.ownRules();
+        LocalDate today = LocalDate.ofInstant(now, own.zone());
         return own.closures().stream()
+                .filter(closure -> !closure.from().toLocalDate().isBefore(today))
                 .filter(closure ->
                         closure.from().plusMinutes(own.shortestLength()).equals(closure.to()))
                 .map(closure -> closure.from().atZone(own.zone()).toInstant())
@@ -96,7 +98,14 @@ record MoveDecision(Transaction tx, Resource resource, Map<WeeklyTime, WeeklyTim
     }
 
     private Stream<Successor> undecided() {
-        return guessed.stream().filter(guess -> target(guess.oldStart()).isEmpty());
+        return guessed.stream().filter(guess -> !isDecided(guess));
+    }
+
+    /** A cancellation whose new time has passed is still followed, because a later edit can bring it back. */
+    private boolean isDecided(Successor guess) {
+        return target(guess.oldStart())
+                .filter(slot -> !guess.cancelled() || slot.start().isAfter(now))
+                .isPresent();
     }
 
     private void store(Stream<Successor> successors) {

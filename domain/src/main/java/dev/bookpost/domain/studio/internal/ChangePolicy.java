@@ -63,9 +63,9 @@ public record ChangePolicy(Booking booking, Resource resource, BookingTerms term
     }
 
     /**
-     * Whether its time is called off, which excuses the booking now. A confirmed booking waits until its start, because the time can still
-     * be reopened. One that had ended by {@code closedSince} is left alone, because it may have taken place before the
-     * closure was added.
+     * Whether its time is called off, which excuses the booking now. A confirmed booking waits until its start, because
+     * the time can still be reopened. One that had ended by {@code closedSince} is left alone, because it may have taken
+     * place before the closure was added. So is one that had begun by then, if only the timetable has changed.
      *
      * @param closedSince since when the resource is known to have had its closures
      */
@@ -78,6 +78,12 @@ public record ChangePolicy(Booking booking, Resource resource, BookingTerms term
                 && !details.waived()
                 && !isAttended(booking)
                 && booking.slot().end().isAfter(closedSince)
-                && resource.isCalledOff(booking.slot());
+                && resource.isCalledOff(booking.slot(), closedSince);
+    }
+
+    /** Whether the booking's time does not take place. Once it has begun, only its excuse shows that it was dropped. */
+    public static boolean isCalledOff(Booking booking, Resource resource, Instant now) {
+        boolean excused = booking.details().waived() && booking.details().attendance() == null;
+        return excused ? resource.isCalledOff(booking.slot()) : resource.isCalledOff(booking.slot(), now);
     }
 }

@@ -36,7 +36,7 @@ public interface ScheduleRepository {
 
     void replaceSuccessors(UUID resourceId, Collection<Successor> successors);
 
-    /** Releases the seats of old sessions that have started, and forgets past cancellations. Needs no lock. */
+    /** Releases the seats of old sessions that have started, and forgets cancellations of past days. Needs no lock. */
     void expireSuccessors(Instant now);
 
     /** Counts a change to what calendars say about a resource. */
