@@ -5,6 +5,7 @@ import example.reservations.Reservation.Status;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.LockModeType;
 import org.jspecify.annotations.NullMarked;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -15,10 +16,12 @@ class ReservationService {
 
     private final EntityManager entities;
     private final TransactionalOutbox outbox;
+    private final String site;
 
-    ReservationService(EntityManager entities, TransactionalOutbox outbox) {
+    ReservationService(EntityManager entities, TransactionalOutbox outbox, @Value("${hall.url}") String site) {
         this.entities = entities;
         this.outbox = outbox;
+        this.site = site;
     }
 
     /** A sold-out concert throws no exception, because that would roll back the email about it. */
@@ -27,7 +30,7 @@ class ReservationService {
         Reservation reservation = new Reservation(concert, address);
         reservation.decide(lock(Concert.class, concert).takeSeat() ? Status.CONFIRMED : Status.FAILED);
         entities.persist(reservation);
-        outbox.enqueue(ReservationEmail.of(reservation));
+        outbox.enqueue(ReservationEmail.of(reservation, site));
         return reservation;
     }
 
@@ -39,7 +42,7 @@ class ReservationService {
         }
         lock(Concert.class, reservation.concert).releaseSeat();
         reservation.decide(Status.CANCELLED);
-        outbox.enqueue(ReservationEmail.of(reservation));
+        outbox.enqueue(ReservationEmail.of(reservation, site));
         return reservation;
     }
 
