@@ -58,15 +58,8 @@ public final class HttpServer implements AutoCloseable {
         Pages pages = new Pages(useCases, settings, members);
         SignInPages signIn = new SignInPages(pages, members);
         javalin = Javalin.create(config -> {
-            Jetty.configure(config);
+            configureServer(config, settings, monitoring, new Refusals(pages));
             configure(config);
-            config.requestLogger.http(monitoring::time);
-            if (settings.managementPort() == null || settings.publicMetrics()) {
-                monitoring.addTo(config, settings.isLocal() || settings.publicMetrics());
-            }
-            new Refusals(pages).addTo(config.routes);
-            config.routes.before(ctx -> setSecurityHeaders(ctx, settings.https()));
-            config.routes.before(ctx -> ctx.res().addHeader("Vary", "Accept-Encoding"));
             config.routes.before(ctx -> {
                 if (!Pages.isWebhook(ctx)) { // a provider retries only a few times
                     limits.count(ctx, Limit.REQUESTS);
@@ -102,6 +95,29 @@ public final class HttpServer implements AutoCloseable {
         javalin.start(settings.host(), settings.port());
     }
 
+    /** Starts a server without the booking service. It has only health, metrics and these routes. */
+    public HttpServer(HttpSettings settings, Monitoring monitoring, List<HttpExtension> extensions) {
+        Limits limits = new Limits(new Sources(settings.trustedProxies()), settings.throttleFactor());
+        javalin = Javalin.create(config -> {
+            configureServer(config, settings, monitoring, new Refusals(null));
+            extensions.forEach(extension -> extension.addTo(config, limits));
+        });
+        javalin.start(settings.host(), settings.port());
+    }
+
+    private static void configureServer(
+            JavalinConfig config, HttpSettings settings, Monitoring monitoring, Refusals refusals) {
+        Jetty.configure(config);
+        config.jsonMapper(new JavalinJackson(Json.MAPPER, true));
+        config.requestLogger.http(monitoring::time);
+        if (settings.managementPort() == null || settings.publicMetrics()) {
+            monitoring.addTo(config, settings.isLocal() || settings.publicMetrics());
+        }
+        refusals.addTo(config.routes);
+        config.routes.before(ctx -> setSecurityHeaders(ctx, settings.https()));
+        config.routes.before(ctx -> ctx.res().addHeader("Vary", "Accept-Encoding"));
+    }
+
     private static void setSecurityHeaders(Context ctx, boolean https) {
         ctx.header(
                 "Content-Security-Policy",
@@ -126,7 +142,6 @@ public final class HttpServer implements AutoCloseable {
         config.validation.register(Instant.class, Typed::instant);
         config.validation.register(LocalDate.class, Typed::day);
         config.validation.register(YearMonth.class, text -> YearMonth.from(Typed.day(text + "-01")));
-        config.jsonMapper(new JavalinJackson(Json.MAPPER, true));
     }
 
     private static void addFiles(JavalinConfig config, String path, String directory) {

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers everything that goes wrong: to programs in JSON, to people as a page. */
+/** Answers everything that goes wrong: to programs in JSON, to people as a page, unless pages is null. */
 record Refusals(Pages pages) {
 
     private static final Logger log = LoggerFactory.getLogger(Refusals.class);
@@ -84,7 +84,7 @@ record Refusals(Pages pages) {
         if (refusal.code() == Code.UNAUTHENTICATED && !Pages.isFor(ctx)) {
             ctx.header("WWW-Authenticate", (Pages.isWebhook(ctx) ? "Basic" : "Bearer") + " realm=\"bookpost\"");
         }
-        if (Pages.isFor(ctx)) {
+        if (pages != null && Pages.isFor(ctx)) {
             pages.refuse(ctx, refusal);
         } else {
             ctx.json(problem).contentType("application/problem+json");

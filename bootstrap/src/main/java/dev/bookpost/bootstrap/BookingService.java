@@ -26,9 +26,7 @@ import dev.bookpost.http.HttpSettings;
 import dev.bookpost.http.Monitoring;
 import dev.bookpost.http.UseCases;
 import dev.bookpost.http.legacy.LegacyRoutes;
-import dev.bookpost.http.legacy.LegacyServerSettings;
 import dev.bookpost.http.pages.InboxPages;
-import dev.bookpost.http.webhooks.internal.WebhookRoutes;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -83,17 +81,13 @@ final class BookingService {
     }
 
     /** Starts answering requests. Call it last, when everything else is ready. */
-    HttpServer serve(Monitoring monitoring, InboxPages.@Nullable Inbox inbox, WebhookRoutes webhooks) {
-        var legacy = settings.legacy;
-        HttpSettings http = legacy.metrics ? settings.http().withPublicMetrics() : settings.http();
-        List<HttpExtension> extensions = List.of(
-                webhooks,
-                new LegacyRoutes(useCases),
-                new LegacyServerSettings(legacy.corsOrigins, legacy.httpMaxRequests, legacy.httpMaxConnections));
+    HttpServer serve(
+            HttpSettings http, Monitoring monitoring, InboxPages.@Nullable Inbox inbox, List<HttpExtension> routes) {
+        List<HttpExtension> extensions = new ArrayList<>(routes);
+        extensions.add(new LegacyRoutes(useCases));
         if (settings.outboxSchema != null) {
-            List<HttpExtension> consoleOnly = new ArrayList<>(extensions);
-            consoleOnly.add(new ConsoleOnly(settings.publicUrl));
-            return running.add(new HttpServer(http, useCases, monitoring, inbox, consoleOnly));
+            extensions.add(new ConsoleOnly(settings.publicUrl));
+            return running.add(new HttpServer(http, useCases, monitoring, inbox, extensions));
         }
         HttpServer server = running.add(new HttpServer(http, useCases, monitoring, inbox, extensions));
         useCases.firstRun().issueToken().ifPresent(this::printSetupLink);

@@ -14,9 +14,12 @@ import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailPreview;
 import dev.bookpost.domain.outbox.OutboxStore;
+import dev.bookpost.http.HttpExtension;
 import dev.bookpost.http.HttpServer;
+import dev.bookpost.http.HttpSettings;
 import dev.bookpost.http.Monitoring;
 import dev.bookpost.http.internal.DispatcherHealth;
+import dev.bookpost.http.legacy.LegacyServerSettings;
 import dev.bookpost.http.pages.InboxPages.Inbox;
 import dev.bookpost.http.webhooks.internal.WebhookRoutes;
 import dev.bookpost.metrics.outbox.internal.MicrometerMetrics;
@@ -29,6 +32,8 @@ import dev.bookpost.wiring.outbox.internal.ProviderWiring;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
@@ -58,8 +63,9 @@ public final class Bookpost implements AutoCloseable {
     public Bookpost(Settings settings, Inbox inbox, MailGateway gateway, OutboxStore store) {
         // PostgreSQL keeps microseconds; more would make an answer differ from what is read later.
         Clock clock = Clock.tick(Clock.systemUTC(), Duration.ofNanos(1_000));
-        boolean sendsOnly = settings.outboxSchema != null && !settings.roles.contains(ProcessRole.HTTP);
-        if (sendsOnly) {
+        boolean outboxOnly = settings.outboxSchema != null
+                && (!settings.roles.contains(ProcessRole.HTTP) || settings.console.hasPassword());
+        if (outboxOnly) {
             settings.migrate();
         } else {
             settings.migrateWithAccounts();
@@ -85,7 +91,7 @@ public final class Bookpost implements AutoCloseable {
                 database.transactions(outbox::wakeUp, new AesPayloadCipher(settings.secretKey)), settings.dbPoolSize);
         MailPreview previews = new EmailPreviews(composer, new AesPayloadCipher(settings.secretKey));
         BookingService bookings =
-                sendsOnly ? null : new BookingService(settings, transactions, previews, clock, running);
+                outboxOnly ? null : new BookingService(settings, transactions, previews, clock, running);
         if (bookings != null) {
             Runnable readLogo = () -> logo.set(bookings.useCases().branding().logo().orElse(null));
             readLogo.run(); // before the first mail leaves
@@ -98,7 +104,13 @@ public final class Bookpost implements AutoCloseable {
                 () -> outbox.stats().isPresent() && writable.get(database), registry,
                 new DispatcherHealth(outbox::isStuck, outbox::isStalled, outbox::hasUnwrittenResults,
                         settings.roles.contains(ProcessRole.HTTP), wiring.captureMode()));
-        answer(settings, bookings, monitoring, inbox, webhooks);
+        List<HttpExtension> routes = new ArrayList<>(List.of(webhooks, new LegacyServerSettings(
+                settings.legacy.corsOrigins, settings.legacy.httpMaxRequests, settings.legacy.httpMaxConnections)));
+        if (settings.console.hasPassword()) {
+            routes.add(settings.console.routes(
+                    new JooqOutboxStore(pool, database.schema()), previews, settings.relayCheck(), outbox::wakeUp));
+        }
+        answer(settings, bookings, monitoring, inbox, routes);
         outbox.start(adapters);
     }
 
@@ -114,13 +126,16 @@ public final class Bookpost implements AutoCloseable {
 
     /** Comes last: a process that answers must be complete. */
     private void answer(
-            Settings settings, BookingService bookings, Monitoring monitoring, Inbox inbox, WebhookRoutes webhooks) {
+            Settings settings, BookingService bookings, Monitoring monitoring, Inbox inbox, List<HttpExtension> routes) {
         if (settings.managementPort != null) {
             String host = requireNonNullElse(settings.legacy.managementHost, settings.httpHost);
             running.add(monitoring.serve(host, settings.managementPort));
         }
         if (settings.roles.contains(ProcessRole.HTTP)) {
-            http = bookings.serve(monitoring, inbox, webhooks);
+            HttpSettings server = settings.legacy.metrics ? settings.http().withPublicMetrics() : settings.http();
+            http = bookings == null
+                    ? running.add(new HttpServer(server, monitoring, routes))
+                    : bookings.serve(server, monitoring, inbox, routes);
         }
     }
 

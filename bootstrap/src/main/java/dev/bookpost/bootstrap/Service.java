@@ -108,7 +108,7 @@ final class Service {
             settings.smtpSecurity = Security.NONE;
             settings.smtpUser = "bookpost"; // so that the inbox can refuse the password
             settings.smtpPassword = UUID.randomUUID().toString();
-            if (settings.http().isLocal()) { // else the world could read other people's mails
+            if (settings.http().isLocal() && !settings.console.hasPassword()) { // else the world could read other people's mails
                 inbox = server.toShow(UUID.randomUUID().toString());
             }
         }

@@ -136,6 +136,9 @@ public final class Settings extends DatabaseSettings {
     public ProviderSettings providers = new ProviderSettings();
 
     @Mixin
+    ConsoleSettings console = new ConsoleSettings();
+
+    @Mixin
     public LegacySettings legacy = new LegacySettings();
 
     /** Whether emails go to the embedded inbox although this is not a demo. */
@@ -266,6 +269,7 @@ public final class Settings extends DatabaseSettings {
         faults.put("BOOKPOST_SMTP_USER and BOOKPOST_SMTP_PASSWORD must be set together.",
                 !delivery.usesOAuth() && (smtpUser == null) != (smtpPassword == null));
         delivery.errors(this).forEach(error -> faults.put(error, true));
+        console.errors(this).forEach(error -> faults.put(error, true));
         faults.put("BOOKPOST_ADMIN_EMAIL and BOOKPOST_ADMIN_PASSWORD must be set together.",
                 (adminEmail == null) != (adminPassword == null));
         faults.put("BOOKPOST_ADMIN_PASSWORD must have 10 to 128 characters.",

@@ -1,0 +1,43 @@
+package dev.bookpost.http.internal;
+
+import dev.bookpost.http.HttpExtension;
+import dev.bookpost.http.Limits;
+import dev.bookpost.http.outbox.internal.ConsoleRequest;
+import dev.bookpost.http.outbox.internal.ConsoleResponse;
+import dev.bookpost.http.outbox.internal.StandaloneConsole;
+import io.javalin.config.JavalinConfig;
+import io.javalin.http.Context;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/** Serves a console that has its own password, in place of the service's pages and accounts. */
+@NullMarked
+public record ConsoleRoutes(StandaloneConsole console) implements HttpExtension {
+
+    public static final String PATH = "/console";
+
+    @Override
+    public void addTo(JavalinConfig config, Limits limits) {
+        config.routes.get("/", ctx -> ctx.redirect("." + PATH));
+        // Before routing, so that the console's gate sees every method and path.
+        config.routes.before(ctx -> {
+            if ((ctx.path() + "/").startsWith(PATH + "/")) {
+                answer(ctx);
+                ctx.skipRemainingHandlers();
+            }
+        });
+    }
+
+    private void answer(Context ctx) {
+        ConsoleResponse response = console.handle(new ConsoleRequest(
+                ctx.req().getMethod(),
+                ctx.path(),
+                ctx.queryString(),
+                ctx::header,
+                ctx.bodyInputStream(),
+                null,
+                Map.of()));
+        ctx.status(response.status()).result(response.body());
+        response.headers().forEach(ctx::header);
+    }
+}
