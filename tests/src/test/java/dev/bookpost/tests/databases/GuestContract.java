@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.bench.internal.IdleEmails;
 import dev.bookpost.domain.outbox.LibraryStore;
+import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.outbox.JdbcMailOutbox;
@@ -352,6 +353,23 @@ abstract class GuestContract extends StoreFixture {
                     .isEmpty();
 
             assertThat(rowsRead(one) - before).isLessThan(1_200);
+        }
+    }
+
+    @Test
+    void counting_unfinished_emails_of_a_kind_reads_no_history() {
+        try (HikariDataSource one = Jdbc.pool(database.url, 1)) {
+            IdleEmails.insert(one, "SENT", 2_000);
+            String kind =
+                    Jdbc.query(one, "select kind from bookpost_email limit 1").getFirst();
+            MailDesk.Filter filter = new MailDesk.Filter(kind, null, null, null);
+            MysqlOutboxStore store = new MysqlOutboxStore(one, JDBCUtils.dialect(database.url), "bookpost_");
+            long before = rowsRead(one);
+
+            int dead = store.manage(desk -> desk.count(Set.of(MailState.DEAD), filter, 10));
+
+            assertThat(dead).isZero();
+            assertThat(rowsRead(one) - before).isLessThan(200);
         }
     }
 

@@ -57,11 +57,27 @@ record EmailSearch(DSLContext db, @Nullable Set<MailState> states, MailDesk.Filt
     }
 
     int count(int limit) {
-        String index = requireNonNullElse(indexOfFilter(), filter.kind() == null ? "by_lane" : "by_kind");
+        String index = requireNonNullElse(indexOfFilter(), isCountedByKind() ? "by_kind" : "by_lane");
         return db.fetchCount(DSL.select(EMAIL.SEQ)
                 .from(Sql.forceIndex(db, EMAIL, index))
                 .where(matches())
                 .limit(limit));
+    }
+
+    /** A kind's index includes its history, so it counts a queue only if the queue is long and the kind is rare. */
+    private boolean isCountedByKind() {
+        if (filter.kind() == null || !isQueue()) {
+            return filter.kind() != null;
+        }
+        return !isFew(states, MailDesk.Filter.ANY) && isFew(null, new MailDesk.Filter(filter.kind(), null, null, null));
+    }
+
+    private boolean isQueue() {
+        return states != null && states.stream().noneMatch(EmailWrites::isFinal);
+    }
+
+    private boolean isFew(@Nullable Set<MailState> inStates, MailDesk.Filter matching) {
+        return new EmailSearch(db, inStates, matching).count(MailDesk.MOST_COUNTED) < MailDesk.MOST_COUNTED;
     }
 
     /** A short queue is sorted, because the whole history may be newer. A long one is found among the newest emails. */
@@ -73,11 +89,7 @@ record EmailSearch(DSLContext db, @Nullable Set<MailState> states, MailDesk.Filt
         if (Set.of(MailState.DEAD).equals(states)) {
             return "by_reason";
         }
-        boolean isShortQueue = states != null
-                && states.stream().noneMatch(EmailWrites::isFinal)
-                && new EmailSearch(db, states, MailDesk.Filter.ANY).count(MailDesk.MOST_COUNTED)
-                        < MailDesk.MOST_COUNTED;
-        if (isShortQueue) {
+        if (isQueue() && isFew(states, MailDesk.Filter.ANY)) {
             return "by_lane";
         }
         return filter.kind() == null ? "by_seq" : "by_kind";
