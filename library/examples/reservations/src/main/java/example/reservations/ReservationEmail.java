@@ -24,6 +24,7 @@ final class ReservationEmail {
                 .text(text)
                 .html("<p>%s</p><a href=\"%s/reservations/%d\">Current status</a>"
                         .formatted(HtmlUtils.htmlEscape(text), site, reservation.id))
+                .kind("reservation")
                 .reference(key)
                 // A cancellation waits for its confirmation, even while that is being retried.
                 .group(key);
