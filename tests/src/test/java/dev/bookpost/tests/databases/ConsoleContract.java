@@ -41,6 +41,9 @@ abstract class ConsoleContract extends DeskContract {
         assertThat(console.post("/mails/" + id, "do=lift").headers()).containsEntry("Location", "../mails/" + id);
 
         assertThat(outbox.sendDue()).isOne();
+        OutboxConsole.Response latePreview = console.get("/mails/" + id + "/preview");
+        assertThat(latePreview.headers()).containsEntry("X-Frame-Options", "SAMEORIGIN");
+        assertThat(ConsoleClient.textOf(latePreview)).contains("Content is deleted");
         assertThat(console.page("/")).contains("1 email requeued by operator");
         assertThat(console.page("/suppressions")).contains("No addresses are suppressed");
     }

@@ -59,7 +59,15 @@ public record EmailPage(
                 .contents(visit.parameters().id())
                 .flatMap(mail -> visit.host().preview().show(mail, MailPreview.Part.HTML))
                 .map(visit.host()::previewResponse)
-                .orElseThrow(ConsoleError::notFound);
+                .orElseGet(() -> noPreview(visit));
+    }
+
+    /** A frame cannot show the error page, and an email is often sent between the requests for its page and its preview. */
+    private static ConsoleResponse noPreview(Visit visit) {
+        TrackedMail mail = visit.operations().find(visit.parameters().id()).orElseThrow(ConsoleError::notFound);
+        ConsoleResponse note = ConsoleResponse.sandboxed("<!doctype html><p style=\"font-family: sans-serif\">"
+                + visit.text(mail.finishedAt() == null ? "mail.preview.none" : "mail.gone"));
+        return new ConsoleResponse(404, note.headers(), note.body());
     }
 
     /** Returns how to show an entry of the email's log. */
