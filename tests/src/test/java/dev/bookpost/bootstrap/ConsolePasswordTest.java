@@ -61,7 +61,7 @@ class ConsolePasswordTest {
                     () -> operator.send("GET", "/console/inbox", "").body().contains("ann@mail.example"));
 
             assertThat(new Console().routes()).allSatisfy(route -> {
-                String path = "/console" + route.path().replace("{id}", id).replace("{number}", "0");
+                String path = "/console" + route.path().replace("{id}", id).replace("{number}", "1");
                 assertThat(stranger.send(route.method(), path, "").statusCode()).isEqualTo(401);
                 assertThat(operator.send("GET", path, "").body()).doesNotContain("code-4711");
             });

@@ -30,8 +30,10 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.ImportSelector;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotationMetadata;
 import org.springframework.mail.javamail.JavaMailSender;
 import org.springframework.mail.javamail.JavaMailSenderImpl;
 
@@ -53,10 +55,18 @@ import org.springframework.mail.javamail.JavaMailSenderImpl;
     OutboxHealth.Boot4.class,
     Webhooks.Servlet.class,
     Webhooks.Reactive.class,
-    ConsoleMount.class
+    MailOutboxAutoConfiguration.ImportsByName.class
 })
 @NullMarked
 public class MailOutboxAutoConfiguration {
+
+    /** A class literal would load the class even in applications that do not enable it. */
+    static final class ImportsByName implements ImportSelector {
+        @Override
+        public String[] selectImports(AnnotationMetadata importer) {
+            return new String[] {"dev.bookpost.spring.ConsoleMount"};
+        }
+    }
 
     @Bean
     static OutboxActivation bookpostOutboxActivation(ConfigurableListableBeanFactory beans, Environment environment) {

@@ -81,7 +81,7 @@ record ConsoleVisitor(HttpClient http, List<String> ready, Map<String, String> h
                         .map(route -> "/shop/outbox"
                                 + route.path()
                                         .replace("{id}", ready.get(route.path().startsWith("/inbox") ? 3 : 4))
-                                        .replace("{number}", "0"))
+                                        .replace("{number}", "1"))
                         .map(path -> send(ready.get(1), method, path, method.equals("GET") ? "" : "do=pause" + token))
                         .toList()
                         .stream()
@@ -97,7 +97,7 @@ record ConsoleVisitor(HttpClient http, List<String> ready, Map<String, String> h
 
     private CompletableFuture<HttpResponse<String>> send(String port, String method, String path, String form) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-                .header("Accept", "text/html")
+                .header("Accept", "text/html,application/json;q=0.9")
                 .header("Content-Type", "application/x-www-form-urlencoded")
                 .method(method, HttpRequest.BodyPublishers.ofString(form));
         headers.forEach(request::header);
