@@ -24,6 +24,7 @@
       <groupId>example</groupId><artifactId>reservations-example</artifactId><version>1</version><type>pom</type>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-web</artifactId><version>6.2.19</version></dependency>
   </dependencies>
 
   <build>

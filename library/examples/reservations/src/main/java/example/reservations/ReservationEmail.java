@@ -18,7 +18,8 @@ final class ReservationEmail {
         };
         String key = "reservation:" + reservation.id;
         // The email may arrive much later, so it says when the status was decided.
-        String text = "Your reservation for %s %s at %s.".formatted(reservation.concert, outcome, reservation.decidedAt);
+        String text =
+                "Your reservation for %s %s at %s.".formatted(reservation.concert, outcome, reservation.decidedAt);
         return OutgoingEmail.to(reservation.address)
                 .subject("Reservation %d %s".formatted(reservation.id, outcome))
                 .text(text)
