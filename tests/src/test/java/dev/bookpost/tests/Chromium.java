@@ -117,8 +117,25 @@ final class Chromium {
     }
 
     Chromium open(Client service, String path) {
-        DRIVER.get(service.url() + path);
+        return openUrl(service.url() + path);
+    }
+
+    Chromium openUrl(String url) {
+        DRIVER.get(url);
         return check();
+    }
+
+    /** Clicks a link in the page's frame, and returns the text of the tab that it opens, which is then closed. */
+    String followInFrame(String link) {
+        String own = DRIVER.getWindowHandle();
+        DRIVER.switchTo().frame(0).findElement(By.linkText(link)).click();
+        Eventually.until(() -> DRIVER.getWindowHandles().size() > 1);
+        DRIVER.getWindowHandles().stream().filter(tab -> !tab.equals(own)).forEach(DRIVER.switchTo()::window);
+        Eventually.until(() -> !text().isEmpty());
+        String text = text();
+        DRIVER.close();
+        DRIVER.switchTo().window(own);
+        return text;
     }
 
     /** @param words on a link, a button or a choice, or a part of them */
@@ -129,6 +146,10 @@ final class Chromium {
     /** Presses a control in the list item that contains this text. */
     Chromium pressInRow(String row, String words) {
         return pressWithin("//li[contains(., \"%s\")]".formatted(row), words);
+    }
+
+    Chromium pressInNavigation(String words) {
+        return pressWithin("//nav", words);
     }
 
     private Chromium pressWithin(String scope, String words) {

@@ -86,6 +86,14 @@ abstract class MysqlContracts {
     }
 
     @Nested
+    class LargeConsole extends LargeConsoleContract {
+        @Override
+        String createDatabase() {
+            return server().createDatabase();
+        }
+    }
+
+    @Nested
     class Capture extends CaptureContract {
         @Override
         String createDatabase() {

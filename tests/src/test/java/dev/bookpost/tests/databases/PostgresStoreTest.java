@@ -72,6 +72,14 @@ class PostgresStoreTest {
     }
 
     @Nested
+    class LargeConsole extends LargeConsoleContract {
+        @Override
+        String createDatabase() {
+            return TestDatabase.createEmpty("large_console");
+        }
+    }
+
+    @Nested
     class Capture extends CaptureContract {
         @Override
         String createDatabase() {

@@ -3,7 +3,7 @@ package dev.bookpost.tests.databases;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.bench.internal.IdleEmails;
 import dev.bookpost.domain.outbox.LibraryStore;
-import dev.bookpost.domain.outbox.OutboxRepository;
+import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import dev.bookpost.persistence.outbox.internal.mysql.MysqlOutboxStore;
@@ -99,7 +99,7 @@ final class StoreUnderTest implements AutoCloseable {
      * Returns a counter of what this transaction's connection has read. PostgreSQL counts pages, because its count of rows
      * omits the index entries that a scan rejects.
      */
-    long reads(OutboxRepository transaction) {
+    long reads(Object transaction) {
         DSLContext db = (DSLContext) ReflectionTestUtils.getField(transaction, "db");
         return db
                 .fetch(
@@ -113,7 +113,11 @@ final class StoreUnderTest implements AutoCloseable {
 
     /** Does at once what the database does in the background after many writes. */
     void vacuum() {
-        Jdbc.query(pool, isPostgres ? "vacuum analyze bookpost.email_outbox" : "analyze table bookpost_email");
+        Jdbc.query(
+                pool,
+                isPostgres
+                        ? "vacuum analyze bookpost.email_outbox, bookpost.email_history"
+                        : "analyze table bookpost_email");
     }
 
     /** Removes all emails, and unlike {@link #empty} leaves no deleted rows for later queries to step over. */
@@ -193,6 +197,29 @@ final class StoreUnderTest implements AutoCloseable {
                     tracking_id, enqueued_at, due_at, state, reason, next_attempt_at, log
                 from bookpost_email, %s where id = '%s' and n < %d""";
         Jdbc.query(pool, (isPostgres ? postgres : others).formatted(numbers(), dead, copies));
+    }
+
+    /** Adds 10,000 emails from last week, each with its own recipient and reference. Takes a number that differs for each call. */
+    void addOld(int batch, MailState state) {
+        String postgres = state == MailState.SENT
+                ? """
+                insert into bookpost.email_history (id, seq, attempt_count, uncertain, state, log, finished_at, COMMON)
+                select gen_random_uuid(), nextval(pg_get_serial_sequence('bookpost.email_outbox', 'seq')), 0, false, 'SENT', '[]',
+                    now() - interval '7 days',"""
+                : """
+                insert into bookpost.email_outbox (version, payload, dead, reason, COMMON) select 1, '{}', %s,
+                """.formatted(state == MailState.DEAD ? "true, 'GIVEN_UP'" : "false, null");
+        postgres = postgres.replace("COMMON", "kind, reference, recipient, locale, enqueued_at, due_at")
+                + " 'old', gen_random_uuid(), RECIPIENT, 'en', now() - interval '7 days', now() - interval '7 days'";
+        String others = """
+                insert into bookpost_email (id, kind, version, reference, recipient, bulk, payload, payload_bytes, tracking_id,
+                    enqueued_at, due_at, next_attempt_at, state, reason, log)
+                select concat('00000000-0000-7000-8000-', %d + n), 'old', 1, uuid(), RECIPIENT, false, '{}', 2, uuid(),
+                    WEEK_AGO, WEEK_AGO, WEEK_AGO, '%s', %s, '[]'""".formatted(
+                        100_000_000_000L + 10_000L * batch, state, state == MailState.DEAD ? "'GIVEN_UP'" : "null")
+                .replace("WEEK_AGO", "(unix_timestamp() - 7 * 86400) * 1000000");
+        String recipient = "concat('old" + batch + "-', n, '@mail.example')";
+        Jdbc.query(pool, (isPostgres ? postgres : others).replace("RECIPIENT", recipient) + " from " + numbers());
     }
 
     private static String numbers() {

@@ -1,0 +1,122 @@
+package dev.bookpost.tests.databases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bookpost.domain.outbox.BulkResult;
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OperatorStore;
+import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.outbox.EmailFilter;
+import dev.bookpost.outbox.OutboxConsole;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What the console reads does not grow with the outbox. */
+@Tag("full")
+abstract class LargeConsoleContract extends StoreFixture {
+
+    private final AtomicLong reads = new AtomicLong();
+
+    @Test
+    void no_page_reads_much_more_among_a_million_emails_than_among_a_fifth() throws SQLException {
+        UUID id = dead(welcome(ANN).kind("code").reference("order:1"), Reason.REFUSED, "no");
+        List<String> pages = List.of(
+                "/",
+                "/mails",
+                "/mails?state=WAITING",
+                "/mails?state=SENT",
+                "/mails?state=DEAD",
+                "/mails?state=DEAD&kind=old",
+                "/mails?state=WAITING&kind=old",
+                "/mails?q=" + ANN,
+                "/mails?q=ann",
+                "/mails?reference=order%3A1",
+                "/mails?kind=old",
+                // PostgreSQL's queue has no index on the kind, so a rare one is a documented exception there.
+                database.url.contains("postgres") ? "/mails?kind=old&since=2020-01-01" : "/mails?kind=code",
+                "/mails/" + id,
+                "/suppressions",
+                "/inbox");
+        OperatorStore counting = counting((OperatorStore) database.store);
+        ConsoleClient console = new ConsoleClient(
+                () -> OutboxConsole.builder(builderFor(counting).build()));
+
+        add(0, 20);
+        Map<String, Long> few = readsOf(console, pages);
+        add(20, 100);
+        Map<String, Long> many = readsOf(console, pages);
+
+        System.out.printf(
+                "%s: reads among 200,000 emails %s, among a million %s%n",
+                database.url.split(":", 3)[1], few, many);
+        assertThat(many).allSatisfy((page, read) -> assertThat(read).as(page).isLessThan(2 * few.get(page) + 100));
+        checkThatBulkRetryBlocksNoEnqueue();
+    }
+
+    /** The application's connections fail instead of waiting for a lock. */
+    private void checkThatBulkRetryBlocksNoEnqueue() throws SQLException {
+        try (StoreUnderTest impatient = database.withLockTimeout()) {
+            CompletableFuture<BulkResult> retry =
+                    CompletableFuture.supplyAsync(() -> outbox.requeueAll(EmailFilter.all(), Reason.GIVEN_UP, false));
+            LongSummaryStatistics millis = new LongSummaryStatistics();
+            do {
+                long start = System.nanoTime();
+                try (Connection connection = Jdbc.begin(impatient.pool)) {
+                    outbox.enqueue(connection, welcome(ANN));
+                    connection.commit();
+                }
+                millis.accept((System.nanoTime() - start) / 1_000_000);
+            } while (!retry.isDone());
+
+            System.out.println("Milliseconds per enqueue during the bulk retry: " + millis);
+            assertThat(retry.join().done()).isEqualTo(100_000);
+        }
+    }
+
+    /** A tenth are dead, and a tenth are queued. */
+    private void add(int from, int to) {
+        List<MailState> others = List.of(MailState.DEAD, MailState.PENDING);
+        IntStream.range(from, to)
+                .forEach(batch -> database.addOld(batch, batch % 10 < 2 ? others.get(batch % 10) : MailState.SENT));
+        database.vacuum();
+    }
+
+    private Map<String, Long> readsOf(ConsoleClient console, List<String> pages) {
+        Map<String, Long> byPage = new LinkedHashMap<>();
+        for (String page : pages) {
+            reads.set(0);
+            console.page(page);
+            byPage.put(page, reads.get());
+        }
+        return byPage;
+    }
+
+    @SuppressWarnings("unchecked") // The argument of manage.
+    private OperatorStore counting(OperatorStore store) {
+        return (OperatorStore) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {OperatorStore.class}, (proxy, method, arguments) -> {
+                    if (!method.getName().equals("manage")) {
+                        return method.invoke(store, arguments);
+                    }
+                    return store.manage(desk -> {
+                        long before = database.reads(desk);
+                        Object result = ((Function<MailDesk, Object>) arguments[0]).apply(desk);
+                        reads.addAndGet(database.reads(desk) - before);
+                        return result;
+                    });
+                });
+    }
+}
