@@ -8,7 +8,7 @@ import dev.bookpost.domain.outbox.DeskTransactions;
 import dev.bookpost.domain.outbox.MailPreview;
 import dev.bookpost.domain.outbox.RelayCheck;
 import dev.bookpost.http.HttpExtension;
-import dev.bookpost.http.internal.ConsoleRoutes;
+import dev.bookpost.http.console.internal.ConsoleRoutes;
 import dev.bookpost.http.outbox.internal.PasswordGate;
 import dev.bookpost.http.outbox.internal.StandaloneConsole;
 import dev.bookpost.http.outbox.internal.StandaloneTexts;

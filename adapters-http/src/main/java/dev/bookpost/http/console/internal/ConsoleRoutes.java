@@ -1,4 +1,4 @@
-package dev.bookpost.http.internal;
+package dev.bookpost.http.console.internal;
 
 import dev.bookpost.http.HttpExtension;
 import dev.bookpost.http.Limits;
