@@ -105,8 +105,16 @@ final class Blame {
                 .distinct()
                 .forEach(signature -> rememberReply(signature, startedAt).onAcceptedOnRetry(startedAt));
         provider.onAccepted(startedAt);
-        remember(senders, sender, Streak::new).onAccepted(startedAt);
+        Streak own = remember(senders, sender, Streak::new);
+        if (own.isOnlySenderFailing()) {
+            log.info("Emails from {} are accepted again", nameOf(sender));
+        }
+        own.onAccepted(startedAt);
         return AS_REPORTED;
+    }
+
+    private static String nameOf(String sender) {
+        return sender.isEmpty() ? "the default sender" : sender;
     }
 
     /** These replies are taken at their word, unless other emails are accepted meanwhile. */
@@ -164,7 +172,7 @@ final class Blame {
             if (sender.noteOtherSenders(provider.acceptedAt())) {
                 log.warn(
                         "Emails from {} are failing, while other senders' are accepted: {}",
-                        failure.sender().isEmpty() ? "the default sender" : failure.sender(),
+                        nameOf(failure.sender()),
                         failure.reply().text());
             }
         }

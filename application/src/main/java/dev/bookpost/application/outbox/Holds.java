@@ -195,7 +195,7 @@ final class Holds {
 
     private Decision waitFor(Duration delay, @Nullable Failure failure) {
         keepShowingFor(delay);
-        String cause = "the provider to accept emails again";
+        String cause = "the provider to accept emails like this one again";
         return new Decision.Wait(
                 delay,
                 () -> failure == null

@@ -2,7 +2,6 @@ package dev.bookpost.spring;
 
 import dev.bookpost.outbox.MailOutbox;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -52,7 +51,11 @@ final class OutboxActivation implements BeanFactoryPostProcessor, SmartInitializ
                 && beans.getBeanNamesForType(JavaMailSender.class, true, false).length > 1) {
             remove(DEFAULT_SENDER);
         }
-        isRequired = hasProperties() || hasOwnBeans();
+        Map<String, String> properties = Binder.get(environment)
+                .bind("bookpost.outbox", Bindable.mapOf(String.class, String.class))
+                .orElse(Map.of());
+        properties.forEach(new PropertyCheck()::check);
+        isRequired = properties.entrySet().stream().anyMatch(OutboxActivation::asksForOutbox) || hasOwnBeans();
         if (!ClassUtils.isPresent("org.springframework.jdbc.core.JdbcTemplate", beans.getBeanClassLoader())) {
             backOff(new OutboxSetupException(
                     "The application has no Spring JDBC.", "Add spring-boot-starter-jdbc or Spring Data JPA."));
@@ -69,15 +72,9 @@ final class OutboxActivation implements BeanFactoryPostProcessor, SmartInitializ
     }
 
     /** Turning a feature off does not ask for the outbox. */
-    private boolean hasProperties() {
-        return Binder.get(environment)
-                .bind("bookpost.outbox", Bindable.mapOf(String.class, String.class))
-                .orElse(Map.of())
-                .entrySet()
-                .stream()
-                .anyMatch(property -> !property.getValue().equalsIgnoreCase("false")
-                        || !FEATURES.contains(
-                                property.getKey().toLowerCase(Locale.ROOT).replaceAll("[-._]", "")));
+    private static boolean asksForOutbox(Map.Entry<String, String> property) {
+        return !property.getValue().equalsIgnoreCase("false")
+                || !FEATURES.contains(PropertyCheck.canonical(property.getKey()));
     }
 
     private boolean hasOwnBeans() {

@@ -70,7 +70,9 @@ record OutboxProperties(
         Optional.ofNullable(lease).ifPresent(builder::lease);
         Optional.ofNullable(pollInterval).ifPresent(builder::pollInterval);
         Optional.ofNullable(retention).ifPresent(builder::retention);
-        Optional.ofNullable(from).ifPresent(builder::from);
+        if (from != null) {
+            set("from", () -> builder.from(from));
+        }
         setText("from-name", fromName, name -> {
             if (from == null) {
                 throw new IllegalArgumentException("Also set bookpost.outbox.from.");

@@ -16,6 +16,7 @@ import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.configuration.Configuration;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -29,6 +30,8 @@ import org.springframework.boot.actuate.health.Status;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.mail.MailSenderAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
@@ -248,6 +251,41 @@ class SpringSetupsTest {
                 .withConfiguration(STARTER)
                 .withPropertyValues("bookpost.outbox." + spelling + "=false")
                 .run(context -> assertThat(context).hasNotFailed());
+    }
+
+    @Test
+    void a_misspelled_allow_list_stops_the_start() {
+        on(h2()).withConfiguration(STARTER)
+                .withPropertyValues("bookpost.outbox.allowed-recipient=*@shop.example")
+                .run(context ->
+                        assertThat(context).getFailure().hasMessageContaining("allowed-recipient is not a property"));
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void unknown_properties_and_durations_without_a_unit_are_logged(CapturedOutput output) {
+        on(h2()).withConfiguration(STARTER)
+                .withPropertyValues(Stream.of(
+                                "retry-dely=secret",
+                                "retryDelay=60",
+                                "lease=2m",
+                                "shutdown-wait=0",
+                                "dispatch=false",
+                                "webhooks=false",
+                                "console.enabled=false",
+                                "console.read_only=true",
+                                "hold-uncertain[0]=invoice",
+                                "kafka.properties.security.protocol=SSL")
+                        .map("bookpost.outbox."::concat)
+                        .toArray(String[]::new))
+                .run(context -> assertThat(context).hasNotFailed());
+
+        assertThat(output.getAll().lines().filter(line -> line.contains("PropertyCheck")))
+                .satisfiesExactlyInAnyOrder(
+                        line -> assertThat(line)
+                                .contains("retry-dely is not a property")
+                                .doesNotContain("secret"),
+                        line -> assertThat(line).contains("=60 has no unit"));
     }
 
     /** Like a JNDI lookup, whose type is unknown until it has been created. */

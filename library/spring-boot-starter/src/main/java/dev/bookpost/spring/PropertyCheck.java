@@ -1,0 +1,67 @@
+package dev.bookpost.spring;
+
+import java.lang.reflect.RecordComponent;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reports the mistakes in {@code bookpost.outbox} properties that Spring Boot accepts silently. */
+@NullMarked
+final class PropertyCheck {
+
+    private static final Logger log = LoggerFactory.getLogger(PropertyCheck.class);
+
+    private final Map<String, Class<?>> types = new HashMap<>();
+
+    PropertyCheck() {
+        Stream.of("enabled", "tracing", "webhooks", "consoleenabled").forEach(name -> types.put(name, boolean.class));
+        addComponents("", OutboxProperties.class);
+        addComponents("", SendingProperties.class);
+        addComponents("console", ConsoleProperties.class);
+    }
+
+    /** Returns what all spellings of a property have in common, without any index. */
+    static String canonical(String name) {
+        return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
+    }
+
+    private void addComponents(String prefix, Class<?> record) {
+        for (RecordComponent component : record.getRecordComponents()) {
+            String name = prefix + canonical(component.getName());
+            if (component.getType().isRecord()) {
+                addComponents(name, component.getType());
+            } else {
+                types.put(name, component.getType());
+            }
+        }
+    }
+
+    /** Takes the name below {@code bookpost.outbox}. Only a misspelled allow-list is an error, because 0.4 ignored the rest. */
+    void check(String name, String value) {
+        String key = canonical(name);
+        if (types.get(key) == Duration.class && value.matches("0*[1-9]\\d*")) {
+            log.warn(
+                    "bookpost.outbox.{}={} has no unit, so it means milliseconds. Add one, as in {}s",
+                    name,
+                    value,
+                    value);
+        } else if (!isKnown(key) && key.startsWith("allow")) {
+            throw new OutboxSetupException(
+                    "bookpost.outbox." + name + " is not a property, so emails would be sent to everyone.",
+                    "The allow-list is bookpost.outbox.allowed-recipients.");
+        } else if (!isKnown(key)) {
+            log.warn("bookpost.outbox.{} is not a property of the outbox, and is ignored", name);
+        }
+    }
+
+    private boolean isKnown(String key) {
+        return types.containsKey(key)
+                || types.entrySet().stream()
+                        .anyMatch(known -> known.getValue() == Map.class && key.startsWith(known.getKey()));
+    }
+}
