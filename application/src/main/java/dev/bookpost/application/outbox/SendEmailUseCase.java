@@ -101,15 +101,18 @@ public final class SendEmailUseCase {
         Instant startedAt = first.now();
         long turn = pacer.onStart();
         List<SendReceipt> receipts = attempt(emails, gateway::submitTogether);
-        pacer.onFinish(new NotStarted());
         List<SendResult> results = new ArrayList<>();
+        boolean isPaced = false;
         for (int i = 0; i < emails.size(); i++) {
             if (receipts.get(i).outcome() instanceof NotStarted) {
                 results.add(release(emails.get(i), Duration.ZERO));
             } else {
-                pacer.onStart(); // judging finishes it
-                results.add(judge(new Transmission(emails.get(i), sender, startedAt, turn, receipts.get(i))));
+                results.add(judge(new Transmission(emails.get(i), sender, startedAt, turn, receipts.get(i)), !isPaced));
+                isPaced = true;
             }
+        }
+        if (!isPaced) {
+            pacer.onFinish(new NotStarted());
         }
         return results;
     }
@@ -121,6 +124,11 @@ public final class SendEmailUseCase {
     }
 
     SendResult judge(Transmission transmission) {
+        return judge(transmission, true);
+    }
+
+    /** The pace counts transactions, so it learns from only one of the copies that have shared one. */
+    private SendResult judge(Transmission transmission, boolean setsPace) {
         ClaimedEmail email = transmission.email();
         SendOutcome outcome = transmission.receipt().outcome();
         if (gateway.captures(email.mail())) {
@@ -142,7 +150,9 @@ public final class SendEmailUseCase {
         } else {
             health.learn(outcome, verdict);
         }
-        pace(transmission, verdict);
+        if (setsPace) {
+            pace(transmission, verdict);
+        }
         if (isEvidence) {
             holds.onFailure();
         }
