@@ -1,6 +1,7 @@
 package dev.bookpost.smtp.outbox;
 
 import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.RejectionCause;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendOutcome.Delivered;
 import dev.bookpost.domain.outbox.SendOutcome.NotStarted;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 
@@ -29,10 +31,18 @@ import org.jspecify.annotations.NullMarked;
 final class CombinedSends {
 
     private static final SendReceipt NOT_STARTED = new SendReceipt(new NotStarted());
+    private static final Set<RejectionCause> OF_ACCOUNT = Set.of(
+            RejectionCause.RATE_LIMIT,
+            RejectionCause.CONNECTION_LIMIT,
+            RejectionCause.QUOTA,
+            RejectionCause.AUTHENTICATION);
 
     private final MessagePipeline messages;
     private final SmtpConnectionPool connections;
-    private final RecentIds sentAlone = new RecentIds();
+    private final RecentIds mustGoAlone = new RecentIds();
+
+    /** Ensures progress. Separated copies go to the end of the queue, and in a long one they are forgotten by their turn. */
+    private volatile boolean awaitsSingleSend;
 
     CombinedSends(MessagePipeline messages, SmtpConnectionPool connections) {
         this.messages = messages;
@@ -40,7 +50,12 @@ final class CombinedSends {
     }
 
     boolean accepts(Mail mail) {
-        return !sentAlone.contains(mail.id());
+        return !awaitsSingleSend && !mustGoAlone.contains(mail.id());
+    }
+
+    /** Call it when an email has been attempted by itself. */
+    void onSingleSend() {
+        awaitsSingleSend = false;
     }
 
     List<SendReceipt> send(List<SendRequest> requests) {
@@ -49,32 +64,37 @@ final class CombinedSends {
         try {
             recipients = new CombinedRecipients(copies);
         } catch (IOException | IllegalArgumentException damaged) {
-            return leaveAlone(copies);
+            return separate(copies);
         }
         TrackingCode code = new TrackingCode(copies.getFirst().id(), UUID.randomUUID());
         Optional<SendOutcome> outcome = messages.run(
                 withSecret(copies.getFirst(), code.secret()),
                 message -> {},
                 message -> connections.send(message.toAll(recipients), requests.getFirst()));
-        if (outcome.isEmpty() || outcome.get() instanceof NotStarted || isAtRecipient(outcome.get())) {
-            return leaveAlone(copies);
-        }
-        if (!(outcome.get() instanceof Unreachable)
-                && recipients.hasReachedData()) { // a second connection may have failed
-            return receipts(copies, recipients, code);
-        }
-        // The server has seen no recipient, so this is one failure and not many.
+        return switch (outcome.orElseGet(NotStarted::new)) {
+            case Delivered delivered -> receipts(copies, recipients, code);
+            case Rejected lost when lost.uncertain() -> receipts(copies, recipients, code);
+            case Unreachable failure -> failFirst(copies, failure);
+            case Rejected refusal when !mayBeDueToRecipient(refusal, recipients) -> failFirst(copies, refusal);
+            default -> separate(copies);
+        };
+    }
+
+    /** A server can refuse the whole message because of one recipient's size limit or filter. */
+    private static boolean mayBeDueToRecipient(Rejected refusal, CombinedRecipients recipients) {
+        return refusal.atRecipient() || (recipients.hasReachedData() && !OF_ACCOUNT.contains(refusal.cause()));
+    }
+
+    /** It is one failure and not many, and the other copies can still share a transaction. */
+    private static List<SendReceipt> failFirst(List<Mail> copies, SendOutcome failure) {
         List<SendReceipt> receipts = new ArrayList<>(Collections.nCopies(copies.size(), NOT_STARTED));
-        receipts.set(0, new SendReceipt(outcome.get()));
+        receipts.set(0, new SendReceipt(failure));
         return receipts;
     }
 
-    private static boolean isAtRecipient(SendOutcome outcome) {
-        return outcome instanceof Rejected rejected && rejected.atRecipient();
-    }
-
-    private List<SendReceipt> leaveAlone(List<Mail> copies) {
-        copies.forEach(copy -> sentAlone.add(copy.id()));
+    private List<SendReceipt> separate(List<Mail> copies) {
+        copies.forEach(copy -> mustGoAlone.add(copy.id()));
+        awaitsSingleSend = true;
         return Collections.nCopies(copies.size(), NOT_STARTED);
     }
 
@@ -83,16 +103,12 @@ final class CombinedSends {
         for (int i = 0; i < copies.size(); i++) {
             Optional<SendOutcome> outcome = recipients.outcomeOf(i);
             if (outcome.isEmpty() && !recipients.wasOneTooMany(i)) {
-                sentAlone.add(copies.get(i).id());
+                mustGoAlone.add(copies.get(i).id());
             }
-            receipts.add(outcome.map(known -> receipt(known, code)).orElse(NOT_STARTED));
+            receipts.add(outcome.map(known -> new SendReceipt(known, code.text(), Duration.ZERO))
+                    .orElse(NOT_STARTED));
         }
         return receipts;
-    }
-
-    private static SendReceipt receipt(SendOutcome outcome, TrackingCode code) {
-        boolean mayBounce = outcome instanceof Delivered || (outcome instanceof Rejected lost && lost.uncertain());
-        return new SendReceipt(outcome, mayBounce ? code.text() : null, Duration.ZERO);
     }
 
     private static Mail withSecret(Mail mail, UUID secret) {

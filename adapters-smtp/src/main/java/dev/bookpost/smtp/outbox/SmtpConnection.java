@@ -47,7 +47,7 @@ final class SmtpConnection extends SMTPTransport {
     private final SmtpSocket socket; // under any encryption
     private MessageStream messageStream;
     private CommandGroup group; // null unless this email is pipelined
-    private CombinedRecipients combined; // null unless it has several
+    private CombinedRecipients combined; // null unless this email has several recipients
     private volatile boolean aborted;
     private volatile boolean awaitsReply;
     private boolean proved;

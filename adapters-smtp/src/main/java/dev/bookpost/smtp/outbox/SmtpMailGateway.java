@@ -74,6 +74,7 @@ public final class SmtpMailGateway implements MailGateway, AutoCloseable {
                         message -> provider.addHeaders(message, request),
                         message -> connections.send(message, request))
                 .orElseGet(() -> new Unsendable(new Reply(0, MessagePipeline.FAILURE)));
+        combined.onSingleSend();
         return provider.receiptFor(outcome, relay);
     }
 

@@ -128,6 +128,31 @@ abstract class CombinedRecipientsContract extends StoreFixture {
                 .allMatch(mail -> mail.log().size() == 1);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "552 5.2.3 Message length exceeds the recipient's limit",
+                "554 Message rejected: Email address is not verified: " + BCC,
+                "550 5.7.1 Refused by a recipient's filter"
+            })
+    void a_message_that_is_refused_for_one_recipient_costs_the_others_nothing(String reply) {
+        AtomicBoolean isIncluded = new AtomicBoolean();
+        use(combining("").connections(1));
+        smtp.script = (stage, argument) -> {
+            isIncluded.set(!stage.equals("MAIL") && (isIncluded.get() || argument.equals(BCC)));
+            return stage.equals("DOT") && isIncluded.get() ? reply : null;
+        };
+        commit(toMany(4));
+
+        sendAll();
+
+        assertThat(to(BCC).state()).isEqualTo(MailState.DEAD);
+        assertThat(all())
+                .filteredOn(mail -> mail.state() == MailState.SENT)
+                .hasSize(3)
+                .allMatch(mail -> mail.log().size() == 1);
+    }
+
     @Test
     void recipients_beyond_the_servers_limit_take_another_transaction() {
         AtomicInteger taken = new AtomicInteger();

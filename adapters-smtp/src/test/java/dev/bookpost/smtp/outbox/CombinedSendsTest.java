@@ -1,0 +1,75 @@
+package dev.bookpost.smtp.outbox;
+
+import static dev.bookpost.smtp.outbox.SmtpMailGatewayTest.mail;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.SendOutcome;
+import dev.bookpost.domain.outbox.SendOutcome.NotStarted;
+import dev.bookpost.domain.outbox.SendOutcome.Rejected;
+import dev.bookpost.domain.outbox.SendReceipt;
+import dev.bookpost.domain.outbox.SendRequest;
+import dev.bookpost.smtp.outbox.Relay.Security;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CombinedSendsTest {
+
+    private final List<Mail> copies = List.of(mail("ann@mail.example"), mail("bob@mail.example"));
+
+    /** A backlog can be longer than the gateway's memory, and would then go round without ever getting a result. */
+    @Test
+    void after_a_transaction_that_decides_nothing_some_email_is_sent_alone() throws IOException {
+        try (ScriptedRelay relay = ScriptedRelay.answering("RCPT", "554 5.7.1 Relay access denied");
+                SmtpMailGateway gateway = gateway(relay)) {
+            Mail next = mail("cat@mail.example");
+
+            assertThat(sendCopies(gateway)).allMatch(NotStarted.class::isInstance);
+            assertThat(gateway.combines(next)).isFalse();
+
+            gateway.send(mail("dan@mail.example"));
+            assertThat(gateway.combines(next)).isTrue();
+            assertThat(copies).noneMatch(gateway::combines);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "MAIL, 550 5.1.8 Sender address rejected",
+        "DATA, 450 4.7.1 Error: too much mail from you",
+        "DOT,  550 5.4.5 Daily user sending limit exceeded"
+    })
+    void a_refusal_of_our_account_is_one_failure_and_keeps_the_copies_together(String step, String reply)
+            throws IOException {
+        try (ScriptedRelay relay = ScriptedRelay.answering(step, reply);
+                SmtpMailGateway gateway = gateway(relay)) {
+            assertThat(sendCopies(gateway)).hasExactlyElementsOfTypes(Rejected.class, NotStarted.class);
+            assertThat(copies).allMatch(gateway::combines);
+        }
+    }
+
+    private List<SendOutcome> sendCopies(SmtpMailGateway gateway) {
+        List<SendRequest> requests =
+                copies.stream().map(copy -> new SendRequest(copy, () -> false)).toList();
+        return gateway.submitTogether(requests).stream()
+                .map(SendReceipt::outcome)
+                .toList();
+    }
+
+    private static SmtpMailGateway gateway(ScriptedRelay server) {
+        Relay relay = new Relay("127.0.0.1", server.port(), Security.NONE, null, null);
+        return new SmtpMailGateway(
+                relay,
+                new EmailAddress("hello@shop.example"),
+                SmtpMailGatewayTest.PLAIN_TEXT,
+                Duration.ofSeconds(30),
+                SmtpOptions.DEFAULT,
+                SmtpProvider.of(relay),
+                new SmtpFeatures(true, true));
+    }
+}
