@@ -26,7 +26,7 @@ final class Copies {
         Map<String, ClaimedEmail> firstByMessage = new HashMap<>();
         List<ClaimedEmail> firsts = new ArrayList<>();
         for (ClaimedEmail email : emails) {
-            Optional<String> message = messageOf(email.mail(), gateway);
+            Optional<String> message = keyOf(email.mail(), gateway);
             ClaimedEmail first = message.map(firstByMessage::get).orElse(null);
             if (first != null && hasRoom(first.withCopies(), email.mail())) {
                 first.attach(email);
@@ -38,8 +38,11 @@ final class Copies {
         return firsts;
     }
 
-    /** An email that has lost an attempt goes alone, because another recipient may have caused that. */
-    private static Optional<String> messageOf(Mail mail, MailGateway gateway) {
+    /**
+     * Returns a key that is equal for emails that may be sent together. An email that has lost an attempt has none, because
+     * another recipient may have caused that.
+     */
+    static Optional<String> keyOf(Mail mail, MailGateway gateway) {
         boolean mayCombine = !mail.progress().uncertain() && mail.progress().attempts() == 0 && gateway.combines(mail);
         return mayCombine ? Origin.transactionOf(gateway.decrypted(mail)) : Optional.empty();
     }

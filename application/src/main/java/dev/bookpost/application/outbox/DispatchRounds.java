@@ -3,9 +3,11 @@ package dev.bookpost.application.outbox;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
@@ -189,12 +191,19 @@ final class DispatchRounds {
             return false;
         }
         ClaimEmailsUseCase.Batch batch = claim.claimDue(wanted, queue.busyDomains(), assignTo(demand.lane()));
-        assignToLanes(batch).forEach((lane, emails) -> lane.queue().add(Copies.combine(emails, lane.gateway())));
+        lastBatchWasFull = batch.found() == wanted;
+        lastBatchWasEmpty = batch.found() == 0;
+        List<ClaimedEmail> claimed = new ArrayList<>(batch.leased());
+        try {
+            if (lastBatchWasFull && demand.lane().send().health().outage() == null) { // a probe is a single email
+                claimFurtherCopies(claimed, demand.lane());
+            }
+        } finally {
+            assignToLanes(claimed).forEach((lane, emails) -> lane.queue().add(Copies.combine(emails, lane.gateway())));
+        }
         if (queue.isEmpty()) {
             schedule.onProgress(); // there is nothing to send
         }
-        lastBatchWasFull = batch.found() == wanted;
-        lastBatchWasEmpty = batch.found() == 0;
         if (!lastBatchWasFull) {
             afterPartialBatch.run();
         }
@@ -202,14 +211,33 @@ final class DispatchRounds {
         return lastBatchWasFull || !results.isEmpty() || settlements.hasBackgroundWrite();
     }
 
+    /**
+     * A slow pace asks for few emails, but the copies of a message take only one turn. So this doubles the claim, up to a
+     * batch, for as long as it ends in copies of the same message.
+     */
+    private void claimFurtherCopies(List<ClaimedEmail> claimed, ProviderLane lane) {
+        if (claimed.isEmpty() || claimed.size() >= settings.batch()) {
+            return;
+        }
+        Optional<String> message = Copies.keyOf(claimed.getLast().mail(), lane.gateway());
+        boolean mayHaveMore = message.isPresent();
+        while (mayHaveMore && claimed.size() < settings.batch()) {
+            int wanted = Math.min(claimed.size(), settings.batch() - claimed.size());
+            List<ClaimedEmail> more = claim.claimDue(wanted, lane.queue().busyDomains(), assignTo(lane))
+                    .leased();
+            claimed.addAll(more);
+            mayHaveMore = more.size() == wanted
+                    && message.equals(Copies.keyOf(more.getLast().mail(), lane.gateway()));
+        }
+    }
+
     private ProviderAssignments assignTo(ProviderLane lane) {
         return new ProviderAssignments(lanes.all(), lane);
     }
 
     /** An uncertain email can belong to another provider than the rest of its batch. */
-    private Map<ProviderLane, List<ClaimedEmail>> assignToLanes(ClaimEmailsUseCase.Batch batch) {
-        Map<ProviderLane, List<ClaimedEmail>> byLane =
-                batch.leased().stream().collect(Collectors.groupingBy(lanes::of));
+    private Map<ProviderLane, List<ClaimedEmail>> assignToLanes(List<ClaimedEmail> claimed) {
+        Map<ProviderLane, List<ClaimedEmail>> byLane = claimed.stream().collect(Collectors.groupingBy(lanes::of));
         byLane.forEach((lane, emails) -> lane.unsettled().addAll(emails));
         return byLane;
     }
@@ -265,7 +293,7 @@ final class DispatchRounds {
         Set<UUID> own = unsettled().stream().map(email -> email.mail().id()).collect(Collectors.toSet());
         ClaimEmailsUseCase.Batch batch = claim.claimAbandoned(own, assignTo(lanes.target()));
         lastAbandoned = batch.leased();
-        assignToLanes(batch).forEach((lane, emails) -> emails.forEach(lane.queue()::addFirst));
+        assignToLanes(batch.leased()).forEach((lane, emails) -> emails.forEach(lane.queue()::addFirst));
         if (batch.found() == 0 && seesAll) {
             schedule.postponeAbandoned();
         }

@@ -154,6 +154,17 @@ abstract class CombinedRecipientsContract extends StoreFixture {
     }
 
     @Test
+    void a_low_rate_limit_does_not_keep_copies_apart() {
+        use(combining("").maxPerSecond(1));
+        commit(toMany(7));
+
+        sendAll();
+
+        assertThat(smtp.recipients()).hasSize(7).doesNotHaveDuplicates();
+        assertThat(messages()).isEqualTo(1);
+    }
+
+    @Test
     void recipients_beyond_the_servers_limit_take_another_transaction() {
         AtomicInteger taken = new AtomicInteger();
         use(combining("").connections(1));
