@@ -143,6 +143,21 @@ class QueryPlansTest {
     }
 
     @Test
+    void the_idle_check_keeps_the_settings_of_a_pool_without_autocommit() {
+        try (HikariDataSource manual = new HikariDataSource()) {
+            manual.setJdbcUrl(database.url());
+            manual.setMaximumPoolSize(1);
+            manual.setAutoCommit(false);
+            manual.setConnectionInitSql("set search_path = public, shop"); // the pool does not commit it
+
+            assertThat(new JooqOutboxStore(manual, null).isIdle()).isTrue();
+
+            assertThat(DSL.using(manual, SQLDialect.POSTGRES).fetchValue("show search_path"))
+                    .isEqualTo("public, shop");
+        }
+    }
+
+    @Test
     void the_idle_check_reads_nothing_in_a_serializable_session() {
         DSL.using(pool, SQLDialect.POSTGRES).execute("set default_transaction_isolation = serializable");
 

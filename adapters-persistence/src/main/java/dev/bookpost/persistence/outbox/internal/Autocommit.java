@@ -25,8 +25,7 @@ public final class Autocommit {
                     connection.setNetworkTimeout(Runnable::run, NETWORK_TIMEOUT_MILLIS);
                 }
                 if (!autoCommit) {
-                    connection.rollback(); // the pool's own queries may have begun a transaction
-                    connection.setAutoCommit(true);
+                    connection.setAutoCommit(true); // commits the pool's own settings, which a rollback would undo
                 }
                 return query.test(connection);
             } finally {
