@@ -8,6 +8,7 @@ import dev.bookpost.application.outbox.ClaimedEmail;
 import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.application.outbox.Dispatcher;
 import dev.bookpost.application.outbox.DispatcherSettings;
+import dev.bookpost.application.outbox.Providers;
 import dev.bookpost.application.outbox.SendEmailUseCase;
 import dev.bookpost.application.outbox.SendResult;
 import dev.bookpost.domain.outbox.Mail;
@@ -65,6 +66,19 @@ class DispatcherTest {
         dispatcher.start();
         untilSent(mails);
         assertThat(gateway.given()).extracting(Mail::id).containsExactlyElementsOf(mails);
+    }
+
+    @Test
+    void an_idle_check_that_always_fails_stops_nothing() {
+        AtomicInteger checks = new AtomicInteger();
+        DispatcherSettings settings = new DispatcherSettings(4, 20, MOMENT, Duration.ofSeconds(1), MOMENT);
+        dispatcher = new Dispatcher(outbox, RULES, settings, new DispatchObserver() {}, Providers.unnamed(gateway), () -> {
+            throw new IllegalStateException("Check " + checks.incrementAndGet() + " failed");
+        });
+        dispatcher.start();
+        Eventually.until(() -> checks.get() > 0);
+
+        untilSent(add(1, null));
     }
 
     @Test

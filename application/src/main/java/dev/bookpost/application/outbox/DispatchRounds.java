@@ -13,6 +13,7 @@ import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -54,6 +55,7 @@ final class DispatchRounds {
     private final OutageLog outageLog;
     private final SideTask renewal;
     private final SideTask reporting;
+    private final SideTask idleCheck;
     private final Runnable afterPartialBatch;
     private final BooleanSupplier isIdle;
     private final MemoryBudget budget = new MemoryBudget(Runtime.getRuntime().maxMemory());
@@ -85,6 +87,7 @@ final class DispatchRounds {
                 e -> log.warn("Could not read or write the outbox. Retrying until it is available", e), clock);
         renewal = new SideTask("renew leases", clock);
         reporting = new SideTask("report the sending state", clock);
+        idleCheck = new SideTask("check whether the outbox is idle", clock);
         afterPartialBatch = environment.afterPartialBatch();
         isIdle = environment.isIdle();
     }
@@ -175,12 +178,21 @@ final class DispatchRounds {
         if (closed || lanes.demand().lane().send().isPaused() || settle.rejectedResults() >= settings.batch()) {
             return false;
         }
-        if (lastBatchWasEmpty && !hasUnsettled() && isIdle.getAsBoolean()) {
+        if (hasNothingToClaim()) {
             schedule.onProgress();
             return false;
         }
         claimAbandoned();
         return claimDue();
+    }
+
+    /** If the check fails, the claim shows whether the outbox is unavailable. */
+    private boolean hasNothingToClaim() {
+        AtomicBoolean answer = new AtomicBoolean();
+        if (lastBatchWasEmpty && !hasUnsettled() && !schedule.isFailing()) {
+            idleCheck.run(() -> answer.set(isIdle.getAsBoolean()));
+        }
+        return answer.get();
     }
 
     private boolean claimDue() {

@@ -110,9 +110,13 @@ public final class OutboxRuntime implements AutoCloseable {
     }
 
     private boolean checkIdle() {
-        boolean isIdle = store.isIdle();
-        wasIdle = isIdle;
-        return isIdle;
+        boolean isIdle = false;
+        try {
+            isIdle = store.isIdle();
+            return isIdle;
+        } finally {
+            wasIdle = isIdle; // also after a failure, because claims then go on and need parking
+        }
     }
 
     private DispatcherSettings settings(Role role, Set<Role> roles) {
