@@ -167,7 +167,8 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
         db.deleteFrom(EMAIL_SUPPRESSION)
                 .where(EMAIL_SUPPRESSION.RECIPIENT.in(select(EMAIL_OUTBOX.RECIPIENT)
                         .from(EMAIL_OUTBOX)
-                        .where(JooqOutboxRepository.isOneOf(ids))))
+                        .where(JooqOutboxRepository.isOneOf(ids))
+                        .and(IS_DEAD)))
                 .execute();
         int mails = db.update(EMAIL_OUTBOX)
                 .set(EMAIL_OUTBOX.DEAD, false)

@@ -17,6 +17,7 @@ import jakarta.mail.Session;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -81,6 +82,16 @@ interface RequeueContract {
         sendRefusingAnn(unknown, Reason.NO_SUCH_ADDRESS);
 
         assertThat(List.of(refused, unknown)).noneMatch(outbox()::requeue);
+    }
+
+    @Test
+    default void requeueing_an_email_that_is_not_dead_leaves_its_address_suppressed() throws SQLException {
+        UUID scheduled = commitTogether(List.of(welcome(ANN).dueAt(Instant.parse("2999-01-01T00:00:00Z"))));
+        UUID unknown = commitTogether(List.of(welcome(ANN)));
+        sendRefusingAnn(unknown, Reason.NO_SUCH_ADDRESS);
+
+        assertThat(outbox().requeue(scheduled)).isFalse();
+        assertThat(outbox().requeue(unknown)).isFalse();
     }
 
     private void sendRefusingAnn(UUID dies, Reason reason) {
