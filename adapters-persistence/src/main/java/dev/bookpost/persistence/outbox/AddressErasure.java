@@ -124,7 +124,7 @@ final class AddressErasure {
                 .execute();
         db.update(OUTBOX_ACT)
                 .set(OUTBOX_ACT.OPERATOR, "")
-                .where(OUTBOX_ACT.OPERATOR.eq(address))
+                .where(OUTBOX_ACT.OPERATOR.equalIgnoreCase(address))
                 .execute();
     }
 

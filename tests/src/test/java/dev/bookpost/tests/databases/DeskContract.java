@@ -105,6 +105,16 @@ abstract class DeskContract extends StoreFixture {
     }
 
     @Test
+    void erasure_finds_an_operator_whose_login_is_the_address_in_another_case() {
+        new Operations((OperatorStore) database.store, new Operator("Bob@Mail.example", true, true)).setPaused(false);
+        operations().setPaused(false);
+
+        outbox.erase(BOB);
+
+        assertThat(operations().acts()).extracting(Act::operator).startsWith(OPERATOR, "");
+    }
+
+    @Test
     void operators_see_the_provider_as_the_dispatcher_does_that_is_worst_off() {
         assertThat(outbox.stats().relay().state()).isEqualTo(RelayState.UNKNOWN);
         UUID dispatcher = UUID.randomUUID();

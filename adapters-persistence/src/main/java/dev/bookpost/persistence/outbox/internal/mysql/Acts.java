@@ -8,6 +8,7 @@ import dev.bookpost.persistence.outbox.internal.mysql.generated.tables.records.A
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
@@ -39,9 +40,10 @@ record Acts(DSLContext db) {
                 .fetchOptional(Acts::toAct);
     }
 
+    /** A host's login name can be the address in any case. */
     void eraseOperator(String address) {
-        for (UUID id :
-                db.select(ACT.ID).from(ACT).where(ACT.OPERATOR.eq(address)).fetch(ACT.ID)) {
+        Condition isOperator = Sql.lowerCaseText(db, ACT.OPERATOR).eq(address);
+        for (UUID id : db.select(ACT.ID).from(ACT).where(isOperator).fetch(ACT.ID)) {
             db.update(ACT)
                     .set(ACT.OPERATOR, Sql.text("", ACT.OPERATOR))
                     .where(ACT.ID.eq(id))
