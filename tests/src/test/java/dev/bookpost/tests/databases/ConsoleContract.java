@@ -66,6 +66,15 @@ abstract class ConsoleContract extends DeskContract {
     }
 
     @Test
+    void a_search_takes_a_pasted_address_and_the_earliest_and_latest_date() {
+        UUID id = commit(welcome(ANN));
+
+        assertThat(console.page("/mails?q=" + ANN + "%09")).contains(id.toString());
+        assertThat(console.page("/mails?since=0000-06-01")).contains(id.toString());
+        assertThat(console.page("/mails?since=9999-06-01")).doesNotContain(id.toString());
+    }
+
+    @Test
     void invalid_input_is_a_bad_request() {
         assertThat(List.of(
                         "/mails?state=x",

@@ -35,7 +35,7 @@ public final class ConsoleError extends RuntimeException {
         }
     }
 
-    /** Returns 400, 404 or 409. */
+    /** Returns 400, 404, 409 or 413. */
     public int status() {
         return status;
     }

@@ -14,15 +14,16 @@ public record Parameters(Map<String, List<String>> values) {
 
     private static final int MAX_LENGTH = 254;
 
-    /** Returns the first value without surrounding spaces, or an empty string. */
+    /** Returns the first value, or an empty string. */
     String first(String name) {
         List<String> all = all(name);
-        return all.isEmpty() ? "" : all.getFirst().strip();
+        return all.isEmpty() ? "" : all.getFirst();
     }
 
-    /** Refuses what no stored value can be, so that the database never has to. */
+    /** Strips surrounding whitespace. Refuses what no stored value can be, so that the database never has to. */
     List<String> all(String name) {
-        List<String> all = values.getOrDefault(name, List.of());
+        List<String> all =
+                values.getOrDefault(name, List.of()).stream().map(String::strip).toList();
         if (all.stream()
                 .anyMatch(value -> value.length() > MAX_LENGTH || value.chars().anyMatch(Character::isISOControl))) {
             throw ConsoleError.invalid("fault.unreadable");
