@@ -11,9 +11,11 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.security.Principal;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.BeanWrapper;
 import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -30,17 +32,22 @@ final class ConsoleFilter implements Filter, Ordered, SmartInitializingSingleton
     private static final String CSRF_TOKEN = "org.springframework.security.web.csrf.CsrfToken";
 
     private final ConsoleProperties properties;
-    private final SingletonSupplier<OutboxConsole> console;
+    private final SingletonSupplier<Optional<OutboxConsole>> console;
 
     /** Filters are created before other beans, so the outbox is looked up later. */
-    ConsoleFilter(ConsoleProperties properties, Supplier<JdbcMailOutbox> outbox) {
+    ConsoleFilter(ConsoleProperties properties, Supplier<@Nullable JdbcMailOutbox> outbox) {
         this.properties = properties;
-        console = SingletonSupplier.of(() -> properties.consoleOf(outbox.get()));
+        console = SingletonSupplier.of(() -> Optional.ofNullable(outbox.get()).map(properties::consoleOf));
     }
 
     @Override
     public void afterSingletonsInstantiated() {
-        console.obtain(); // so that an invalid property stops the start
+        // Building it now lets an invalid property stop the start. A test may have replaced the outbox, as with the
+        // test kit's.
+        if (console.obtain().isEmpty()) {
+            LoggerFactory.getLogger(ConsoleFilter.class)
+                    .warn("The console is off, because the application's MailOutbox is not a JdbcMailOutbox.");
+        }
     }
 
     /** A role needs Spring Security to have run. A password must come first, or Spring Security would reject it. */
@@ -53,7 +60,8 @@ final class ConsoleFilter implements Filter, Ordered, SmartInitializingSingleton
     public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         if (request instanceof HttpServletRequest http
-                && (http.getRequestURI() + "/").startsWith(http.getContextPath() + properties.path() + "/")) {
+                && (http.getRequestURI() + "/").startsWith(http.getContextPath() + properties.path() + "/")
+                && console.obtain().isPresent()) {
             answer(http, (HttpServletResponse) response);
         } else {
             chain.doFilter(request, response);
@@ -76,7 +84,7 @@ final class ConsoleFilter implements Filter, Ordered, SmartInitializingSingleton
                 visit = withCsrfToken(visit.signedInAs(user.getName()), request.getAttribute(CSRF_TOKEN));
             }
         }
-        OutboxConsole.Response answer = console.obtain().handle(visit);
+        OutboxConsole.Response answer = console.obtain().orElseThrow().handle(visit);
         response.setStatus(answer.status());
         answer.headers().forEach((name, value) -> {
             if (name.equals("Set-Cookie")) {

@@ -48,7 +48,7 @@ final class ConsoleMount {
 
         @Bean(FILTER)
         ConsoleFilter bookpostConsoleFilter(ObjectProvider<JdbcMailOutbox> outbox, Environment environment) {
-            return new ConsoleFilter(ConsoleProperties.of(environment), outbox::getObject);
+            return new ConsoleFilter(ConsoleProperties.of(environment), outbox::getIfAvailable);
         }
     }
 }

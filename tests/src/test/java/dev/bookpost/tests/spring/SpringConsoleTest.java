@@ -3,10 +3,14 @@ package dev.bookpost.tests.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.outbox.JdbcMailOutbox;
+import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.spring.MailOutboxAutoConfiguration;
+import dev.bookpost.testkit.InMemoryMailOutbox;
+import dev.bookpost.testkit.RecordingGateway;
 import jakarta.servlet.Filter;
 import jakarta.servlet.ServletException;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
@@ -68,6 +72,20 @@ class SpringConsoleTest {
                 assertThat(context).hasSingleBean(JdbcMailOutbox.class).doesNotHaveBean(Filter.class));
         job.withClassLoader(new FilteredClassLoader("jakarta.servlet"))
                 .run(context -> assertThat(context).getFailure().hasMessageContaining("needs a servlet application"));
+    }
+
+    @Test
+    void a_test_that_replaces_the_outbox_starts_without_a_console() {
+        application
+                .withBean(MailOutbox.class, () -> new InMemoryMailOutbox(new RecordingGateway(), Instant.EPOCH))
+                .withPropertyValues(PREFIX + PASSWORD)
+                .run(context -> {
+                    MockFilterChain rest = new MockFilterChain();
+                    context.getBean(Filter.class)
+                            .doFilter(
+                                    new MockHttpServletRequest("GET", "/outbox"), new MockHttpServletResponse(), rest);
+                    assertThat(rest.getRequest()).isNotNull();
+                });
     }
 
     @Test
