@@ -205,7 +205,7 @@ public class MailOutboxAutoConfiguration {
         @Bean
         @ConditionalOnAvailableEndpoint
         MailOutboxEndpoint mailOutboxEndpoint(ObjectProvider<JdbcMailOutbox> outbox) {
-            return new MailOutboxEndpoint(outbox::getObject);
+            return new MailOutboxEndpoint(outbox);
         }
     }
 

@@ -15,6 +15,7 @@ import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
@@ -44,8 +46,12 @@ final class MailOutboxEndpoint {
 
     private final Supplier<JdbcMailOutbox> outbox;
 
-    MailOutboxEndpoint(Supplier<JdbcMailOutbox> outbox) {
-        this.outbox = outbox;
+    /** Actuator has registered the endpoint by the time the starter backs off, so it can outlive the outbox. */
+    MailOutboxEndpoint(ObjectProvider<JdbcMailOutbox> outbox) {
+        String off = "The outbox is off or has been replaced. See the application's startup log.";
+        this.outbox = () -> outbox.getIfAvailable(() -> {
+            throw new InvalidEndpointRequestException(off, off);
+        });
     }
 
     @ReadOperation
@@ -58,6 +64,7 @@ final class MailOutboxEndpoint {
      * answered with 404. JMX passes parameters by position, so new ones come last.
      */
     @ReadOperation
+    @SuppressWarnings("checkstyle:ParameterNumber") // Actuator binds no objects.
     public @Nullable Object read(
             @Selector String what,
             @org.springframework.lang.Nullable String state,
@@ -65,18 +72,20 @@ final class MailOutboxEndpoint {
             @org.springframework.lang.Nullable Integer limit,
             @org.springframework.lang.Nullable String recipient,
             @org.springframework.lang.Nullable String reference,
-            @org.springframework.lang.Nullable String kind) {
+            @org.springframework.lang.Nullable String kind,
+            @org.springframework.lang.Nullable String since) {
         int rows = requireNonNullElse(limit, DEFAULT_LIMIT);
         return rejectingBadInput(() -> {
             require(
                     what.equals("emails")
-                            || Stream.of(recipient, reference, kind).allMatch(Objects::isNull),
+                            || Stream.of(recipient, reference, kind, since).allMatch(Objects::isNull),
                     "Only emails can be filtered");
+            require(state == null || !what.equals("suppressions"), "Suppressions have no state");
             return switch (what) {
                 case "providers" -> outbox.get().providers();
                 case "suppressions" -> outbox.get().suppressions(cursor, rows);
                 case "emails" ->
-                    emails(outbox.get().search(filter(recipient, reference, kind), states(state), cursor, rows));
+                    emails(outbox.get().search(filter(recipient, reference, kind, since), states(state), cursor, rows));
                 default ->
                     outbox.get()
                             .status(uuid(what))
@@ -87,11 +96,17 @@ final class MailOutboxEndpoint {
         });
     }
 
-    private static EmailFilter filter(@Nullable String recipient, @Nullable String reference, @Nullable String kind) {
+    private static EmailFilter filter(
+            @Nullable String recipient, @Nullable String reference, @Nullable String kind, @Nullable String since) {
         EmailFilter filter =
                 recipient == null ? EmailFilter.all() : EmailFilter.all().recipient(recipient);
         filter = reference == null ? filter : filter.reference(reference);
-        return kind == null ? filter : filter.kind(kind);
+        filter = kind == null ? filter : filter.kind(kind);
+        try {
+            return since == null ? filter : filter.since(Instant.parse(since));
+        } catch (DateTimeParseException e) {
+            throw new IllegalArgumentException("since must be a time such as 2027-03-14T02:30:00Z", e);
+        }
     }
 
     private Page<Email> emails(Page<TrackedMail> page) {
@@ -123,20 +138,22 @@ final class MailOutboxEndpoint {
             @org.springframework.lang.Nullable String kind,
             @org.springframework.lang.Nullable String reason,
             @org.springframework.lang.Nullable Boolean all,
-            @org.springframework.lang.Nullable Boolean dryRun) {
+            @org.springframework.lang.Nullable Boolean dryRun,
+            @org.springframework.lang.Nullable String since) {
         return rejectingBadInput(() -> {
-            boolean isFiltered = Stream.of(recipient, reference, kind, reason).anyMatch(Objects::nonNull);
+            boolean isFiltered =
+                    Stream.of(recipient, reference, kind, since, reason).anyMatch(Objects::nonNull);
             if (!action.equals("requeue-all")) {
                 require(!isFiltered && all == null && dryRun == null, "Only requeue-all takes filters, all and dryRun");
                 return apply(outbox.get(), action, id, requireNonNullElse(address, ""));
             }
             require(
                     id == null && address == null,
-                    "requeue-all takes recipient, reference, kind and reason as filters");
+                    "requeue-all takes recipient, reference, kind, since and reason as filters");
             require(isFiltered || Boolean.TRUE.equals(all), "requeue-all needs a filter, or all set to true");
             BulkResult result = outbox.get()
                     .requeueAll(
-                            filter(recipient, reference, kind),
+                            filter(recipient, reference, kind, since),
                             reason == null ? null : oneOf("reason", Reason.values(), reason),
                             Boolean.TRUE.equals(dryRun));
             return new TreeMap<>(

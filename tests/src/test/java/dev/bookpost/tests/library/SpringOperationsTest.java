@@ -115,6 +115,10 @@ class SpringOperationsTest extends SpringHost {
         assertThat(call("read", Map.of("what", "suppressions"))).contains(ANN);
         assertThat(call("act", Map.of("action", "requeue-all", "kind", "email", "dryRun", true)))
                 .isEqualTo("{matched=1, requeued=0, skipped={SUPPRESSED=1}}");
+        assertThat(call("act", Map.of("action", "requeue-all", "kind", "email", "since", "2999-01-01T00:00:00Z")))
+                .startsWith("{matched=0,");
+        assertThat(call("read", Map.of("what", "emails", "since", "2999-01-01T00:00:00Z")))
+                .doesNotContain(id);
         assertThatThrownBy(() -> call("act", Map.of("action", "requeue-all"))).hasMessageContaining("needs a filter");
         assertThatThrownBy(() -> call("act", Map.of("action", "discard", "id", id, "dryRun", true)))
                 .hasMessageContaining("Only requeue-all");
@@ -133,6 +137,8 @@ class SpringOperationsTest extends SpringHost {
                 Map.of("what", "emails", "recipient", "ann"),
                 Map.of("what", "emails", "kind", ""),
                 Map.of("what", "suppressions", "recipient", ANN),
+                Map.of("what", "suppressions", "state", "dead"),
+                Map.of("what", "emails", "since", "yesterday"),
                 Map.of("what", "emails", "cursor", "x"),
                 Map.of("what", "emails", "state", "x"))) {
             assertThatThrownBy(() -> call("read", invalid)).isInstanceOf(InvalidEndpointRequestException.class);

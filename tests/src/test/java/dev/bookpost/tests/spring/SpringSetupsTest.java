@@ -1,6 +1,7 @@
 package dev.bookpost.tests.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
@@ -11,6 +12,8 @@ import dev.bookpost.tests.http.LogRecorder;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
+import javax.management.MBeanServer;
+import javax.management.MBeanServerFactory;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.configuration.Configuration;
@@ -23,11 +26,19 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.config.BeanDefinitionCustomizer;
+import org.springframework.boot.actuate.autoconfigure.endpoint.EndpointAutoConfiguration;
+import org.springframework.boot.actuate.autoconfigure.endpoint.jmx.JmxEndpointAutoConfiguration;
 import org.springframework.boot.actuate.autoconfigure.health.HealthEndpointAutoConfiguration;
+import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
+import org.springframework.boot.actuate.endpoint.InvocationContext;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
+import org.springframework.boot.actuate.endpoint.jmx.ExposableJmxEndpoint;
+import org.springframework.boot.actuate.endpoint.jmx.JmxEndpointsSupplier;
 import org.springframework.boot.actuate.health.HealthEndpoint;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.actuate.health.Status;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.jmx.JmxAutoConfiguration;
 import org.springframework.boot.autoconfigure.mail.MailSenderAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -106,6 +117,26 @@ class SpringSetupsTest {
 
             assertThat(log.messages()).singleElement().asString().startsWith("The outbox is off.");
         }
+    }
+
+    @Test
+    void an_exposed_endpoint_that_outlives_the_outbox_says_that_it_is_off() {
+        on(unavailable())
+                .withConfiguration(STARTER)
+                .withConfiguration(AutoConfigurations.of(
+                        JmxAutoConfiguration.class,
+                        EndpointAutoConfiguration.class,
+                        JmxEndpointAutoConfiguration.class))
+                .withBean("mbeanServer", MBeanServer.class, MBeanServerFactory::newMBeanServer)
+                .withPropertyValues("spring.jmx.enabled=true", "management.endpoints.jmx.exposure.include=mailoutbox")
+                .run(context -> assertThat(
+                                context.getBean(JmxEndpointsSupplier.class).getEndpoints())
+                        .flatExtracting(ExposableJmxEndpoint::getOperations)
+                        .hasSize(3)
+                        .allSatisfy(operation -> assertThatThrownBy(() -> operation.invoke(new InvocationContext(
+                                        SecurityContext.NONE, Map.of("what", "emails", "action", "pause"))))
+                                .isInstanceOf(InvalidEndpointRequestException.class)
+                                .hasMessageStartingWith("The outbox is off")));
     }
 
     record Service(TransactionalOutbox outbox) {}
