@@ -173,4 +173,14 @@ class ImportLimitsTest extends StudioFixture {
                 .sorted()
                 .toList();
     }
+
+    @Test
+    void a_pass_for_a_class_that_does_not_exist_yet_says_what_to_do_before_and_after() {
+        String name = "Class " + UUID.randomUUID();
+        String csv = file("Valid for", "") + "Ann," + email + ",3," + name + "\n";
+        assertThat(upload(OWNER, csv).expect(200).json().toString()).contains("Create the class before you import");
+        edit(STUDIO.resource("'capacity': 2"), "'names': {'en': '" + name + "'}");
+        assertThat(upload(OWNER, csv).expect(200).json().toString()).contains("issue a pass");
+        assertThat(passes()).containsExactly("5");
+    }
 }
