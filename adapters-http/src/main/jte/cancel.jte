@@ -19,7 +19,7 @@
     @if(own && late)
       <p class="panel wait">${page.text("cancel.recorded")} @if(booking.details().passId() != null)${page.text("cancel.charged")}@endif</p>
     @endif
-    @if(!own)@template.unreachable(page = page, filter = Reach.of(booking))@endif
+    @if(!own)@template.unreachable(page = page, filter = Reach.of(booking), outcome = forMember ? "unreachable.cancel" : "unreachable.listed")@endif
     <form class="stack mid" method="post">
       @if(!own)
         @template.field(id = "reason", label = page.text("group.cancel.reason"), value = booked.form().typed("reason"), autocomplete = "off", fault = booked.form().fault("reason"))

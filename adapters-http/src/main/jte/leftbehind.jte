@@ -20,15 +20,6 @@
   @endif
 `;}
 @if(!left.result().isEmpty())<p class="panel" role="status">${left.result()}</p>@endif
-@if(resource.id() != null)@template.calls(page = page, filter = Reach.anyTime(resource.id()), back = path)@endif
-@if(left.toTell() > 0 && page.isForOperator())
-  <form class="panel wait stack" method="post" action="${page.base()}${path}/details">
-    <h2>${page.text("details.title")}</h2>
-    <p>${page.text("details.text", left.toTell())}</p>
-    @template.unreachable(page = page, filter = Reach.anyTime(resource.id()))
-    <div class="line"><button name="send" value="1">${page.text("details.send")}</button><button class="plain">${page.text("details.skip")}</button></div>
-  </form>
-@endif
 @if(!left.times().isEmpty() && page.isForOperator())
   <form class="panel wait stack" method="post" action="${page.base()}${path}/moves">
     <h2>${page.text("moves.title")}</h2>
@@ -55,3 +46,12 @@
 @elseif(!left.visits().isEmpty())
   <div class="panel wait stack tight" role="status">${bookings}<p>${cancel}</p></div>
 @endif
+@if(left.toTell() > 0 && page.isForOperator())
+  <form class="panel wait stack" method="post" action="${page.base()}${path}/details">
+    <h2>${page.text("details.title")}</h2>
+    <p>${page.text("details.text", left.toTell())}</p>
+    @template.unreachable(page = page, filter = Reach.anyTime(resource.id()))
+    <div class="line"><button name="send" value="1">${page.text("details.send")}</button><button class="plain">${page.text("details.skip")}</button></div>
+  </form>
+@endif
+@if(resource.id() != null)@template.calls(page = page, filter = Reach.anyTime(resource.id()), back = path)@endif

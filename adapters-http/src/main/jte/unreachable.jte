@@ -4,10 +4,11 @@
 @param Page page
 @param Filter filter
 @param Predicate<Slot> times = null
+@param String outcome = "unreachable.listed"
 !{var members = page.reach().withoutWorkingAddress(filter, times == null ? slot -> true : times);}
 @if(!members.isEmpty())
   <div class="stack tight unreachable">
-    <p class="state wait">@template.icon(name = "alert")${page.text("unreachable", members.size())}</p>
+    <p class="state wait">@template.icon(name = "alert")${page.text("unreachable", members.size())} ${page.text(outcome)}</p>
     <ul class="small">
       @for(var member : members)
         <li><b>${page.name(member)}</b> · ${page.join(member.phone(), page.text(member.hasEmail() ? "unreachable.bounced" : "group.noEmail"))}</li>

@@ -21,6 +21,7 @@ create table member_call (
     id          bigint      primary key generated always as identity,
     resource_id uuid        not null references resource on delete cascade,
     member_id   uuid        not null references member on delete cascade,
+    booking_id  uuid,                 -- null for a place on a waitlist
     topic       text        not null,
     starts_at   timestamptz not null,
     ends_at     timestamptz not null,

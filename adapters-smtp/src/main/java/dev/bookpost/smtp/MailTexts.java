@@ -140,6 +140,7 @@ record MailTexts(String publicUrl) {
                     SummaryNotice.SERIES_FAILED, SummaryNotice.CANCELLATION_EXCUSED -> Look.GONE;
             default -> Look.DONE;
         };
+        String why = texts.has(kind + ".why") ? kind + ".why" : why(look);
         String title = texts.get(kind + ".title");
         MailWords words = new MailWords(
                 title + ": " + times.dayAndClock(first.start()) + " · " + notice.resource(), texts.get(kind + ".text", notice.detail()).strip(),
@@ -149,7 +150,7 @@ record MailTexts(String publicUrl) {
                 List.of(times.format("day.headline", first.start().atZone(notice.zone())), times.span(first)),
                 notice.resource(), texts.get(kind + ".button"), publicUrl + notice.path(),
                 facts(kind, notice, texts, times),
-                texts.get(BookingMails.isForStaff(kind) ? "mail.why.subscribed" : why(look)), null);
+                texts.get(BookingMails.isForStaff(kind) ? "mail.why.subscribed" : why), null);
     }
 
     private static Map<String, String> facts(String kind, Notice notice, Texts texts, Times times) {
@@ -165,6 +166,9 @@ record MailTexts(String publicUrl) {
                 default -> "mail.status.CONFIRMED";
             };
             facts.put(texts.get(label), exactTime(notice.statusFixedAt(), texts, times));
+        }
+        if (kind.equals(Notice.WAITLIST_ENDED) && !notice.detail().isEmpty()) {
+            facts.put(texts.get("mail.reason"), notice.detail());
         }
         return facts;
     }

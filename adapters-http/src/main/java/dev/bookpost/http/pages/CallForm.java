@@ -4,7 +4,9 @@ import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.member.Member;
 import io.javalin.config.RoutesConfig;
+import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Ticks off a call, and returns to the page that listed it. */
@@ -21,7 +23,14 @@ record CallForm(Pages pages) {
                     .close(
                             actor,
                             form.id("member"),
-                            Faults.readOne("latest", form.typed("latest"), 0L, "fault.unreadable", Long::valueOf));
+                            Faults.readOne(
+                                    "entries",
+                                    form.typed("entries"),
+                                    List.of(),
+                                    "fault.unreadable",
+                                    ids -> Stream.of(ids.split(","))
+                                            .map(Long::valueOf)
+                                            .toList()));
             pages.go(ctx, STAFF_PAGE.matcher(form.typed("back")).matches() ? form.typed("back") : "/studio/day");
         });
     }

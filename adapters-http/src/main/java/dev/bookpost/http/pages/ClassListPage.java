@@ -115,7 +115,7 @@ record ClassListPage(Pages pages) {
             return page.join(
                     page.text("timetable.booked", roster.atThisTime(), resource.capacity()),
                     waitingText(inLine),
-                    held == 0 ? "" : page.text("group.held", held),
+                    held == 0 || closure().isPresent() ? "" : page.text("group.held", held),
                     overlapping <= 0 ? "" : page.text("group.overlapping", overlapping));
         }
 

@@ -11,6 +11,7 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailFlow;
 import dev.bookpost.domain.studio.internal.CallRepository;
+import dev.bookpost.domain.studio.internal.CallRepository.Topic;
 import dev.bookpost.domain.text.Times;
 import dev.bookpost.http.UseCases;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -28,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 record Reach(UseCases useCases, Page page) {
     private static final int MAX_CALLS = 100;
 
-    /** A member to call, and what to tell them. */
-    record Call(Member member, List<String> news, long latest) {}
+    /** A member to call, what to tell them, and the ids of those entries, separated by commas. */
+    record Call(Member member, List<String> news, String ids) {}
 
     /** The first calls to make. */
     record CallList(List<Call> shown, boolean hasMore) {}
@@ -83,7 +85,10 @@ record Reach(UseCases useCases, Page page) {
         return new CallList(
                 open.stream()
                         .limit(MAX_CALLS)
-                        .map(call -> new Call(call.member(), news(call.changes(), resources), call.latest()))
+                        .map(call -> new Call(
+                                call.member(),
+                                news(call.changes(), resources),
+                                call.ids().stream().map(String::valueOf).collect(Collectors.joining(","))))
                         .toList(),
                 open.size() > MAX_CALLS);
     }
@@ -94,12 +99,16 @@ record Reach(UseCases useCases, Page page) {
             Resource resource = resources.computeIfAbsent(change.resourceId(), useCases.resources()::get);
             Times times = page.times(resource.rules().zone());
             String before = change.movedFrom() == null ? "" : times.near(change.movedFrom(), page.now());
+            String news = page.text("call." + change.topic(), before);
+            boolean endedAfterMove =
+                    !before.isEmpty() && (change.topic() == Topic.CANCELLED || change.topic() == Topic.DECLINED);
             lines.add(page.join(
                     page.text(resource.name()),
                     times.near(change.slot().start(), page.now()),
-                    page.text("call." + change.topic(), before)));
+                    news,
+                    endedAfterMove ? page.text("call.originally", before) : ""));
         }
-        return lines;
+        return lines.stream().distinct().toList();
     }
 
     static Calls calls(UseCases useCases) {

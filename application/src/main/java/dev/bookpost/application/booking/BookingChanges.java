@@ -9,8 +9,6 @@ import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
-import dev.bookpost.domain.booking.BookingState;
-import dev.bookpost.domain.booking.BookingState.Actor;
 import dev.bookpost.domain.booking.BookingState.Status;
 import dev.bookpost.domain.booking.BookingWindow;
 import dev.bookpost.domain.booking.Resource;
@@ -72,12 +70,7 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
                             .filter(booking -> booking.isAhead(clock.instant()))
                             .map(Booking::resourceId)
                             .collect(Collectors.toSet());
-            return lifecycle()
-                    .cancelAndClose(
-                            tx,
-                            resourceIds,
-                            span,
-                            booking -> BookingState.cancelled(Actor.OPERATOR, cleanReason, clock.instant()));
+            return lifecycle().cancelAndClose(tx, resourceIds, span, cleanReason);
         });
     }
 

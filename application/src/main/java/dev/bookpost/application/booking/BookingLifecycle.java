@@ -26,7 +26,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -237,9 +236,9 @@ public final class BookingLifecycle {
     }
 
     /** Closes the resources for a period and cancels their bookings in it. Returns how many were cancelled. */
-    int cancelAndClose(
-            Transaction tx, Set<UUID> resourceIds, Slot period, Function<Booking, BookingState> cancellation) {
+    int cancelAndClose(Transaction tx, Set<UUID> resourceIds, Slot period, String reason) {
         BookingLocks locks = new BookingLocks(tx, this);
+        locks.setClosingReason(reason);
         locks.lockResources(resourceIds.stream());
         List<Booking> affected = new ArrayList<>();
         for (UUID id : resourceIds) {
@@ -262,7 +261,8 @@ public final class BookingLifecycle {
                         locked.stream()
                                 .filter(booking -> !booking.state().isLive())
                                 .toList());
-        live.forEach(booking -> changeStatus(locks, booking, cancellation.apply(booking)));
+        live.forEach(booking -> changeStatus(
+                locks, booking, BookingState.cancelled(BookingState.Actor.OPERATOR, reason, clock.instant())));
         return live.size();
     }
 

@@ -32,6 +32,7 @@ public final class BookingLocks {
     private final Map<UUID, Optional<Member>> members = new HashMap<>();
     private final Set<UUID> summarized = new HashSet<>();
     private final Set<UUID> retaken = new HashSet<>();
+    private String closingReason = "";
 
     BookingLocks(Transaction tx, BookingLifecycle lifecycle) {
         this.lifecycle = lifecycle;
@@ -109,6 +110,16 @@ public final class BookingLocks {
     /** Whether the caller reports this booking's move in a summary, so that listeners must send no email about it. */
     public boolean isMoveSummarized(UUID bookingId) {
         return summarized.contains(bookingId);
+    }
+
+    /** Records why this transaction cancels whole sessions, for the emails to their waitlists. */
+    public void setClosingReason(String reason) {
+        closingReason = reason;
+    }
+
+    /** Returns why this transaction cancels whole sessions, or an empty string. */
+    public String closingReason() {
+        return closingReason;
     }
 
     void markRetaken(UUID bookingId) {

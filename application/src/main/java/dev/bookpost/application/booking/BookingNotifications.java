@@ -4,6 +4,7 @@ import dev.bookpost.application.booking.internal.BookingEmails;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingMails;
+import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
@@ -16,11 +17,13 @@ import dev.bookpost.domain.studio.internal.BookingTerms;
 import dev.bookpost.domain.studio.internal.CallRepository;
 import dev.bookpost.domain.studio.internal.CallRepository.Change;
 import dev.bookpost.domain.studio.internal.CallRepository.Topic;
+import dev.bookpost.domain.studio.internal.ScheduleRepository;
 import java.time.Clock;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -71,13 +74,32 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
             when !locks.isMoveSummarized(booking.id())
                     && !moved.before().slot().start().equals(booking.slot().start())
                     && locks.policyAfter(event).terms().has(BookingTerms.Mark.MOVED_BY_STUDIO) ->
-                Optional.of(new Change(
-                        Topic.MOVED,
-                        booking.resourceId(),
-                        booking.slot(),
-                        moved.before().slot().start()));
+                Optional.of(Change.ofMove(moved.before().slot(), booking));
             default -> Optional.empty();
         };
+    }
+
+    /** Seats in a closed session may be held for bookings at an old time, which the closing does not cancel. */
+    @Override
+    public void beforeClosing(UUID resourceId, Slot period, BookingLocks locks) {
+        Transaction tx = locks.tx();
+        Resource resource = locks.resource(resourceId);
+        ScheduleRepository.of(tx).stream()
+                .flatMap(stored -> stored.successors(resourceId).stream())
+                .filter(next ->
+                        !next.cancelled() && resource.sessionAt(next.newStart()).overlaps(period))
+                .map(ScheduleRepository.Successor::oldStart)
+                .distinct()
+                .flatMap(start -> tx
+                        .bookings()
+                        .withMembers(new Filter(null, resourceId, null, start, start.plusSeconds(1)))
+                        .entrySet()
+                        .stream()
+                        .filter(row -> row.getKey().slot().start().equals(start)))
+                .filter(row -> row.getKey().isAhead(clock.instant())
+                        && !row.getKey().slot().overlaps(period))
+                .forEach(row -> CallRepository.follow(
+                        tx, row.getValue(), null, List.of(Change.of(Topic.NOT_MOVED, row.getKey()))));
     }
 
     private static boolean isApproval(BookingEvent.StatusChanged changed) {

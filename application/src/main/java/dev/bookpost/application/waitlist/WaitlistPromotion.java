@@ -181,12 +181,12 @@ public record WaitlistPromotion(Clock clock) implements BookingListener {
                             locks.resource(entry.resourceId()),
                             List.of(entry.slot()),
                             "/")
-                    .send(locks.tx().outbox(), locks.member(entry.memberId()), "");
+                    .send(locks.tx().outbox(), locks.member(entry.memberId()), locks.closingReason());
             CallRepository.follow(
                     locks.tx(),
                     locks.member(entry.memberId()),
                     entry.memberId(),
-                    List.of(new Change(Topic.WAITLIST_ENDED, entry.resourceId(), entry.slot(), null)));
+                    List.of(new Change(Topic.WAITLIST_ENDED, entry.resourceId(), null, entry.slot(), null)));
         }
     }
 

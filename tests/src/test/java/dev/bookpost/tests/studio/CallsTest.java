@@ -83,6 +83,7 @@ class CallsTest extends StudioFixture {
         bookChild("/api/waitlist", "");
         act(adult, own, "cancel").expect(200);
         STUDIO.operator.submit(classList(group, 40), "action=substitute", "teacher=" + UUID.randomUUID());
+        assertThat(toCall()).containsExactly("Child PROMOTED TEACHER");
         edit(group, "'locations': {'en': 'Annex'}, 'hours': {'tue': '18:00-19:00'}");
         String settings = "/studio/resources/" + group;
         assertThat(STUDIO.operator.page(settings)).contains("1 person can’t be emailed", phone);
@@ -90,11 +91,11 @@ class CallsTest extends StudioFixture {
         STUDIO.operator.submit(settings + "/details", "send=1");
         String id = values(OWNER, "/api/bookings?memberId=" + child, "id").getFirst();
         move(STUDIO.operator, id, 42 + WEEK).expect(200);
-        OWNER.post("/api/bookings/" + id + "/cancel", "{'memberAsked': true}").expect(200);
-
-        assertThat(toCall()).containsExactly("Child PROMOTED TEACHER MOVED DETAILS MOVED");
+        assertThat(toCall()).containsExactly("Child PROMOTED DETAILS MOVED");
         assertThat(List.of(classList(group, 40), classList(group, 42), settings, "/bookings/" + id))
                 .allSatisfy(path -> assertThat(STUDIO.operator.page(path)).contains("1 person to call", phone));
+        OWNER.post("/api/bookings/" + id + "/cancel", "{'memberAsked': true}").expect(200);
+        assertThat(toCall()).isEmpty();
     }
 
     @Test
@@ -102,7 +103,7 @@ class CallsTest extends StudioFixture {
         act(STUDIO.operator, bookChild("/api/bookings", ""), "cancel").expect(200);
         String[] tick = {
             "member=" + child,
-            "latest=" + Browser.valueOf("latest", STUDIO.operator.page(classList(group, 40))),
+            "entries=" + Browser.valueOf("entries", STUDIO.operator.page(classList(group, 40))),
             "back=//elsewhere.example"
         };
         bookChild("/api/series", ", 'weeks': 2");
@@ -164,5 +165,61 @@ class CallsTest extends StudioFixture {
                 insert into email_bounce (email_id, type) select id, 'HARD' from email_outbox
                 where recipient = ? and kind in ('booking-confirmed', 'series-booked')""", adult.email());
         assertThat(toCall()).containsExactly(call);
+    }
+
+    @Test
+    void entries_are_in_order_of_class_time_and_none_is_folded() {
+        String first = bookChild("/api/bookings", "");
+        move(STUDIO.operator, bookChild("/api/bookings", ""), 40 + WEEK).expect(200);
+        act(STUDIO.operator, first, "cancel").expect(200);
+        assertThat(toCall()).containsExactly("Child CANCELLED MOVED");
+        assertThat(STUDIO.operator.page(classList(group, 40))).doesNotContain("1 more");
+    }
+
+    @Test
+    void a_tick_keeps_an_older_change_whose_email_failed_after_the_page_was_shown() {
+        UUID older = cancelAdult();
+        act(STUDIO.operator, book(adult, group, 40 + WEEK), "cancel").expect(200);
+        STUDIO.db.execute(
+                "update email_outbox set dead = true, reason = 'REFUSED' where recipient = ? and id <> ?",
+                adult.email(),
+                older);
+        String shown = Browser.valueOf("entries", STUDIO.operator.page(classList(group, 40 + WEEK)));
+        STUDIO.db.execute("update email_outbox set dead = true, reason = 'REFUSED' where id = ?", older);
+        STUDIO.operator.submit(
+                "/studio/calls", "member=" + adult.member().id(), "entries=" + shown, "back=/studio/members");
+        assertThat(toCall()).containsExactly("Adult CANCELLED");
+    }
+
+    @Test
+    void a_cancellation_replaces_earlier_entries_and_names_the_time_that_the_member_knows() {
+        String id = bookChild("/api/bookings", "");
+        STUDIO.operator.submit(classList(group, 40), "action=substitute", "teacher=" + UUID.randomUUID());
+        move(STUDIO.operator, id, 40 + WEEK).expect(200);
+        move(STUDIO.operator, id, 40 + 2 * WEEK).expect(200);
+        assertThat(toCall()).containsExactly("Child MOVED");
+        assertThat(STUDIO.operator.page("/bookings/" + id)).contains("Moved from Tomorrow");
+        act(STUDIO.operator, id, "cancel").expect(200);
+        assertThat(toCall()).containsExactly("Child CANCELLED");
+        assertThat(STUDIO.operator.page("/bookings/" + id)).contains("Originally Tomorrow");
+    }
+
+    @Test
+    void a_moved_waitlist_entry_says_that_it_is_one() {
+        book(adult, group, 40);
+        book(adult, group, 40);
+        bookChild("/api/waitlist", "");
+        edit(group, "'hours': {'tue': '18:00-19:00'}");
+        assertThat(STUDIO.operator.submit("/studio/resources/" + group + "/moves", "move.TUESDAY+16:00=TUESDAY 18:00"))
+                .contains("Still on the waitlist");
+        STUDIO.operator.submit(classList(group, 42), "reason=Ill");
+        assertThat(toCall()).containsExactly("Child WAITLIST_ENDED");
+    }
+
+    @Test
+    void the_cancel_page_promises_a_call_only_for_the_studios_own_cancellation() {
+        assertThat(STUDIO.operator.page("/bookings/" + bookChild("/api/bookings", "") + "/cancel"))
+                .contains("If you cancel as the studio")
+                .doesNotContain("They’ll be listed");
     }
 }

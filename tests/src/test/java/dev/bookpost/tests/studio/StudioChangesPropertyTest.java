@@ -16,7 +16,6 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.pass.Pass;
-import dev.bookpost.domain.studio.internal.CallRepository;
 import dev.bookpost.http.UseCases;
 import dev.bookpost.tests.booking.TestStudio;
 import java.time.DayOfWeek;
@@ -67,7 +66,7 @@ class StudioChangesPropertyTest {
     }
 
     /** What a member has, and how often they have been emailed or listed. */
-    private record Standing(List<Booking> bookings, List<Slot> waiting, int visits, int told) {
+    private record Standing(List<Booking> bookings, List<Slot> waiting, int visits, int emails, long latestCall) {
         List<Object> plans() {
             return List.of(bookings.stream().map(Booking::slot).toList(), waiting);
         }
@@ -191,9 +190,9 @@ class StudioChangesPropertyTest {
                 }
             }
             if (!now.plans().equals(old.plans())) {
-                assertThat(now.told())
-                        .as("emails and calls for %s", member.name())
-                        .isGreaterThan(old.told());
+                assertThat(now.emails() > old.emails() || now.latestCall() > old.latestCall())
+                        .as("a new email or call for %s", member.name())
+                        .isTrue();
             }
         }
     }
@@ -283,8 +282,8 @@ class StudioChangesPropertyTest {
                 .size();
         long latestCall = new Calls(STUDIO.transactions, CLOCK)
                 .open(owner, own, 1).stream()
-                        .mapToLong(CallRepository.Call::latest)
-                        .sum();
+                        .flatMap(call -> call.ids().stream())
+                        .reduce(0L, Math::max);
         return new Standing(
                 useCases.bookings().upcoming(member).stream()
                         .map(Bookings.Visit::booking)
@@ -295,7 +294,8 @@ class StudioChangesPropertyTest {
                         .filter(this::isUpcoming)
                         .toList(),
                 passes(member).stream().mapToInt(Pass::remaining).sum(),
-                emails + (int) latestCall);
+                emails,
+                latestCall);
     }
 
     private List<Pass> passes(Member member) {

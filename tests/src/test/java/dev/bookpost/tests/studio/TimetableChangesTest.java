@@ -226,4 +226,61 @@ class TimetableChangesTest extends StudioFixture {
             edit(group, "'room': null");
         }
     }
+
+    @Test
+    void a_booking_that_cannot_move_is_named_in_the_email_or_listed_and_its_move_is_not_offered_again() {
+        regular.client()
+                .post("/api/series", request(group, TUESDAY, "'weeks': 2"))
+                .expect(201);
+        book(newcomer, group, TUESDAY);
+        edit(group, "'hours': {'wed': '16:00-17:00'}, 'closures': [{'from': '2027-03-03', 'to': '2027-03-03'}]");
+        moveBookings("TUESDAY 16:00", "WEDNESDAY 16:00");
+        assertThat(email(regular, "class-moved"))
+                .contains("couldn’t move your booking for Tuesday 2 March", "Wednesday 10 March")
+                .doesNotContain("Your bookings have moved");
+        assertThat(STUDIO.operator.page("/studio/resources/" + group))
+                .contains("1 person to call", "call-" + newcomer.member().id(), "Not moved", "Review and cancel")
+                .doesNotContain("Move bookings and email");
+
+        edit(group, "'hours': {'tue': '16:00-17:00'}");
+        assertThat(STUDIO.operator.page("/studio/resources/" + group)).doesNotContain("to call");
+    }
+
+    @Test
+    void cancelling_a_session_warns_about_its_held_seats_and_lists_their_members() {
+        book(regular, group, TUESDAY);
+        book(newcomer, group, TUESDAY + WEEK);
+        edit(group, "'hours': {'wed': '16:00-17:00'}");
+        assertThat(STUDIO.operator.page(classList(group, WEDNESDAY))).contains("won’t be emailed");
+        cancelDate(WEDNESDAY);
+        assertThat(STUDIO.operator.page(classList(group, WEDNESDAY)))
+                .contains("1 person to call", "call-" + regular.member().id())
+                .doesNotContain("seat held");
+        assertThat(STUDIO.operator.page("/studio/resources/" + group))
+                .containsSubsequence("Move bookings and email", "1 person to call");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_closed_waitlist_is_told_the_reason(boolean dropped) {
+        book(regular, group, TUESDAY);
+        book(regular, group, TUESDAY);
+        join(newcomer, group, TUESDAY).expect(201);
+        if (dropped) {
+            edit(group, "'hours': {'wed': '16:00-17:00'}");
+        }
+        STUDIO.operator.submit(
+                classList(group, TUESDAY), "reason=Burst pipe", dropped ? "action=cancelClosed" : "action=");
+        assertThat(email(newcomer, "waitlist-ended")).contains("Burst pipe");
+    }
+
+    @Test
+    void a_member_who_is_only_waiting_is_not_told_that_she_has_a_booking() {
+        book(regular, group, TUESDAY);
+        book(regular, group, TUESDAY);
+        join(newcomer, group, TUESDAY).expect(201);
+        edit(group, "'hours': {'wed': '16:00-17:00'}");
+        moveBookings("TUESDAY 16:00", "WEDNESDAY 16:00");
+        assertThat(email(newcomer, "class-moved")).doesNotContain("you have a booking with us");
+    }
 }

@@ -26,9 +26,9 @@ public record Calls(Transactions transactions, Clock clock) {
     }
 
     /** Ticks off what staff saw of a member's call. Doing it again changes nothing. */
-    public void close(Member actor, UUID memberId, long latest) {
+    public void close(Member actor, UUID memberId, List<Long> ids) {
         Access.toRunDesk(actor);
-        transactions.run(tx -> CallRepository.of(tx).ifPresent(calls -> calls.close(memberId, latest)));
+        transactions.run(tx -> CallRepository.of(tx).ifPresent(calls -> calls.close(memberId, ids)));
     }
 
     /** Returns who is booked or waiting at the wanted times that have not ended, and has no working address. */

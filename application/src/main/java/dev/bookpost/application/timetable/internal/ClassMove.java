@@ -55,6 +55,10 @@ record ClassMove(BookingLocks locks, Resource resource, MoveDecision decision, I
         } while (remaining.size() < before);
         decision.holdSeats(remaining);
         int members = emails.size();
+        remaining.stream()
+                .filter(booking -> !locks.isErased(booking.memberId()))
+                .forEach(booking -> emails.computeIfAbsent(booking.memberId(), id -> new ClassMoveEmail())
+                        .addStayed(booking));
         for (WaitlistEntry entry : entries) {
             Slot slot = vacated.contains(entry.slot()) ? target(entry.slot()).orElseThrow() : entry.slot();
             waitlists().add(resource.id(), entry.memberId(), slot, entry.note());

@@ -38,26 +38,38 @@ final class ClassMoveEmail {
     private final List<Slot> oldTimes = new ArrayList<>();
     private final List<Booking> bookings = new ArrayList<>();
     private final List<Slot> waitlists = new ArrayList<>();
+    private final List<Slot> stayed = new ArrayList<>();
     private final List<Change> changes = new ArrayList<>();
 
     void add(Slot before, Booking moved) {
         oldTimes.add(before);
         bookings.add(moved);
-        changes.add(new Change(Topic.MOVED, moved.resourceId(), moved.slot(), before.start()));
+        changes.add(Change.ofMove(before, moved));
+    }
+
+    void addStayed(Booking booking) {
+        stayed.add(booking.slot());
+        changes.add(Change.of(Topic.NOT_MOVED, booking));
     }
 
     void addWaiting(WaitlistEntry before, Slot after) {
         changes.add(new Change(
-                Topic.MOVED, before.resourceId(), after, before.slot().start()));
+                Topic.WAITLIST_MOVED,
+                before.resourceId(),
+                null,
+                after,
+                before.slot().start()));
         oldTimes.add(before.slot());
         waitlists.add(after);
     }
 
+    /** A member for whom nothing has moved has no new time to be emailed, and is listed for a call. */
     void send(Transaction tx, Resource resource, Member member, Instant now) {
-        if (member.hasEmail()) {
+        boolean emailed = member.hasEmail() && !oldTimes.isEmpty();
+        if (emailed) {
             enqueue(tx, resource, member, now);
         }
-        CallRepository.follow(tx, member, reference(member), changes);
+        CallRepository.follow(tx, member, emailed ? reference(member) : null, changes);
     }
 
     private UUID reference(Member member) {
@@ -66,7 +78,7 @@ final class ClassMoveEmail {
 
     private void enqueue(Transaction tx, Resource resource, Member member, Instant now) {
         BookingFacts facts = new BookingFacts(tx);
-        if (oldTimes.size() == 1 && bookings.size() == 1 && isConfirmed(bookings.getFirst())) {
+        if (changes.size() == 1 && bookings.size() == 1 && isConfirmed(bookings.getFirst())) {
             Booking only = bookings.getFirst();
             NewMail usual = BookingMails.about(only, oldTimes.getFirst(), resource, member, null);
             new BookingEmails(tx).sendUpdate(usual, facts.policy(only, resource), true);
@@ -78,14 +90,19 @@ final class ClassMoveEmail {
                 .distinct()
                 .sorted(BY_START)
                 .toList();
-        List<String> sentences = describe(new Times(texts, resource.rules().zone()));
+        Times times = new Times(texts, resource.rules().zone());
+        List<String> sentences = describe(times);
         sentences.addAll(new Remarks(facts, texts).teachersAndPlace(resource, slots));
+        String detail = String.join(" ", sentences);
+        if (!stayed.isEmpty()) {
+            detail += "\n\n" + texts.get("class-moved.stayed", join(stayed, slot -> times.dayAndClock(slot.start())));
+        }
         Notice notice = new Notice(
                 resource.studio().letterhead(locale),
                 resource.name().in(locale),
                 resource.rules().zone(),
                 slots,
-                String.join(" ", sentences),
+                detail,
                 "/bookings",
                 now);
         tx.outbox()
@@ -106,7 +123,7 @@ final class ClassMoveEmail {
                 oldTimes, slot -> times.format("class-moved.time", slot.start().atZone(times.zone())));
         List<String> sentences = new ArrayList<>(List.of(texts.get("class-moved.before", before)));
         if (!bookings.isEmpty()) {
-            sentences.add(texts.get("class-moved.booked"));
+            sentences.add(texts.get(stayed.isEmpty() ? "class-moved.booked" : "class-moved.partly"));
         }
         if (!bookings.stream().allMatch(ClassMoveEmail::isConfirmed)) {
             sentences.add(texts.get("class-moved.pending"));

@@ -12,6 +12,7 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.studio.internal.ScheduleRepository;
 import java.time.Clock;
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -24,6 +25,7 @@ import java.time.temporal.TemporalAdjusters;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
@@ -73,21 +75,37 @@ public record ClassMoves(Transactions transactions, BookingLifecycle lifecycle, 
     /** How many bookings moved, how many members they belong to, and how many had to stay. */
     public record Result(int moved, int members, int left) {}
 
-    /** Returns the old times that have upcoming bookings, or nothing if the resource is not a class. */
+    /** Returns the old times whose upcoming bookings have a time to move to, or nothing if the resource is not a class. */
     public List<OldTime> list(Member reader, UUID resourceId) {
         Access.toRead(reader);
         return transactions.call(tx -> {
             Resource resource = tx.resources().get(resourceId);
             List<WeeklyTime> choices = weeklyTimes(resource);
+            Map<Slot, Integer> left = leftBehind(tx, resource);
             Map<WeeklyTime, Integer> groups =
                     new TreeMap<>(Comparator.comparing(WeeklyTime::day).thenComparing(WeeklyTime::time));
-            leftBehind(tx, resource)
-                    .forEach((slot, bookings) -> groups.merge(WeeklyTime.of(slot, resource), bookings, Integer::sum));
+            left.forEach((slot, bookings) -> groups.merge(WeeklyTime.of(slot, resource), bookings, Integer::sum));
             Map<WeeklyTime, WeeklyTime> suggested = new MoveSuggestions(
                             choices, Duration.ofMinutes(resource.rules().shortestLength()))
                     .forTimes(groups.keySet());
+            List<ScheduleRepository.Successor> guessed =
+                    MoveDecision.of(tx, resource, Map.of(), clock.instant()).guessed();
             return groups.entrySet().stream()
-                    .map(group -> new OldTime(group.getKey(), group.getValue(), choices, suggested.get(group.getKey())))
+                    .map(group -> {
+                        List<WeeklyTime> open = choices.stream()
+                                .filter(choice -> new MoveDecision(
+                                                tx, resource, Map.of(group.getKey(), choice), guessed, clock.instant())
+                                        .couldMoveAny(left.keySet()))
+                                .toList();
+                        return new OldTime(
+                                group.getKey(),
+                                group.getValue(),
+                                open,
+                                Optional.ofNullable(suggested.get(group.getKey()))
+                                        .filter(open::contains)
+                                        .orElse(null));
+                    })
+                    .filter(old -> !old.choices().isEmpty())
                     .toList();
         });
     }

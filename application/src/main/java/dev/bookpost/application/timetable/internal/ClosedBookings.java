@@ -1,5 +1,7 @@
 package dev.bookpost.application.timetable.internal;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.bookpost.application.booking.BookingLifecycle;
 import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.Bookings;
@@ -56,6 +58,7 @@ public record ClosedBookings(Transactions transactions, BookingLifecycle lifecyc
         List<Booking> bookings =
                 batch.stream().flatMap(id -> tx.bookings().find(id).stream()).toList();
         BookingLocks locks = lifecycle.lockFor(tx, bookings);
+        locks.setClosingReason(requireNonNullElse(reason, ""));
         int cancelled = 0;
         for (Booking seen : bookings) {
             Booking booking = locks.lock(seen);

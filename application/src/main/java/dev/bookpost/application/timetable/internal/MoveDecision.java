@@ -42,6 +42,17 @@ record MoveDecision(
                 .map(start -> resource.sessionAt(start.atZone(zone).toInstant()));
     }
 
+    /** Whether any of these times has a new one that is upcoming and open. A guessed cancellation may yet be lifted. */
+    boolean couldMoveAny(Set<Slot> oldTimes) {
+        return oldTimes.stream()
+                .flatMap(old -> target(old.start()).stream())
+                .anyMatch(slot -> slot.start().isAfter(now)
+                        && (!resource.rules().isClosed(slot)
+                                || guessed.stream()
+                                        .anyMatch(guess -> guess.cancelled()
+                                                && guess.newStart().equals(slot.start()))));
+    }
+
     /** Returns the resource with its cancelled dates at the chosen times. A session that has bookings stays open. */
     Resource withCancelledDates() {
         Set<Instant> undecided = undecided()

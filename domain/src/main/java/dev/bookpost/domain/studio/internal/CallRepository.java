@@ -34,22 +34,30 @@ public interface CallRepository {
     enum Topic {
         CANCELLED,
         MOVED,
+        /** The booking is still at a time at which its class no longer meets. */
+        NOT_MOVED,
         APPROVED,
         DECLINED,
         PROMOTED,
+        WAITLIST_MOVED,
         WAITLIST_ENDED,
         TEACHER,
         DETAILS
     }
 
-    /** One thing to tell a member. */
+    /** One thing to tell a member, about a booking or else a place on a waitlist. */
     record Change(
             Topic topic,
             UUID resourceId,
+            @Nullable UUID bookingId,
             Slot slot,
             @Nullable Instant movedFrom) {
         public static Change of(Topic topic, Booking booking) {
-            return new Change(topic, booking.resourceId(), booking.slot(), null);
+            return new Change(topic, booking.resourceId(), booking.id(), booking.slot(), null);
+        }
+
+        public static Change ofMove(Slot before, Booking moved) {
+            return new Change(Topic.MOVED, moved.resourceId(), moved.id(), moved.slot(), before.start());
         }
 
         /** Returns nothing unless the studio cancelled or rejected the booking. */
@@ -63,23 +71,26 @@ public interface CallRepository {
         }
     }
 
-    /** A member and the changes that did not reach them, oldest first. {@code latest} identifies the last of them. */
-    record Call(Member member, List<Change> changes, long latest) {}
+    /** A member and the changes that did not reach them and still apply, by time. The ids are for {@link #close}. */
+    record Call(Member member, List<Change> changes, List<Long> ids) {}
 
-    /** Follows the email with this reference that was just queued for the member, if they have an address. */
-    static void follow(Transaction tx, Member member, UUID reference, List<Change> changes) {
+    /**
+     * Follows the email with this reference that was just queued for the member. Without an address or a reference, the
+     * member is listed at once.
+     */
+    static void follow(Transaction tx, Member member, @Nullable UUID reference, List<Change> changes) {
         if (!changes.isEmpty()) {
             of(tx).ifPresent(calls -> calls.add(member, reference, changes));
         }
     }
 
-    void add(Member member, UUID reference, List<Change> changes);
+    void add(Member member, @Nullable UUID reference, List<Change> changes);
 
     /** Returns the members who missed a change that matches the filter, with everything that they missed. */
     List<Call> open(Filter filter, int limit);
 
-    /** Ticks off a call. Later changes, and those whose email has not failed, are still followed. */
-    void close(UUID memberId, long latest);
+    /** Ticks off what a call showed. Other changes, and those whose email has not failed, are still followed. */
+    void close(UUID memberId, List<Long> ids);
 
     /** Keeps each email's result beyond its history, and deletes the changes to times that ended before a moment. */
     void cleanUp(Instant endedBefore);
