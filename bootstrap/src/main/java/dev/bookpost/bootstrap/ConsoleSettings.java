@@ -36,7 +36,9 @@ final class ConsoleSettings {
     @Option(names = "--console-read-only", description = "With a console password: refuse every change.")
     boolean readOnly;
 
-    @Option(names = "--console-show-contents", description = "With a console password: show subjects and contents.")
+    @Option(
+            names = "--console-show-contents",
+            description = "With a console password: show email bodies and the inbox's subjects.")
     boolean showContents;
 
     @Option(

@@ -133,7 +133,7 @@ public final class OutboxConsole {
             return this;
         }
 
-        /** Sets whether subjects and contents are shown, which can hold codes and reset links. The default is false. */
+        /** Sets whether bodies and the inbox's subjects are shown, which can hold codes and links. The default is false. */
         public Builder showContents(boolean show) {
             showsContents = show;
             return this;
