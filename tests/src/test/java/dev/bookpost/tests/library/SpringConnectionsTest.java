@@ -79,7 +79,9 @@ class SpringConnectionsTest extends SpringHost {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void a_hundred_threads_send_from_read_only_transactions_that_fill_the_pool(boolean isHikari) throws Exception {
-        DataSource small = isHikari ? pool(DATABASE_URL, 4) : opaque(pool(DATABASE_URL, 5));
+        HikariDataSource hikari = pool(DATABASE_URL, isHikari ? 4 : 5);
+        hikari.setConnectionTimeout(60_000); // the last thread waits for all others, and a deadlock still times out
+        DataSource small = isHikari ? hikari : opaque(hikari);
         start(small, beans -> {});
         CountDownLatch poolIsFull = new CountDownLatch(4);
         Callable<Object> request = () -> transaction(small, true).execute(status -> {
