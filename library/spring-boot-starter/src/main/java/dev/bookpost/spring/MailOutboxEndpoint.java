@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -151,13 +152,25 @@ final class MailOutboxEndpoint {
                     id == null && address == null,
                     "requeue-all takes recipient, reference, kind, since and reason as filters");
             require(isFiltered || Boolean.TRUE.equals(all), "requeue-all needs a filter, or all set to true");
+            // Actuator drops unknown fields, so a default would turn a misspelled dry run into a real one.
+            require(dryRun != null, "requeue-all needs dryRun: true to count the emails, or false to send them");
+            Map<String, String> applied = new TreeMap<>();
+            BiConsumer<String, @Nullable String> echo = (name, value) -> applied.compute(name, (key, old) -> value);
+            echo.accept("recipient", recipient);
+            echo.accept("reference", reference);
+            echo.accept("kind", kind);
+            echo.accept("since", since);
+            echo.accept("reason", reason);
             BulkResult result = outbox.get()
                     .requeueAll(
                             filter(recipient, reference, kind, since),
                             reason == null ? null : oneOf("reason", Reason.values(), reason),
                             Boolean.TRUE.equals(dryRun));
-            return new TreeMap<>(
+            Map<String, Object> response = new TreeMap<>(
                     Map.of("matched", result.matched(), "requeued", result.done(), "skipped", result.skipped()));
+            response.put("dryRun", Boolean.TRUE.equals(dryRun));
+            response.put("filter", applied);
+            return response;
         });
     }
 

@@ -114,9 +114,11 @@ class SpringOperationsTest extends SpringHost {
                 .doesNotContain(id);
         assertThat(call("read", Map.of("what", "suppressions"))).contains(ANN);
         assertThat(call("act", Map.of("action", "requeue-all", "kind", "email", "dryRun", true)))
-                .isEqualTo("{matched=1, requeued=0, skipped={SUPPRESSED=1}}");
-        assertThat(call("act", Map.of("action", "requeue-all", "kind", "email", "since", "2999-01-01T00:00:00Z")))
-                .startsWith("{matched=0,");
+                .isEqualTo("{dryRun=true, filter={kind=email}, matched=1, requeued=0, skipped={SUPPRESSED=1}}");
+        assertThat(call("act", Map.of("action", "requeue-all", "dryRun", false, "since", "2999-01-01T00:00:00Z")))
+                .startsWith("{dryRun=false, filter={since=2999-01-01T00:00:00Z}, matched=0,");
+        assertThatThrownBy(() -> call("act", Map.of("action", "requeue-all", "all", true, "dry-run", true)))
+                .hasMessageContaining("needs dryRun");
         assertThat(call("read", Map.of("what", "emails", "since", "2999-01-01T00:00:00Z")))
                 .doesNotContain(id);
         assertThatThrownBy(() -> call("act", Map.of("action", "requeue-all"))).hasMessageContaining("needs a filter");
