@@ -55,6 +55,7 @@ final class OutboxActivation implements BeanFactoryPostProcessor, SmartInitializ
                 .bind("bookpost.outbox", Bindable.mapOf(String.class, String.class))
                 .orElse(Map.of());
         properties.forEach(new PropertyCheck()::check);
+        PropertyCheck.checkConsole(environment);
         isRequired = properties.entrySet().stream().anyMatch(OutboxActivation::asksForOutbox) || hasOwnBeans();
         if (!ClassUtils.isPresent("org.springframework.jdbc.core.JdbcTemplate", beans.getBeanClassLoader())) {
             backOff(new OutboxSetupException(

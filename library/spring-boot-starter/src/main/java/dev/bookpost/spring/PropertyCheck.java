@@ -5,10 +5,13 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
 
 /** Reports the mistakes in {@code bookpost.outbox} properties that Spring Boot accepts silently. */
 @NullMarked
@@ -56,6 +59,16 @@ final class PropertyCheck {
                     "The allow-list is bookpost.outbox.allowed-recipients.");
         } else if (!isKnown(key)) {
             log.warn("bookpost.outbox.{} is not a property of the outbox, and is ignored", name);
+        }
+    }
+
+    /** A console that was left off only answers 404. */
+    static void checkConsole(Environment environment) {
+        String prefix = "bookpost.outbox.console.";
+        UnaryOperator<String> value = name ->
+                Binder.get(environment).bind(prefix + name, String.class).orElse("");
+        if (value.apply("enabled").isBlank() && !(value.apply("password") + value.apply("role")).isBlank()) {
+            log.warn("The console has a password or role, but is off. To serve it, set {}enabled=true", prefix);
         }
     }
 

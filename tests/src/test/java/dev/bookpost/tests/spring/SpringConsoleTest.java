@@ -14,12 +14,15 @@ import java.time.Instant;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.mock.web.MockFilterChain;
@@ -94,6 +97,21 @@ class SpringConsoleTest {
                 .withConfiguration(STARTER)
                 .withPropertyValues(PREFIX + "enabled=false")
                 .run(context -> assertThat(context).hasNotFailed().doesNotHaveBean(Filter.class));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"role=ADMIN, 1", PASSWORD + ", 1", "role=ADMIN enabled=false, 0", "role=, 0"})
+    @ExtendWith(OutputCaptureExtension.class)
+    void a_login_for_a_console_that_was_not_enabled_is_logged(String properties, int lines, CapturedOutput output) {
+        new WebApplicationContextRunner()
+                .withConfiguration(STARTER)
+                .withBean(DataSource.class, SpringConsoleTest::newDatabase)
+                .withPropertyValues("bookpost.outbox.dispatch=false")
+                .withPropertyValues((PREFIX + properties.replace(" ", " " + PREFIX)).split(" "))
+                .run(context -> assertThat(context).hasNotFailed());
+
+        assertThat(output.getAll().lines().filter(line -> line.contains(PREFIX + "enabled=true")))
+                .hasSize(lines);
     }
 
     @Test
