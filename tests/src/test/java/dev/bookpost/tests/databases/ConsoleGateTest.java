@@ -215,6 +215,10 @@ class ConsoleGateTest extends StoreFixture {
                 .hasMessageContaining("not both");
         assertThatThrownBy(() -> OutboxConsole.builder(outbox).password("operator", "x".repeat(15)))
                 .hasMessageContaining("at least 16");
+        assertThatThrownBy(() -> OutboxConsole.builder(outbox).password("operator", null))
+                .hasMessageContaining("The console's password");
+        assertThatThrownBy(() -> OutboxConsole.builder(outbox).password(null, ConsoleClient.PASSWORD))
+                .hasMessageContaining("The console's user");
     }
 
     @Test

@@ -30,17 +30,17 @@ public final class PasswordGate {
     private final Delay delay;
     private final Semaphore waiting = new Semaphore(MAX_WAITING);
 
-    /** Throws {@link IllegalArgumentException} for a short password, or a user that Basic cannot carry. */
+    /** Throws {@link IllegalArgumentException} for a missing or short password, or a user that Basic cannot carry. */
     public PasswordGate(String user, String password) {
         this(user, password, () -> Thread.sleep(Duration.ofSeconds(1)));
     }
 
     PasswordGate(String user, String password, Delay delay) {
-        if (password.strip().length() < MIN_LENGTH) {
+        if (password == null || password.strip().length() < MIN_LENGTH) {
             throw new IllegalArgumentException(
-                    "The console's password must have at least " + MIN_LENGTH + " characters");
+                    "The console's password must be set, and have at least " + MIN_LENGTH + " characters");
         }
-        if (user.isBlank() || user.contains(":")) {
+        if (user == null || user.isBlank() || user.contains(":")) {
             throw new IllegalArgumentException("The console's user must not be blank or contain a colon");
         }
         this.user = user;
