@@ -51,7 +51,10 @@ public record SmtpRelayCheck(Relay relay, EmailAddress sender, Duration deadline
             SendOutcome outcome = gateway.send(mail);
             Reply reply = outcome.reply();
             boolean denied = reply != null && RelayDenial.matches(reply);
-            return new Result(denied ? Finding.RELAY_DENIED : finding(outcome), reply);
+            Finding finding = denied ? Finding.RELAY_DENIED : finding(outcome);
+            boolean isUnexplained = finding == Finding.OTHER || finding == Finding.RECIPIENT_REFUSED;
+            boolean isTemporary = reply != null && reply.code() / 100 == 4;
+            return new Result(isUnexplained && isTemporary ? Finding.DEFERRED : finding, reply);
         }
     }
 

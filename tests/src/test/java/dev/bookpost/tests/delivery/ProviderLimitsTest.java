@@ -176,6 +176,9 @@ class ProviderLimitsTest extends OutboxFixture {
             DOT  | 550 Too many requests. You can only make 10 requests per second | LIMIT_REACHED
             DOT  | 450 The hangang.example domain is not verified                  | SENDER_REFUSED
             RCPT | 550 5.1.1 host mx.example said: 550 Sender address rejected     | RECIPIENT_REFUSED
+            GREETING | 421 4.3.2 Service not available                             | DEFERRED
+            DOT  | 451 4.3.0 Local error                                           | DEFERRED
+            RCPT | 450 4.2.1 Mailbox busy                                          | DEFERRED
             """)
     void the_test_email_names_the_right_setting(String stage, String reply, RelayCheck.Finding finding) {
         provider.answer(stage, reply);
