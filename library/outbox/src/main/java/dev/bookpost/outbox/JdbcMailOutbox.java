@@ -179,10 +179,11 @@ public abstract class JdbcMailOutbox implements MailOutbox {
         return new Page.Request(after, limit);
     }
 
-    /** Like {@link #list}, for the emails that match the filter. */
-    public Page<TrackedMail> search(EmailFilter filter, Set<MailState> states, @Nullable String after, int limit) {
+    /** Like {@link #list}, for the emails that match the filter. Null means all states. */
+    public Page<TrackedMail> search(
+            EmailFilter filter, @Nullable Set<MailState> states, @Nullable String after, int limit) {
         if (filter.conditions().equals(MailDesk.Filter.ANY)) {
-            return list(states, after, limit); // which every store has
+            return list(states == null ? Set.of(MailState.values()) : states, after, limit); // which every store has
         }
         Page.Request page = page(after, limit);
         return operate(operations -> operations.list(states, filter.conditions(), page));
