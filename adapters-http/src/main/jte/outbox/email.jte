@@ -45,13 +45,11 @@
           @if(delivery != null && delivery.deliveredAt() != null)
             <li class="ok">@template.outbox.icon(name = "ok")<strong>${words.text("mail.delivered")}</strong> <span class="soft small">${words.recent(delivery.deliveredAt())}</span></li>
           @endif
+          @template.outbox.attempts(words = words, attempts = shown.attempts(true))
           @if(act != null)
             <li class="off">@template.outbox.icon(name = "user")<strong>@template.outbox.act(words = words, act = act)</strong> <span class="soft small">${words.recent(act.at())}</span></li>
           @endif
-          @for(var attempt : mail.log().reversed())
-            !{var step = EmailPage.stepOf(attempt);}
-            <li class="${step.tone()}">@template.outbox.icon(name = step.icon())<strong>${words.text("attempt." + step.key())}</strong> <span class="soft small">${words.recent(attempt.at())}</span><pre>${attempt.text()}</pre></li>
-          @endfor
+          @template.outbox.attempts(words = words, attempts = shown.attempts(false))
           <li class="off">@template.outbox.icon(name = "mail")<strong>${words.text("attempt.written")}</strong> <span class="soft small">${words.recent(mail.enqueuedAt())}</span></li>
       </ol></section>
       <section class="stack"><h2>${words.text("mail.facts")}</h2><dl class="facts">

@@ -84,9 +84,10 @@
           <thead><tr><th scope="col">${words.text("console.reason")}</th><th scope="col" class="num">${words.text("console.mails")}</th><th scope="col" class="opt">${words.text("console.last")}</th>@if(visit.mayChange())<th scope="col"><span class="hide">${words.text("console.action")}</span></th>@endif</tr></thead>
           <tbody>
             @for(var group : now.dead())
-              <tr><td><a id="dead-${group.reason().name()}" href="${visit.link("/mails")}?state=DEAD">${words.text("reason." + group.reason())}</a>@if(group.reply() != null)<small>${group.reply()}</small>@endif</td><td class="num">${words.number(group.mails())}</td><td class="opt">${words.dayAndClock(group.latest())}</td>@if(visit.mayChange())<td class="num"><button class="small-btn" id="requeue-${group.reason().name()}" name="reason" value="${group.reason().name()}" aria-label="${words.text("console.requeue.all")}: ${words.text("reason." + group.reason())}">${words.text("console.requeue.all")}</button></td>@endif</tr>
+              <tr><td>${words.text("reason." + group.reason())}@if(group.reply() != null)<small>${group.reply()}</small>@endif</td><td class="num">${words.number(group.mails())}</td><td class="opt">${words.dayAndClock(group.latest())}</td>@if(visit.mayChange())<td class="num"><button class="small-btn" id="requeue-${group.reason().name()}" name="reason" value="${group.reason().name()}" aria-label="${words.text("console.requeue.all")}: ${words.text("reason." + group.reason())}">${words.text("console.requeue.all")}</button></td>@endif</tr>
             @endfor
-        </tbody></table></form></section>
+        </tbody></table></form>
+        <p><a id="dead" href="${visit.link("/mails")}?state=DEAD">${words.text("console.dead.open")}</a></p></section>
     @endif
   </div>
   @if(!overview.acts().isEmpty())

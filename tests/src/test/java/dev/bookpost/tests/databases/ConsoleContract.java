@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.OutboxConsole;
 import java.net.URLEncoder;
@@ -45,6 +46,8 @@ abstract class ConsoleContract extends DeskContract {
         assertThat(latePreview.headers()).containsEntry("X-Frame-Options", "SAMEORIGIN");
         assertThat(ConsoleClient.textOf(latePreview)).contains("Content is deleted");
         assertThat(console.page("/")).contains("1 email requeued by operator");
+        assertThat(console.page("/mails/" + id))
+                .containsSubsequence(">Accepted<", "requeued by operator", ">Permanent failure<", ">Queued<");
         assertThat(console.page("/suppressions")).contains("No addresses are suppressed");
     }
 
@@ -63,6 +66,45 @@ abstract class ConsoleContract extends DeskContract {
         assertThat(Stream.of(meant, other, later).map(id -> status(id).state()))
                 .containsExactly(MailState.DISCARDED, MailState.DEAD, MailState.DEAD);
         assertThat(console.post("/mails", "do=discard-all&q=ann").status()).isEqualTo(400);
+    }
+
+    @Test
+    void the_overview_has_one_link_to_all_dead_emails() {
+        dead(welcome(ANN), Reason.GIVEN_UP, "no");
+        dead(welcome(BOB), Reason.REFUSED, "550 No");
+
+        assertThat(console.page("/")).containsOnlyOnce("?state=DEAD").contains("View all dead emails");
+    }
+
+    @Test
+    void a_confirmation_says_if_addresses_will_be_unblocked() {
+        dead(welcome(ANN), Reason.NO_SUCH_ADDRESS, "550 5.1.1 Unknown user");
+        dead(welcome(BOB), Reason.REFUSED, "550 No");
+
+        assertThat(List.of(
+                        "do=requeue-all",
+                        "do=discard-all&reason=NO_SUCH_ADDRESS",
+                        "do=requeue-all&reason=NO_SUCH_ADDRESS"))
+                .map(form -> ConsoleClient.textOf(console.post("/check", form)).contains("will be unblocked"))
+                .containsExactly(false, false, true);
+    }
+
+    @Test
+    void an_error_names_the_invalid_field() {
+        assertThat(ConsoleClient.textOf(console.get("/mails?kind=a%00b"))).contains("“Type” is invalid");
+        assertThat(ConsoleClient.textOf(console.get("/mails?state=x"))).contains("“state” is invalid");
+        assertThat(ConsoleClient.textOf(console.get("/mails?cursor=x"))).contains("“cursor” is invalid");
+        assertThat(ConsoleClient.textOf(console.post("/mails", "id=x"))).contains("“id” is invalid");
+    }
+
+    @Test
+    void a_search_without_states_finds_emails_in_any() {
+        UUID id = commit(welcome(ANN));
+
+        assertThat(List.of(EmailFilter.all(), EmailFilter.all().recipient(ANN)))
+                .map(filter ->
+                        outbox.search(filter, null, null, 1).items().getFirst().id())
+                .containsExactly(id, id);
     }
 
     @Test

@@ -84,7 +84,7 @@ public record BulkPage(
         try {
             return texts.stream().map(UUID::fromString).toList();
         } catch (IllegalArgumentException e) {
-            throw ConsoleError.invalid("fault.unreadable");
+            throw ConsoleError.invalid("fault.unreadable", "id");
         }
     }
 
@@ -115,6 +115,9 @@ public record BulkPage(
         }
         if (willBeDone() > 0) {
             lines.add(visit.text(key() + ".will", willBeDone()));
+            if (!discards && visit.parameters().first("reason").equals(Reason.NO_SUCH_ADDRESS.name())) {
+                lines.add(visit.text("check.requeue.lifts"));
+            }
         }
         if (!discards) {
             count.byObjection()

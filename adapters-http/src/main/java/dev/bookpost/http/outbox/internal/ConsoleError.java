@@ -11,15 +11,35 @@ public final class ConsoleError extends RuntimeException {
 
     private final int status;
     private final String key;
+    private final String field;
 
     ConsoleError(int status, String key) {
+        this(status, key, "");
+    }
+
+    private ConsoleError(int status, String key, String field) {
         super(key, null, false, false);
         this.status = status;
         this.key = key;
+        this.field = field;
     }
 
     static ConsoleError invalid(String key) {
         return new ConsoleError(400, key);
+    }
+
+    static ConsoleError invalid(String key, String field) {
+        return new ConsoleError(400, key, field);
+    }
+
+    /** Returns the label of the invalid field, or its name if it has none. */
+    String field(Words words) {
+        return switch (field) {
+            case "q" -> words.text("console.search");
+            case "kind" -> words.text("console.kind");
+            case "reference" -> words.text("mail.reference");
+            default -> field;
+        };
     }
 
     static ConsoleError notFound() {

@@ -70,6 +70,14 @@ public record EmailPage(
         return new ConsoleResponse(404, note.headers(), note.body());
     }
 
+    /** Returns the attempts since the operator's action, or the earlier ones, newest first. */
+    public List<Attempt> attempts(boolean sinceAct) {
+        return email.mail().log().reversed().stream()
+                .filter(attempt ->
+                        sinceAct == (latestAct == null || !attempt.at().isBefore(latestAct.at())))
+                .toList();
+    }
+
     /** Returns how to show an entry of the email's log. */
     public static Step stepOf(Attempt attempt) {
         if (Captures.isCapture(attempt)) {

@@ -26,7 +26,7 @@ public record Parameters(Map<String, List<String>> values) {
                 values.getOrDefault(name, List.of()).stream().map(String::strip).toList();
         if (all.stream()
                 .anyMatch(value -> value.length() > MAX_LENGTH || value.chars().anyMatch(Character::isISOControl))) {
-            throw ConsoleError.invalid("fault.unreadable");
+            throw ConsoleError.invalid("fault.unreadable", name);
         }
         return all;
     }
@@ -37,7 +37,7 @@ public record Parameters(Map<String, List<String>> values) {
         try {
             return text.isEmpty() ? null : parser.apply(text);
         } catch (RuntimeException e) {
-            throw ConsoleError.invalid(errorKey);
+            throw ConsoleError.invalid(errorKey, name);
         }
     }
 

@@ -179,11 +179,11 @@ public final class StandaloneConsole {
                                         + "; Path=/; Max-Age=31536000; HttpOnly; SameSite=Lax"))
                         .orElse(response);
             } catch (ConsoleError e) {
-                return error(e.status(), e.key());
+                return error(e.status(), e.key(), e.field(words));
             } catch (Operator.NotPermitted e) {
                 return error(403, "mail.hidden");
             } catch (InvalidCursorException e) {
-                return error(400, "fault.unreadable");
+                return error(400, "fault.unreadable", "cursor");
             } catch (RuntimeException | IOException e) {
                 log.warn("The console could not answer a request", e);
                 return error(503, "refusal.unavailable");
@@ -243,8 +243,8 @@ public final class StandaloneConsole {
             return depth == 0 ? "./" : "../".repeat(depth);
         }
 
-        private ConsoleResponse error(int status, String key) {
-            String text = words.text(key);
+        private ConsoleResponse error(int status, String key, Object... arguments) {
+            String text = words.text(key, arguments);
             return ConsoleResponse.html(status, layout(text, Visit.render("error", model(text, "", false)), false));
         }
 

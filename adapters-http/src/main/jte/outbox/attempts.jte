@@ -1,0 +1,10 @@
+@import dev.bookpost.domain.outbox.Attempt
+@import dev.bookpost.http.outbox.internal.EmailPage
+@import dev.bookpost.http.outbox.internal.Words
+@import java.util.List
+@param Words words
+@param List<Attempt> attempts
+@for(var attempt : attempts)
+  !{var step = EmailPage.stepOf(attempt);}
+  <li class="${step.tone()}">@template.outbox.icon(name = step.icon())<strong>${words.text("attempt." + step.key())}</strong> <span class="soft small">${words.recent(attempt.at())}</span><pre>${attempt.text()}</pre></li>
+@endfor
