@@ -139,6 +139,11 @@ class LibraryConsoleBrowserTest {
         assertThat(browser.text()).contains("550 5.1.1 No such user", "order:42");
         browser.press(texts.get("mail.lift"));
         assertThat(outbox.sendDue()).isOne();
+        browser.press(texts.get("console.mails"))
+                .type("q", "ann")
+                .enter()
+                .press("receipt")
+                .save("history-" + language);
 
         browser.press(texts.get("console.mails"))
                 .press(texts.get("console.suppressions"))
