@@ -17,6 +17,7 @@ import java.util.logging.Level;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
+import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
@@ -155,8 +156,18 @@ final class Chromium {
     private Chromium pressWithin(String scope, String words) {
         String label = "[contains(normalize-space(), \"%1$s\") or contains(@aria-label, \"%1$s\")]".formatted(words);
         String control = "//*[self::a or self::button or self::label or self::summary or self::option]";
-        shown(By.xpath(scope + control + "[not(@aria-hidden)]" + label)).click();
+        Eventually.until(() -> tryToClick(By.xpath(scope + control + "[not(@aria-hidden)]" + label)));
         return check();
+    }
+
+    /** A page that refreshes itself can replace the element just before the click. */
+    private boolean tryToClick(By locator) {
+        try {
+            shown(locator).click();
+            return true;
+        } catch (StaleElementReferenceException e) {
+            return false;
+        }
     }
 
     /** The main button, as people do who are used to double clicks. */

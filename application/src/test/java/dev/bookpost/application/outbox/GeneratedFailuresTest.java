@@ -18,7 +18,7 @@ class GeneratedFailuresTest {
         String seeds = System.getProperty("simulation.seed");
         check(
                 seeds == null
-                        ? LongStream.range(0, Long.getLong("simulation.runs", 140))
+                        ? LongStream.range(0, Long.getLong("simulation.runs", 70))
                         : Stream.of(seeds.split(",")).mapToLong(Long::parseLong));
     }
 
@@ -31,7 +31,7 @@ class GeneratedFailuresTest {
     @Test
     @Tag("full")
     void the_promises_hold_in_a_long_run() {
-        check(LongStream.range(1_000_000, 1_005_000));
+        check(LongStream.concat(LongStream.range(70, 140), LongStream.range(1_000_000, 1_005_000)));
     }
 
     @Test

@@ -74,7 +74,7 @@ class TimetableTest extends StudioFixture {
         assertThat(member.page("/resources/" + group)).contains("1 left");
         book(STUDIO.member("Last"), group, 40);
         assertThat(member.page("/resources/" + group)).contains("16:00<small>Full");
-        assertThat(member.page("/timetable")).contains("Full · Waitlist");
+        assertThat(STUDIO.member("Late").page("/timetable")).contains("Full · Waitlist");
         OWNER.send("PATCH", "/api/resources/" + group, "{'hours': {'tue': '17:00-18:00'}}")
                 .expect(200);
         assertThat(STUDIO.operator.page("/studio/resources/" + group)).contains("no longer fit this schedule: 2");
