@@ -205,7 +205,8 @@ class RelaySecurityTest {
         "STARTTLS, STARTTLS, relay.example,   MAIL, 553 5.7.1 not your own, SENDER_REFUSED",
         "STARTTLS, STARTTLS, relay.example,   RCPT, 554 5.7.1 no relaying,  RELAY_DENIED",
         "STARTTLS, STARTTLS, relay.example,   RCPT, 550 5.1.1 no such user, RECIPIENT_REFUSED",
-        "STARTTLS, STARTTLS, relay.example,   EHLO, 421 too many,           OTHER"
+        "STARTTLS, STARTTLS, relay.example,   EHLO, 421 too many,           DEFERRED",
+        "STARTTLS, STARTTLS, relay.example,   DOT,  554 no,                 OTHER"
     })
     void a_test_mail_names_what_is_wrong(
             Security relays, Security ours, String host, String step, String answer, Finding finding) throws IOException {
