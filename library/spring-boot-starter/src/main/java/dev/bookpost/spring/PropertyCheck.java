@@ -25,7 +25,6 @@ final class PropertyCheck {
         Stream.of("enabled", "tracing", "webhooks", "consoleenabled").forEach(name -> types.put(name, boolean.class));
         addComponents("", OutboxProperties.class);
         addComponents("", SendingProperties.class);
-        addComponents("console", ConsoleProperties.class);
     }
 
     /** Returns what all spellings of a property have in common, without any index. */
@@ -47,6 +46,9 @@ final class PropertyCheck {
     /** Takes the name below {@code bookpost.outbox}. Only a misspelled allow-list is an error, because 0.4 ignored the rest. */
     void check(String name, String value) {
         String key = canonical(name);
+        if (key.startsWith("console") && !types.containsKey(key)) { // other applications load none of its classes
+            addComponents("console", ConsoleProperties.class);
+        }
         if (types.get(key) == Duration.class && value.matches("0*[1-9]\\d*")) {
             log.warn(
                     "bookpost.outbox.{}={} has no unit, so it means milliseconds. Add one, as in {}s",
