@@ -81,7 +81,7 @@ record FootprintBench(BenchRun run, LocalPostgres server, Sink sink) {
         Duration idle = run.quick() ? IDLE.dividedBy(10) : IDLE;
         Thread.sleep(idle.dividedBy(6)); // the first email is settled and reported meanwhile
         admin().fetch("select pg_stat_statements_reset()");
-        Thread.sleep(idle);
+        Thread.sleep(idle); // the period that is measured
         String calls = "select sum(calls) from pg_stat_statements join pg_database on oid = dbid where datname = ?";
         return admin().fetchSingle(calls, library.name()).get(0, double.class) / idle.toSeconds();
     }
