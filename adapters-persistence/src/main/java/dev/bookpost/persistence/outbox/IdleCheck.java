@@ -18,6 +18,7 @@ import org.jspecify.annotations.NullMarked;
 final class IdleCheck {
 
     private static final int TIMEOUT_SECONDS = 10;
+    private static final Field<Boolean> IS_IDLE = query();
 
     private final DataSource dataSource;
     private final Settings settings;
@@ -32,6 +33,13 @@ final class IdleCheck {
     }
 
     boolean isIdle() {
+        return Autocommit.test(
+                dataSource,
+                connection ->
+                        DSL.using(connection, SQLDialect.POSTGRES, settings).fetchValue(IS_IDLE));
+    }
+
+    private static Field<Boolean> query() {
         // A serializable read could make an application's transaction fail.
         Condition isSerializable = DSL.function("current_setting", String.class, DSL.inline("transaction_isolation"))
                 .eq("serializable");
@@ -41,10 +49,7 @@ final class IdleCheck {
                         .isNull())
                 .and(first(ParkedGroups.IS_PARKED, EMAIL_OUTBOX.GROUP_KEY, DSL.noCondition())
                         .isNull());
-        return Autocommit.test(
-                dataSource,
-                connection -> DSL.using(connection, SQLDialect.POSTGRES, settings)
-                        .fetchValue(DSL.when(isSerializable, false).else_(DSL.field(hasNoWork))));
+        return DSL.when(isSerializable, false).else_(DSL.field(hasNoWork));
     }
 
     /** Reads the first entry of a partial index. With EXISTS, the planner may expect an early match and scan the table. */

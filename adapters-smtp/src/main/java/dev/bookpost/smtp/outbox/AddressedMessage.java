@@ -37,7 +37,7 @@ record AddressedMessage(
     }
 
     InternetAddress[] recipients() throws AddressException {
-        return new InternetAddress[] {new InternetAddress(envelope.spellingOf(recipient.value()))};
+        return new InternetAddress[] {new InternetAddress(spellings().getFirst())};
     }
 
     /** Returns the argument of MAIL FROM, if the email has an envelope sender of its own. */

@@ -31,7 +31,6 @@ import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
@@ -100,7 +99,7 @@ public final class SendEmailUseCase {
         String sender = Origin.senderOf(decrypted(first.mail()));
         Instant startedAt = first.now();
         long turn = pacer.onStart();
-        List<SendReceipt> receipts = attempt(emails, gateway::submitTogether);
+        List<SendReceipt> receipts = attempt(emails);
         List<SendResult> results = new ArrayList<>();
         boolean isPaced = false;
         for (int i = 0; i < emails.size(); i++) {
@@ -120,7 +119,12 @@ public final class SendEmailUseCase {
     Transmission transmit(ClaimedEmail email) {
         // This comes first, because an error after the attempt could lose an acceptance.
         String sender = Origin.senderOf(decrypted(email.mail()));
-        return new Transmission(email, sender, email.now(), pacer.onStart(), attempt(email));
+        return new Transmission(
+                email,
+                sender,
+                email.now(),
+                pacer.onStart(),
+                attempt(List.of(email)).getFirst());
     }
 
     SendResult judge(Transmission transmission) {
@@ -283,19 +287,16 @@ public final class SendEmailUseCase {
         return !rules.policy().countAllFailures() && health.outage() != null;
     }
 
-    private SendReceipt attempt(ClaimedEmail email) {
-        return attempt(List.of(email), requests -> List.of(gateway.submit(requests.getFirst())))
-                .getFirst();
-    }
-
-    private List<SendReceipt> attempt(
-            List<ClaimedEmail> emails, Function<List<SendRequest>, List<SendReceipt>> submit) {
+    private List<SendReceipt> attempt(List<ClaimedEmail> emails) {
         Mail mail = emails.getFirst().mail();
         try {
             BooleanSupplier mayKeepWaiting = () -> emails.stream().allMatch(this::mayKeepWaiting);
-            List<SendReceipt> receipts = submit.apply(emails.stream()
+            List<SendRequest> requests = emails.stream()
                     .map(email -> new SendRequest(email.mail(), email.idempotencyKey(), mayKeepWaiting))
-                    .toList());
+                    .toList();
+            List<SendReceipt> receipts = requests.size() == 1
+                    ? List.of(gateway.submit(requests.getFirst()))
+                    : gateway.submitTogether(requests);
             for (int i = 0; i < emails.size(); i++) {
                 SendOutcome outcome = requireNonNull(receipts.get(i).outcome(), "The gateway returned null");
                 if (outcome instanceof Rejected || outcome instanceof Unreachable) {

@@ -23,7 +23,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -154,13 +153,13 @@ final class MailOutboxEndpoint {
             require(isFiltered || Boolean.TRUE.equals(all), "requeue-all needs a filter, or all set to true");
             // Actuator drops unknown fields, so a default would turn a misspelled dry run into a real one.
             require(dryRun != null, "requeue-all needs dryRun: true to count the emails, or false to send them");
-            Map<String, String> applied = new TreeMap<>();
-            BiConsumer<String, @Nullable String> echo = (name, value) -> applied.compute(name, (key, old) -> value);
-            echo.accept("recipient", recipient);
-            echo.accept("reference", reference);
-            echo.accept("kind", kind);
-            echo.accept("since", since);
-            echo.accept("reason", reason);
+            Map<String, @Nullable String> applied = new TreeMap<>();
+            applied.put("recipient", recipient);
+            applied.put("reference", reference);
+            applied.put("kind", kind);
+            applied.put("since", since);
+            applied.put("reason", reason);
+            applied.values().removeIf(Objects::isNull);
             BulkResult result = outbox.get()
                     .requeueAll(
                             filter(recipient, reference, kind, since),

@@ -72,8 +72,11 @@ public record ProviderChoice(
 
     /** Whether the primary is a mail server that could be sent {@link SmtpFeatures#combinedRecipients}. */
     public boolean usesPlainMailServer() {
-        if (gateway != null || url != null) {
-            return gateway == null && url != null && url.provider() == Provider.SMTP;
+        if (gateway != null) {
+            return false;
+        }
+        if (url != null) {
+            return url.provider() == Provider.SMTP;
         }
         return server != null && Provider.ofSmtpServer(server.host(), server.user()) == Provider.SMTP;
     }
