@@ -24,8 +24,11 @@ import picocli.CommandLine.Model.CommandSpec;
 /** A new option must be added to the service, the builder and the starter, or be listed here with the reason why not. */
 class SameOptionsInAllHostsTest {
 
+    static final Path METADATA =
+            Path.of("../library/spring-boot-starter/src/main/resources/META-INF/spring-configuration-metadata.json");
+
     /** The service's flag, the builder's method, the starter's property, and a value if it ends up in the runtime's options. */
-    private static final List<List<String>> OPTIONS =
+    static final List<List<String>> OPTIONS =
             """
             mail-url                   url                 url
             mail-fallback-url          fallbackUrl         fallback-url
@@ -128,10 +131,8 @@ class SameOptionsInAllHostsTest {
     /** Another test checks that the metadata lists exactly the properties that are bound. */
     @Test
     void the_starter_has_the_shared_options_and_no_others() throws IOException {
-        Path metadata = Path.of(
-                "../library/spring-boot-starter/src/main/resources/META-INF/spring-configuration-metadata.json");
         Stream<String> properties = new JsonMapper()
-                .readTree(metadata.toFile()).get("properties").findValuesAsText("name").stream()
+                .readTree(METADATA.toFile()).get("properties").findValuesAsText("name").stream()
                         .map(name -> name.substring("bookpost.outbox.".length()));
 
         assertSameAsColumn(2, properties, ONLY_IN_SPRING);

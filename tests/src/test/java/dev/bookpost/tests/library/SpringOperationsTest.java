@@ -201,7 +201,7 @@ class SpringOperationsTest extends SpringHost {
         assertThat(metadata.get("properties").findValuesAsText("name"))
                 .containsExactlyInAnyOrderElementsOf(
                         names.stream().map("bookpost.outbox."::concat).toList());
-        assertThat(Files.readString(Path.of("../docs/spring.md")))
+        assertThat(Files.readString(Path.of("../docs/settings.md")))
                 .contains(names.stream().map(name -> "`" + name + "`").toList());
     }
 
