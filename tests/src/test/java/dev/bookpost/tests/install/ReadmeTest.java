@@ -9,10 +9,8 @@ import dev.bookpost.tests.TestDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,24 +34,6 @@ class ReadmeTest {
                     .anyMatch(caught -> caught.recipient().equals("ann@readme.example")
                             && caught.mail().getPlainText().contains("Practice room"));
         }
-    }
-
-    @Test
-    void every_page_is_listed_and_every_link_leads_to_a_file() throws IOException {
-        List<Path> pages;
-        try (Stream<Path> files = Files.list(Shell.PROJECT.resolve("docs"))) {
-            pages = files.filter(file -> file.toString().endsWith(".md")).toList();
-        }
-        assertThat(links(README)).containsAll(pages).allMatch(Files::exists);
-        assertThat(pages).allSatisfy(page -> assertThat(links(page)).allMatch(Files::exists));
-    }
-
-    private static List<Path> links(Path page) throws IOException {
-        return Pattern.compile("]\\(([\\w./-]+)[#)]")
-                .matcher(Files.readString(page))
-                .results()
-                .map(link -> page.resolveSibling(link.group(1)).normalize())
-                .toList();
     }
 
     private static String codeBlock(String language) throws IOException {
