@@ -54,7 +54,7 @@ final class LibraryPeer {
                                 .skipMigrations()
                                 .smtp(MailServer.unencrypted("localhost", port))
                                 .from(FROM)
-                                .start()
+                                .open()
                         : startScheduler(pool, port);
                 try (sending) {
                     commands.readLine();

@@ -92,8 +92,8 @@ final class MysqlSender implements AutoCloseable {
 
     /** The keys ascend like the outbox's, because random ones would scatter db-scheduler's reads and writes. */
     private void addTasks(int emails) throws SQLException {
-        byte[] task = Serializer.DEFAULT_JAVA_SERIALIZER.serialize(
-                MessageComposer.write(MysqlPeer.email().validated().content()));
+        byte[] task = Serializer.DEFAULT_JAVA_SERIALIZER.serialize(MessageComposer.write(
+                MysqlPeer.email().validatedCopies().getFirst().content()));
         try (Connection connection = pool.getConnection();
                 PreparedStatement insert = connection.prepareStatement(ADD_TASK)) {
             connection.setAutoCommit(false);

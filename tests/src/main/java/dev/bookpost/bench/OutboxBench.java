@@ -108,7 +108,8 @@ final class OutboxBench {
                 .subject("Welcome")
                 .text("Thanks for signing up. ".repeat(20))
                 .reference("user:42");
-        String payload = MessageComposer.write(email.get().validated().content());
+        String payload =
+                MessageComposer.write(email.get().validatedCopies().getFirst().content());
         List<Double> library = new ArrayList<>();
         List<Double> plain = new ArrayList<>();
         for (int i = 0; i < times; i++) {

@@ -29,7 +29,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Fetches and renews OAuth 2.0 access tokens for XOAUTH2. No token or secret appears in a message or a log. */
+/**
+ * Fetches OAuth 2.0 access tokens for a mail server's XOAUTH2 login. The first token is fetched when it is needed, and
+ * is replaced after four fifths of its lifetime. An instance is thread-safe, so SMTP and IMAP can share one. No token
+ * or secret appears in a message or a log.
+ */
 @NullMarked
 public final class OAuthTokens {
 
@@ -61,13 +65,24 @@ public final class OAuthTokens {
         form.put("client_secret", clientSecret);
     }
 
-    /** Uses the client credentials grant, as Microsoft 365 does. */
+    /**
+     * Returns tokens from the client credentials grant, which Microsoft 365 uses with {@link #MICROSOFT_SCOPE}.
+     *
+     * @param endpoint the token URL
+     * @throws IllegalArgumentException if that is not HTTPS, unless it is HTTP on this machine
+     */
     public static OAuthTokens clientCredentials(URI endpoint, String clientId, String clientSecret, String scope) {
         return new OAuthTokens(
                 endpoint, clientId, clientSecret, Map.of("grant_type", "client_credentials", "scope", scope));
     }
 
-    /** Uses the refresh token grant, as Google does. */
+    /**
+     * Returns tokens from the refresh token grant, which Google uses. If the server issues a new refresh token, it is
+     * kept only in memory.
+     *
+     * @param endpoint the token URL
+     * @throws IllegalArgumentException if that is not HTTPS, unless it is HTTP on this machine
+     */
     public static OAuthTokens refreshToken(URI endpoint, String clientId, String clientSecret, String refreshToken) {
         return new OAuthTokens(
                 endpoint, clientId, clientSecret, Map.of("grant_type", "refresh_token", "refresh_token", refreshToken));

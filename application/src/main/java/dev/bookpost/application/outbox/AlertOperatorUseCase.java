@@ -45,7 +45,13 @@ public final class AlertOperatorUseCase {
     private boolean databaseAlertSent;
     private boolean stallAlertSent;
 
-    /** Takes a function that reads {@link MailDesk#overview} in a transaction. */
+    /**
+     * Takes a function that reads {@link MailDesk#overview} in a transaction.
+     *
+     * @deprecated This reports neither a failover nor a stalled dispatcher. Use
+     *     {@link #AlertOperatorUseCase(OutboxStore, BooleanSupplier, AlertChannel, InstantSource)}.
+     */
+    @Deprecated(since = "0.5")
     public AlertOperatorUseCase(
             Function<Instant, MailDesk.Overview> overviewSince,
             AlertRepository alerts,

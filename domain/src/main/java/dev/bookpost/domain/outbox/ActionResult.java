@@ -5,6 +5,7 @@ import org.jspecify.annotations.NullMarked;
 /** Whether an email was requeued or discarded, and if not, why. */
 @NullMarked
 public enum ActionResult {
+    /** The email was requeued or discarded. */
     DONE,
     /** No email has this id, or its history has been deleted. */
     NOT_FOUND,

@@ -3,10 +3,18 @@ package dev.bookpost.domain.outbox;
 import java.io.IOException;
 import org.jspecify.annotations.NullMarked;
 
-/** A way to reach the operator that does not depend on email. */
+/**
+ * Reaches the operator without email, for example through a chat or a pager. It is told once when sending stops, emails
+ * die or the fallback is in use, and once when that is over. Processes that share an outbox do not repeat each other's
+ * alerts, except about the database or themselves.
+ */
 @NullMarked
 public interface AlertChannel {
 
-    /** Delivers a short plain-text message, or throws. */
+    /**
+     * Delivers a short plain-text message. It is called on a background thread, and should have a timeout.
+     *
+     * @throws IOException if the message was not delivered, so that it is tried again later
+     */
     void post(String message) throws IOException;
 }

@@ -4,12 +4,15 @@ import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.NullMarked;
 
-/** How the delay between counted attempts develops. */
+/** How the delay before a retry changes with each failed attempt. */
 @NullMarked
 public enum Backoff {
-    /** Always the configured retry delay. */
+    /** Every retry waits for the configured retry delay. This is the default. */
     FIXED,
-    /** A random delay below a limit that starts at the retry delay and doubles with each failure, up to an hour. */
+    /**
+     * Each delay is random, up to a limit that starts at the retry delay and doubles with each failure, to an hour at
+     * most.
+     */
     EXPONENTIAL;
 
     private static final Duration MAX_DELAY = Duration.ofHours(1);

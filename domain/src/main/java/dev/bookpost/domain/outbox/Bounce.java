@@ -5,9 +5,11 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A report that came back after the mail server had accepted an email.
+ * A bounce or complaint that came back after an email had been accepted. The email's state stays {@code SENT}.
  *
- * @param status the enhanced status code (RFC 3463), if the report has one
+ * @param type what the report says. It is never {@link BounceType#NONE}
+ * @param status the enhanced status code (RFC 3463), such as {@code 5.1.1}, or null if the report has none
+ * @param at when the outbox recorded the report
  */
 @NullMarked
 public record Bounce(BounceType type, @Nullable String status, Instant at) {}

@@ -6,9 +6,9 @@ import org.jspecify.annotations.NullMarked;
 /**
  * The result of an action on many dead emails, or what it would be in a dry run.
  *
- * @param matched how many dead emails the filter matched
+ * @param matched how many dead emails the filter matched, which is {@code done} plus all that were skipped
  * @param done how many of them were requeued or discarded
- * @param skipped how many were not, for each {@link ActionResult} other than {@code DONE}
+ * @param skipped how many were not, by reason. A reason that applied to no email has no entry
  */
 @NullMarked
 public record BulkResult(int matched, int done, Map<ActionResult, Integer> skipped) {}

@@ -6,12 +6,14 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known about an email at its provider.
+ * What is known about an email at its provider. The time of delivery and the failure come from the provider's webhook,
+ * so they stay null without one.
  *
- * @param provider the name of the provider that last had the email, such as {@code ses} or {@code smtp}
- * @param providerId the provider's own id for it
- * @param deliveredAt when the recipient's server accepted it, as the provider reported
- * @param failure why the provider did not send it after all
+ * @param provider the name of the provider that last had the email, such as {@code ses}, {@code smtp} or
+ *     {@code capture}
+ * @param providerId the provider's own id for the email, or null if it gave none
+ * @param deliveredAt when the recipient's server accepted the email, or null if that has not been reported
+ * @param failure why the provider did not send the email after accepting it, or null if it reported no such failure
  */
 @NullMarked
 public record Delivery(

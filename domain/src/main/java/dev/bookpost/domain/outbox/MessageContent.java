@@ -8,9 +8,18 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An email that an application wrote itself, as opposed to one that Bookpost renders from a template.
+ * The contents of an email that an application enqueued. An email that was enqueued as a complete message has only
+ * {@code mime} and {@code from}.
  *
- * @param mime a complete message in Base64, which replaces all other fields
+ * @param from the sender's address, or null if the default sender is added when the email is sent
+ * @param fromName the sender's display name, or null
+ * @param replyTo the email's own Reply-To address, or null
+ * @param subject the subject as plain text; null only for a complete message
+ * @param text the plain-text body, or null
+ * @param html the HTML body, or null
+ * @param headers the custom headers, after any To and Cc headers. The list is unmodifiable
+ * @param attachments the files and inline images. The list is unmodifiable
+ * @param mime a complete message in Base64, which is sent instead of the other fields, or null
  */
 @NullMarked
 public record MessageContent(
@@ -24,7 +33,7 @@ public record MessageContent(
         List<Attachment> attachments,
         @Nullable String mime) {
 
-    /** Stored payloads can leave out the lists. */
+    /** Copies the lists. A null list becomes an empty one, because stored emails can leave them out. */
     public MessageContent {
         headers = List.copyOf(requireNonNullElse(headers, List.of()));
         attachments = List.copyOf(requireNonNullElse(attachments, List.of()));
@@ -39,10 +48,21 @@ public record MessageContent(
                         .find();
     }
 
-    /** A custom header, or the To or Cc header of an email with names or several recipients. */
+    /**
+     * A custom header, or the To or Cc header of an email with names or several recipients.
+     *
+     * @param name the name, without a colon
+     * @param value the text after the colon
+     */
     public record Header(String name, String value) {}
 
-    /** An attached file, with its content in Base64. */
+    /**
+     * An attached file, or an {@linkplain MessageContent#isInline inline image}.
+     *
+     * @param name the file name
+     * @param contentType the MIME type, such as {@code application/pdf}
+     * @param base64 the file's bytes in Base64
+     */
     public record Attachment(String name, String contentType, String base64) {}
 
     /** The stored form. Its only key tells it apart from the payloads of templates, whatever the email's kind. */

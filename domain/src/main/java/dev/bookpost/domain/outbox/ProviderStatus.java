@@ -9,12 +9,17 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a provider behaved when it was last used.
+ * How a provider behaved when it was last used. If several processes send, it shows the worst state that any of them
+ * reports.
  *
+ * @param name {@code smtp}, {@code ses}, {@code resend}, {@code postmark}, {@code capture}, or {@code custom} for your
+ *     own gateway. A fallback with the primary's name ends in {@code -fallback}
  * @param fallback whether it is the fallback, not the primary
- * @param state {@link RelayState#UNKNOWN} for a fallback that has not been needed lately
+ * @param state whether it accepts emails, and if not, why. It is {@link RelayState#UNKNOWN} for a fallback that has not
+ *     been needed lately
  * @param active whether new emails go to it
  * @param since when its state or {@code active} last changed
+ * @param lastError the reply or error that explains its state, or null while it works
  */
 @NullMarked
 public record ProviderStatus(

@@ -31,7 +31,7 @@ public final class SignUp {
         try (MailOutbox outbox = MailOutbox.builder(dataSource)
                         .smtp(server)
                         .from("hello@shop.example")
-                        .start();
+                        .open();
                 Scanner input = new Scanner(System.in, StandardCharsets.UTF_8)) {
             while (input.hasNext()) {
                 signUp(dataSource, outbox, input.next());

@@ -8,8 +8,11 @@ import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Selects emails for {@link JdbcMailOutbox#search} and {@link JdbcMailOutbox#requeueAll}. An email must meet every condition.
- * Each method returns a new filter, and throws {@link IllegalArgumentException} for invalid input.
+ * Selects emails for {@link JdbcMailOutbox#search} and {@link JdbcMailOutbox#requeueAll}, as in
+ * {@code EmailFilter.all().kind("invoice")}. An email must meet every condition.
+ *
+ * <p>A filter is immutable. Each method returns a new one, replaces an earlier call of the same method, and throws
+ * {@link IllegalArgumentException} for invalid input.
  */
 @NullMarked
 public final class EmailFilter {

@@ -54,9 +54,15 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The outbox in PostgreSQL, MySQL, MariaDB or H2, or in the store that its builder was given. Any number of processes can
- * share one. It adds lifecycle and operations to the interface. A method that opens its own transaction throws
- * {@link OutboxStoreException} if the database fails.
+ * An outbox in PostgreSQL, MySQL, MariaDB or H2, with methods to inspect and operate it. {@link MailOutbox#builder}
+ * creates one. It is thread-safe, and any number of processes can share its tables.
+ *
+ * <p>Only {@link #enqueue} and {@link #withdraw} use your transaction. The other methods that need the database borrow
+ * a connection, commit their own work, and throw {@link OutboxStoreException} if the database fails. An invalid
+ * address, cursor or limit causes an {@link IllegalArgumentException}.
+ *
+ * <p>With {@linkplain MailOutbox#builderFor a store of your own}, filtered searches, {@link #requeueAll} and
+ * {@link #suppressions} throw {@link UnsupportedOperationException} unless it implements {@link OperatorStore}.
  */
 @NullMarked
 public abstract class JdbcMailOutbox implements MailOutbox {
@@ -103,7 +109,13 @@ public abstract class JdbcMailOutbox implements MailOutbox {
                 id -> listeners.publish(OutboxEvent.Type.DELIVERED, id));
     }
 
-    /** Starts sending in the background, unless it is already running. It can be started again after {@link #close}. */
+    /**
+     * Starts sending in the background, unless it is already running. It can be started again after {@link #close}. Its
+     * threads do not keep the JVM alive.
+     *
+     * @throws IllegalStateException if there is nothing to send through, or if a privilege or setting of the database
+     *     would stop sending
+     */
     public synchronized void start() {
         if (isRunning()) {
             return;
@@ -163,10 +175,11 @@ public abstract class JdbcMailOutbox implements MailOutbox {
     }
 
     /**
-     * Returns emails in any of the states, newest first, without their contents.
+     * Returns one page of the emails in any of the states, newest first, without their contents. The page's
+     * {@code next} is null on the last page.
      *
      * @param after the {@code next} of the previous page, or null for the first
-     * @param limit from 1 to 200
+     * @param limit the most emails to return, from 1 to 200
      */
     public Page<TrackedMail> list(Set<MailState> states, @Nullable String after, int limit) {
         Page.Request page = page(after, limit);
@@ -179,7 +192,13 @@ public abstract class JdbcMailOutbox implements MailOutbox {
         return new Page.Request(after, limit);
     }
 
-    /** Like {@link #list}, for the emails that match the filter. Null means all states. */
+    /**
+     * Returns one page of the emails that match the filter, newest first, without their contents.
+     *
+     * @param states the states to include, or null for all
+     * @param after the {@code next} of the previous page, or null for the first
+     * @param limit the most emails to return, from 1 to 200
+     */
     public Page<TrackedMail> search(
             EmailFilter filter, @Nullable Set<MailState> states, @Nullable String after, int limit) {
         if (filter.conditions().equals(MailDesk.Filter.ANY)) {
@@ -189,14 +208,14 @@ public abstract class JdbcMailOutbox implements MailOutbox {
         return operate(operations -> operations.list(states, filter.conditions(), page));
     }
 
-    /** Like {@link #requeue}, but says why an email was not requeued. */
+    /** Retries a dead email as {@link #requeue} does, and returns {@link ActionResult#DONE} or why it was refused. */
     public ActionResult tryRequeue(UUID id) {
         return store instanceof OperatorStore
                 ? operate(operations -> operations.requeue(id, false))
                 : resultWithoutDesk(id, requeue(id));
     }
 
-    /** Like {@link #discard}, but says why an email was not discarded. */
+    /** Ends an email as {@link #discard} does, and returns {@link ActionResult#DONE} or why it was refused. */
     public ActionResult tryDiscard(UUID id) {
         return store instanceof OperatorStore
                 ? operate(operations -> operations.discard(id))
@@ -223,7 +242,13 @@ public abstract class JdbcMailOutbox implements MailOutbox {
         return operate(operations -> operations.requeueAll(dead, dryRun, Integer.MAX_VALUE));
     }
 
-    /** Returns suppressed addresses in alphabetical order, in pages as {@link #list} does. */
+    /**
+     * Returns one page of the suppressed addresses, in alphabetical order. An address is suppressed when a mail server
+     * or a bounce says that it does not exist, or a provider has it on its own list. Emails to it are then discarded.
+     *
+     * @param after the {@code next} of the previous page, or null for the first
+     * @param limit the most addresses to return, from 1 to 200
+     */
     public Page<MailDesk.Suppression> suppressions(@Nullable String after, int limit) {
         Page.Request page = page(after, limit);
         return operate(operations -> operations.suppressions(page));
@@ -258,20 +283,24 @@ public abstract class JdbcMailOutbox implements MailOutbox {
         return discarded;
     }
 
-    /** Stops sending in all processes, until {@link #resume}. Emails are still enqueued. */
+    /**
+     * Stops sending in all processes until {@link #resume}, even across restarts. Emails are still enqueued, and those
+     * that a process has already claimed may still be sent.
+     */
     public void pause() {
         OutboxStoreException.run(() -> store.setPaused(true));
     }
 
-    /** Ends a pause. */
+    /** Ends a pause in all processes. It also makes them try an unavailable provider again at once. */
     public void resume() {
         OutboxStoreException.run(() -> store.setPaused(false));
         wakeUp();
     }
 
     /**
-     * Waits until the due emails have been sent, for a program that is about to exit. It returns early if sending is
-     * paused or the mail server is unavailable, and logs a warning with the number of emails that are left.
+     * Waits up to the timeout until the due emails have been sent. Call it before {@link #close} in a program that
+     * sends and exits. It returns early if this process is not sending, sending is paused or the mail server is
+     * unavailable, and logs a warning with the number of emails that are left.
      */
     public void drain(Duration timeout) {
         runtime.drain(isRunning() ? timeout : Duration.ZERO);
@@ -290,7 +319,14 @@ public abstract class JdbcMailOutbox implements MailOutbox {
         OutboxStoreException.run(() -> store.erase(EmailLimits.address("address", address)));
     }
 
-    /** Reads one incoming message, and returns whether it was a new bounce or complaint about one of our emails. */
+    /**
+     * Records a bounce or complaint that you received yourself, for example through a pipe from your mail server.
+     * {@link MailOutboxBuilder#bounceMailbox} does this for an IMAP account.
+     *
+     * @param message one complete message, with its headers
+     * @return false if it is no report, matches none of this outbox's emails, or was recorded before
+     * @throws IOException if the stream cannot be read
+     */
     public boolean readBounce(InputStream message) throws IOException {
         boolean recorded = false;
         for (BounceReport report : BounceParser.parse(message)) {
@@ -318,7 +354,7 @@ public abstract class JdbcMailOutbox implements MailOutbox {
         return Optional.ofNullable(deliveries(List.of(id)).get(id));
     }
 
-    /** Like {@link #delivery}, for up to 200 emails at once. */
+    /** Returns the {@link #delivery} of up to 200 emails by id, leaving out those that have none. */
     public Map<UUID, Delivery> deliveries(Collection<UUID> ids) {
         require(ids.size() <= MAX_PAGE, "At most " + MAX_PAGE + " emails can be read at once");
         return translating(() -> store.call(
@@ -360,22 +396,28 @@ public abstract class JdbcMailOutbox implements MailOutbox {
         return translating(() -> store.providers());
     }
 
-    /** Returns the size of the queue and the state of the mail server, across all processes. */
+    /**
+     * Returns the size of the queue and the state of the mail server, across all processes. The counts are exact, so
+     * this takes longer with a large queue. The overview of {@link dev.bookpost.domain.outbox} explains the fields.
+     */
     public MailDesk.Stats stats() {
         return translating(() -> store.stats());
     }
 
-    /** Whether this process is sending in the background. */
+    /** Returns whether this process is sending in the background. That stays true during a pause or an outage. */
     public boolean isRunning() {
         return runtime.isRunning();
     }
 
-    /** Whether a call to the database has been blocking the dispatcher for more than 20 seconds. */
+    /** Returns whether a call to the database has been blocking sending in this process for more than 20 seconds. */
     public boolean isStuck() {
         return runtime.isStuck();
     }
 
-    /** Whether emails are waiting while this process has made no progress for a minute, for no known reason. */
+    /**
+     * Returns whether emails are waiting while this process has made no progress for a minute, for no known reason. A
+     * pause, or an outage of the provider or the database, is a known reason.
+     */
     public boolean isStalled() {
         return runtime.isStalled();
     }

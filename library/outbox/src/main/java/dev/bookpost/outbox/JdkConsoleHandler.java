@@ -6,13 +6,22 @@ import java.io.IOException;
 import java.net.URI;
 import org.jspecify.annotations.NullMarked;
 
-/** Serves a console with the JDK's HTTP server. Give that server an executor, so that one slow request blocks no other. */
+/**
+ * Serves an {@link OutboxConsole} with the JDK's HTTP server. Give that server an executor, so that one slow request
+ * blocks no other.
+ *
+ * <pre>{@code
+ * OutboxConsole console = OutboxConsole.builder(outbox).password("operator", password).build();
+ * server.createContext("/outbox", new JdkConsoleHandler(console));
+ * server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
+ * }</pre>
+ */
 @NullMarked
 public final class JdkConsoleHandler implements HttpHandler {
 
     private final OutboxConsole console;
 
-    /** Takes a console with a password, whose path is that of the server's context. */
+    /** Creates a handler for a console that has a password, and whose path is that of the server's context. */
     public JdkConsoleHandler(OutboxConsole console) {
         this.console = console;
     }

@@ -12,14 +12,21 @@ import java.util.Properties;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
-/** Passes emails through a Kafka topic on their way from the outbox to the mail server. */
+/**
+ * Passes emails through a Kafka topic on their way from the outbox to the provider. Give it to
+ * {@link MailOutboxBuilder#kafka}, and add the dependency {@code kafka-clients}. A record only identifies an email,
+ * whose contents stay in the database, so consumers need that database too.
+ */
 @NullMarked
 public final class KafkaTransport {
 
     /** What this process does with the topic. */
     public enum Mode {
+        /** It writes a record for each due email, and needs no mail server. */
         PUBLISH,
+        /** It sends the emails whose records it reads. */
         CONSUME,
+        /** It publishes and consumes. */
         BOTH
     }
 
@@ -28,12 +35,22 @@ public final class KafkaTransport {
     private final Mode mode;
     private final TopicLayout layout;
 
-    /** Takes settings for Kafka's clients, which must include {@code bootstrap.servers} and {@code group.id}. */
+    /**
+     * Describes a transport whose topic, if it is missing, is created with {@link TopicLayout#DEFAULT}.
+     *
+     * @param clientConfig settings for all of Kafka's clients. The outbox overrides those for timeouts, offsets and
+     *     idempotence
+     * @throws IllegalArgumentException if {@code bootstrap.servers} or {@code group.id} is missing
+     */
     public KafkaTransport(String topic, Map<String, String> clientConfig, Mode mode) {
         this(topic, clientConfig, mode, TopicLayout.DEFAULT);
     }
 
-    /** Also takes the partitions, replication and retention with which a missing topic is created. */
+    /**
+     * Describes a transport whose topic, if it is missing, is created with this layout.
+     *
+     * @throws IllegalArgumentException if {@code bootstrap.servers} or {@code group.id} is missing
+     */
     public KafkaTransport(String topic, Map<String, String> clientConfig, Mode mode, TopicLayout layout) {
         EmailLimits.require(
                 clientConfig.keySet().containsAll(Set.of("bootstrap.servers", "group.id")),

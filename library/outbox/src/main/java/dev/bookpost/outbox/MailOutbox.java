@@ -11,12 +11,12 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Sends an email only if the transaction that enqueued it commits. Delivery is at least once. It is thread-safe.
+ * Sends an email only if the transaction that enqueued it commits. Delivery is at least once: a crash or a lost reply
+ * can cause a duplicate. An outbox is thread-safe, so create one for your application and share it.
  *
- * <pre>{@code
- * MailOutbox outbox = MailOutbox.builder(dataSource).smtp(server).from("hello@shop.example").open();
- * outbox.enqueue(connection, OutgoingEmail.to(address).subject("Welcome").text(body).reference("user:42"));
- * }</pre>
+ * <p>Let your business code depend on this interface, and its unit tests can use the test kit's
+ * {@code InMemoryMailOutbox}. The builder returns a {@link JdbcMailOutbox}, which adds the methods for operating the
+ * outbox. The {@linkplain dev.bookpost.outbox package overview} has an example.
  */
 @NullMarked
 public interface MailOutbox extends AutoCloseable {
@@ -29,42 +29,84 @@ public interface MailOutbox extends AutoCloseable {
         return new MailOutboxBuilder(dataSource);
     }
 
-    /** Returns a builder for an outbox in another store. The store creates its own tables, so no schema setting applies. */
+    /**
+     * Returns a builder for an outbox in a store that you implement. That store creates its own tables, so the
+     * builder's schema and migration options do not apply.
+     */
     static MailOutboxBuilder builderFor(LibraryStore store) {
         return new MailOutboxBuilder(store);
     }
 
     /**
      * Stores the email in the connection's open transaction. It does not commit, and never contacts the mail server.
+     * Each To, Cc and Bcc recipient gets an email with its own id; set a {@link OutgoingEmail#reference} to find them
+     * all.
      *
+     * @param connection a connection to the outbox's database, on which you make your other changes
      * @return the id of the email to the first recipient, or the id of the first email with the same deduplication key
-     * @throws IllegalArgumentException if the email is invalid or too large; the transaction stays usable
+     * @throws IllegalArgumentException if the email is incomplete, or has text that the database cannot store, or if
+     *     neither it nor the outbox has a sender; the transaction stays usable
      * @throws IllegalStateException if the connection is in auto-commit mode
+     * @throws SQLException if the database fails; roll the transaction back
      */
     UUID enqueue(Connection connection, OutgoingEmail email) throws SQLException;
 
-    /** Cancels an email in the connection's transaction. Returns false if it is in flight, finished or unknown. */
+    /**
+     * Cancels a queued or dead email in the connection's transaction. It ends as {@code WITHDRAWN} if that transaction
+     * commits. Its copies to other recipients are not affected.
+     *
+     * @return false if the email is in flight, finished or unknown
+     * @throws SQLException if the database fails; roll the transaction back
+     */
     boolean withdraw(Connection connection, UUID id) throws SQLException;
 
-    /** Returns the state and the latest attempts of a committed email, for as long as its history is kept. */
+    /**
+     * Returns the state and the last ten attempts of an email. The result is empty until the email's transaction has
+     * committed, and again once its {@linkplain MailOutboxBuilder#retention history is deleted}. The overview of
+     * {@link dev.bookpost.domain.outbox} explains the states and fields.
+     *
+     * @throws OutboxStoreException if the database fails
+     */
     Optional<TrackedMail> status(UUID id);
 
-    /** Returns the committed emails with this reference, oldest first. */
+    /**
+     * Returns all committed emails with exactly this {@link OutgoingEmail#reference}, oldest first, for as long as
+     * their history is kept.
+     *
+     * @throws OutboxStoreException if the database fails
+     */
     List<TrackedMail> findByReference(String reference);
 
     /**
-     * Retries a dead email. Returns false if it is not dead, has expired, goes to a suppressed address, or
-     * has a later email in its group. A copy of it to another recipient is not a later email.
+     * Makes a dead email due now, with a full set of attempts. {@link JdbcMailOutbox#tryRequeue} also says why one is
+     * refused.
+     *
+     * @return false if the email is not dead, has expired, goes to a suppressed address, or has a later email in its
+     *     group. A copy of it to another recipient is not a later email
+     * @throws OutboxStoreException if the database fails
      */
     boolean requeue(UUID id);
 
-    /** Looks for due emails now instead of at the next poll. Calling it after a commit saves up to a second. */
+    /**
+     * Makes this process look for due emails now instead of at its next poll. Call it after a commit to save up to a
+     * {@linkplain MailOutboxBuilder#pollInterval poll interval}. It never blocks, and does nothing unless this process
+     * is sending.
+     */
     void wakeUp();
 
-    /** Sends everything that is due on the calling thread, and returns how many were sent. It is meant for tests. */
+    /**
+     * Attempts each due email once on the calling thread, and returns how many were sent. It is meant for tests, with
+     * an outbox from {@link MailOutboxBuilder#build}, which does not send in the background.
+     *
+     * @throws IllegalStateException if no mail server, provider URL or gateway is set
+     * @throws OutboxStoreException if the database fails
+     */
     int sendDue();
 
-    /** Waits about 30 seconds at most for sends in flight. All other emails stay queued. */
+    /**
+     * Stops sending in this process. It waits for the sends in flight, for about 30 seconds at most with the default
+     * lease. All other emails stay queued, and the data source stays open.
+     */
     @Override
     void close();
 }

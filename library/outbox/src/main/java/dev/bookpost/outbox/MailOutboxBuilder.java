@@ -32,7 +32,14 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Configures an outbox. To send, it needs {@link #smtp}, {@link #url} or {@link #gateway}. Later changes do not affect an outbox that was built. */
+/**
+ * Configures an outbox. To send, it needs {@link #smtp}, {@link #url} or {@link #gateway}. Finish with {@link #open},
+ * or with {@link #build} in a process that only enqueues.
+ *
+ * <p>An invalid value causes an {@link IllegalArgumentException}, at once or when the outbox is built. Unless a method
+ * says otherwise, a count must be at least 1, and a duration from one millisecond to ten years. A builder is not
+ * thread-safe, and later changes to it do not affect an outbox that was built.
+ */
 @NullMarked
 public final class MailOutboxBuilder {
 
@@ -81,7 +88,7 @@ public final class MailOutboxBuilder {
         this.store = Objects.requireNonNull(store, "store");
     }
 
-    /** Sets the mail server. */
+    /** Sends through this SMTP server. It cannot be combined with {@link #url}. */
     public MailOutboxBuilder smtp(MailServer server) {
         smtp = server;
         return this;
@@ -99,7 +106,12 @@ public final class MailOutboxBuilder {
         return this;
     }
 
-    /** Sets a provider to use while the primary one is unreachable, refuses the login or has no quota. Null removes it. */
+    /**
+     * Sets a provider to use while the primary one is unreachable, refuses the login, has no quota or refuses every
+     * email. There is none by default.
+     *
+     * @param providerUrl any URL that {@link #url} takes except {@code capture://default}, or null for no fallback
+     */
     public MailOutboxBuilder fallbackUrl(@Nullable String providerUrl) {
         fallbackUrl = providerUrl == null ? null : ProviderUrl.parse(providerUrl);
         return this;
@@ -125,14 +137,14 @@ public final class MailOutboxBuilder {
         return this;
     }
 
-    /** Sets the default sender. Without one, every email must name its own. */
+    /** Sets the default sender, as a bare address. Without one, every email must name its own. */
     public MailOutboxBuilder from(String address) {
         from = EmailLimits.address("from", address);
         fromName = null;
         return this;
     }
 
-    /** Sets the default sender, with a display name. */
+    /** Sets the default sender, with a display name of up to 200 characters. */
     public MailOutboxBuilder from(String address, String name) {
         from(address);
         fromName = EmailLimits.line("name", name, EmailLimits.MAX_KEY);
@@ -148,7 +160,7 @@ public final class MailOutboxBuilder {
         return this;
     }
 
-    /** Whether a mail server, a provider URL or a gateway has been set. */
+    /** Returns whether a mail server, a provider URL or a gateway has been set. */
     public boolean hasServerOrGateway() {
         return smtp != null || url != null || gateway != null;
     }
@@ -196,7 +208,11 @@ public final class MailOutboxBuilder {
         return this;
     }
 
-    /** Sets the schema for the outbox's tables, or their prefix if this is not PostgreSQL. The default is {@code bookpost}. */
+    /**
+     * Sets the schema for the outbox's tables on PostgreSQL, or their prefix on other databases. The default is
+     * {@code bookpost}. It takes lower-case letters, digits and underscores, and cannot start with a digit. A schema
+     * can have 63 characters, and a prefix 40.
+     */
     public MailOutboxBuilder schema(String schema) {
         require(
                 schema.matches("[a-z_][a-z0-9_]{0,62}"),
@@ -223,25 +239,35 @@ public final class MailOutboxBuilder {
         return this;
     }
 
-    /** Returns whether the schema has all migrations of this version, and this role can use it. Another store always has. */
+    /**
+     * Returns whether the schema has all migrations of this version, and this role can use it. It connects to the
+     * database, and throws if it cannot. With a store of your own, the result is always true.
+     */
     public boolean isMigrated() {
         return dataSource == null || new OutboxDatabase(dataSource, schema).isMigrated();
     }
 
-    /** Sets how many emails are sent at once. The default is 4. */
+    /** Sets how many emails this process sends to a provider at once, from 1 to 100. The default is 4. */
     public MailOutboxBuilder connections(int connections) {
         require(connections >= 1 && connections <= MAX_CONNECTIONS, "connections must be from 1 to 100");
         options.connections(connections);
         return this;
     }
 
-    /** Sets a known rate limit for this process. Without one, the outbox adapts to the server's replies. */
+    /**
+     * Sets the most emails that this process sends per second, which can be a fraction. Divide your provider's limit
+     * among the processes that send. By default there is no fixed limit, and the outbox slows down when the provider
+     * asks it to.
+     */
     public MailOutboxBuilder maxPerSecond(double limit) {
         options.maxPerSecond(limit);
         return this;
     }
 
-    /** Sets how many failed attempts make an email dead. The default is 3. */
+    /**
+     * Sets how many failed attempts make an email dead. The default is 3. Outages and rate limits do not count, and a
+     * permanent rejection, such as an unknown address, makes it dead at once.
+     */
     public MailOutboxBuilder maxAttempts(int maxAttempts) {
         options.maxAttempts(maxAttempts);
         return this;
@@ -265,7 +291,10 @@ public final class MailOutboxBuilder {
         return this;
     }
 
-    /** Sets the kinds of email that become dead instead of being retried when they may have been delivered. */
+    /**
+     * Sets the {@linkplain OutgoingEmail#kind kinds} of email that become dead instead of being retried when they may
+     * have been delivered. Use it where a duplicate is worse than a loss. There are none by default.
+     */
     public MailOutboxBuilder holdUncertain(String... kinds) {
         options.holdUncertain(Set.copyOf(List.of(kinds)));
         return this;
@@ -313,13 +342,16 @@ public final class MailOutboxBuilder {
         return this;
     }
 
-    /** Sets how soon another process takes over after a crash. The default is one minute, and the minimum 5 s. */
+    /**
+     * Sets how long a claimed email is reserved for this process, and so how soon another takes over after a crash. The
+     * default is one minute, and the minimum is 5 seconds.
+     */
     public MailOutboxBuilder lease(Duration lease) {
         options.lease(lease);
         return this;
     }
 
-    /** Sets how often to look for due emails. The default is one second. */
+    /** Sets how often to look for due emails. The default is one second. {@link MailOutbox#wakeUp} skips the wait. */
     public MailOutboxBuilder pollInterval(Duration pollInterval) {
         options.pollInterval(pollInterval);
         return this;
@@ -332,7 +364,10 @@ public final class MailOutboxBuilder {
         return this;
     }
 
-    /** Reads bounces from the inbox of this IMAP account, without changing any message. */
+    /**
+     * Reads bounces and complaints from this IMAP account, without changing any message. The server needs
+     * {@link MailServer#login} or {@link MailServer#oauth}.
+     */
     public MailOutboxBuilder bounceMailbox(MailServer imap) {
         require(imap.relay().user() != null, "The bounce mailbox needs login(...) or oauth(...)");
         MailServer.warnAboutUnencryptedLogin(imap.relay());
@@ -352,7 +387,11 @@ public final class MailOutboxBuilder {
         return this;
     }
 
-    /** Calls the listener with the address of a recipient who reported spam, possibly more than once. */
+    /**
+     * Calls the listener with the address of a recipient who reported spam, possibly more than once. It runs before the
+     * complaint is recorded, so unlike an {@link OutboxEvent}, the call is not lost in a crash. It replaces any earlier
+     * one.
+     */
     public MailOutboxBuilder onComplaint(Consumer<String> listener) {
         onComplaint = listener;
         return this;
@@ -364,7 +403,10 @@ public final class MailOutboxBuilder {
         return this;
     }
 
-    /** Sets when to check whether the Kafka record of an unsent email was lost and must be published again. */
+    /**
+     * Sets when to check whether the Kafka record of an unsent email was lost and must be published again. The default
+     * is 10 minutes.
+     */
     public MailOutboxBuilder kafkaRepublishAfter(Duration time) {
         options.checkPublicationAfter(time);
         return this;
@@ -388,7 +430,7 @@ public final class MailOutboxBuilder {
         return this;
     }
 
-    /** Posts the alerts to a Slack-compatible webhook. */
+    /** Posts the {@link #alerts} to a Slack-compatible HTTP or HTTPS webhook, instead of any other channel. */
     public MailOutboxBuilder alertWebhook(URI webhook) {
         require(
                 webhook.getHost() != null && List.of("http", "https").contains(String.valueOf(webhook.getScheme())),
@@ -396,7 +438,7 @@ public final class MailOutboxBuilder {
         return alerts(new WebhookAlertChannel(webhook, ""));
     }
 
-    /** Adds a listener for emails that were sent, given up or bounced. */
+    /** Adds a listener for every {@link OutboxEvent}. Listeners are called in the order in which they were added. */
     public MailOutboxBuilder listener(OutboxListener listener) {
         listeners.add(Objects.requireNonNull(listener, "listener"));
         return this;
@@ -423,22 +465,37 @@ public final class MailOutboxBuilder {
     }
 
     /**
-     * Creates or upgrades the tables and starts sending. The mail server does not have to be available.
-     *
-     * @throws UnsupportedDatabaseException if the database is available, but it or its version is not supported
+     * Creates or upgrades the tables and starts sending in the background. The mail server does not have to be
+     * available. Close the result when your application stops. It throws whatever {@link #build} and
+     * {@link JdbcMailOutbox#start} throw.
      */
     public JdbcMailOutbox open() {
-        return start();
-    }
-
-    /** The same as {@link #open}, under the earlier name of its result. */
-    public PostgresMailOutbox start() {
-        PostgresMailOutbox outbox = build();
+        JdbcMailOutbox outbox = build();
         outbox.start();
         return outbox;
     }
 
-    /** Creates or upgrades the schema, but does not send until {@link JdbcMailOutbox#start} is called. */
+    /**
+     * Does the same as {@link #open}, but declares the earlier name of its result.
+     *
+     * @deprecated Use {@link #open}.
+     */
+    @Deprecated(since = "0.5")
+    public PostgresMailOutbox start() {
+        return (PostgresMailOutbox) open();
+    }
+
+    /**
+     * Creates or upgrades the tables, and returns an outbox that does not send until {@link JdbcMailOutbox#start} is
+     * called. Assign it to a {@link JdbcMailOutbox}. Without {@link #skipMigrations}, an unavailable database causes an
+     * unchecked exception.
+     *
+     * @throws IllegalArgumentException if an option is invalid, or the lease is too short for the send deadline
+     * @throws IllegalStateException if both {@link #smtp} and {@link #url} are set, or {@code capture://default} is or
+     *     has a fallback
+     * @throws UnsupportedDatabaseException if the database is available, but it or its version is not supported
+     */
+    @SuppressWarnings("deprecation") // Compiled callers depend on the return type.
     public PostgresMailOutbox build() {
         OutboxOptions checked = options.build();
         Sending sending = new Sending(providers(), from, fromName, fallbackFrom);

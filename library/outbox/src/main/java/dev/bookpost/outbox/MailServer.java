@@ -11,7 +11,15 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/** The address, encryption and credentials of an SMTP or IMAP server. It is immutable. Certificates are always verified. */
+/**
+ * The address, encryption and credentials of an SMTP or IMAP server. It is immutable, so each method returns a new
+ * instance. Certificates are always verified, by default against those that the JVM trusts. A blank host, or a port
+ * outside 1 to 65535, causes an {@link IllegalArgumentException}.
+ *
+ * <pre>{@code
+ * MailServer server = MailServer.startTls("smtp.example", 587).login(user, password);
+ * }</pre>
+ */
 @NullMarked
 public final class MailServer {
 
@@ -30,37 +38,40 @@ public final class MailServer {
         return new MailServer(new Relay(host, port, security, null, null), SmtpOptions.DEFAULT);
     }
 
-    /** Requires STARTTLS, usually on port 587. */
+    /** Returns a server that must offer STARTTLS, usually on port 587. If it does not, nothing is sent to it. */
     public static MailServer startTls(String host, int port) {
         return of(host, port, Relay.Security.STARTTLS);
     }
 
-    /** Uses TLS from the start, usually on port 465 for SMTP and 993 for IMAP. */
+    /** Returns a server that uses TLS from the start, usually on port 465 for SMTP and 993 for IMAP. */
     public static MailServer tls(String host, int port) {
         return of(host, port, Relay.Security.TLS);
     }
 
-    /** Uses no encryption. Choose this only for a server on the same machine or a trusted network. */
+    /** Returns a server that uses no encryption. Choose this only on the same machine or a trusted network. */
     public static MailServer unencrypted(String host, int port) {
         return of(host, port, Relay.Security.NONE);
     }
 
-    /** Authenticates with a password. */
+    /** Returns a copy that authenticates with a password. By default there is no login. */
     public MailServer login(String user, String password) {
         return new MailServer(account(user, Objects.requireNonNull(password, "password")), options);
     }
 
-    /** Authenticates with XOAUTH2. */
+    /** Returns a copy that authenticates with XOAUTH2, as Microsoft 365 and Google accept. */
     public MailServer oauth(String user, OAuthTokens tokens) {
         return new MailServer(account(user, null), options.withOAuth(tokens));
     }
 
-    /** Trusts the certificates of this context instead of the JVM's. */
+    /** Returns a copy that trusts the certificates of this context instead of the JVM's. */
     public MailServer trusting(SSLContext tls) {
         return new MailServer(relay, options.withTls(tls));
     }
 
-    /** Creates TLS sockets with this factory, which decides whom to trust and which client certificate to show. */
+    /**
+     * Returns a copy that creates TLS sockets with this factory, which decides whom to trust and which client
+     * certificate to show. It replaces {@link #trusting}.
+     */
     public MailServer socketFactory(SSLSocketFactory factory) {
         return trusting(new SocketFactoryContext(factory));
     }

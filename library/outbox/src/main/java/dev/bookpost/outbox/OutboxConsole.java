@@ -33,14 +33,16 @@ import org.jspecify.annotations.Nullable;
 public final class OutboxConsole {
 
     /**
-     * What to send back.
+     * The HTTP response that your server must send back.
      *
+     * @param status the HTTP status code
      * @param headers must all be set, replacing any of the same name
+     * @param body the bytes to write, which are empty for a redirect
      */
     @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
     public record Response(int status, Map<String, String> headers, byte[] body) {}
 
-    /** One HTTP request. */
+    /** An HTTP request for {@link OutboxConsole#handle}, independent of any server's API. */
     public static final class Request {
 
         private final ConsoleRequest request;
@@ -66,12 +68,15 @@ public final class OutboxConsole {
             return new Request(new ConsoleRequest(method, path, query, header, body, null, Map.of()));
         }
 
-        /** Lets this operator in to a console that is {@link Builder#behindOwnLogin}. The log of actions shows the name. */
+        /**
+         * Returns a copy that is let in to a console that is {@link Builder#behindOwnLogin}. Call it only after you
+         * have checked that this user may operate the outbox. The log of actions shows the name.
+         */
         public Request signedInAs(String operator) {
             return with(operator, request.hiddenFields());
         }
 
-        /** Adds your framework's CSRF token to every form of the response. */
+        /** Returns a copy whose response has your framework's CSRF token in every form. */
         public Request withCsrfToken(String parameterName, String token) {
             return with(request.user(), Map.of(parameterName, token));
         }
@@ -106,7 +111,11 @@ public final class OutboxConsole {
             this.outbox = outbox;
         }
 
-        /** Sets where your application serves the console. The default is {@code /outbox}. */
+        /**
+         * Sets where your application serves the console. The default is {@code /outbox}.
+         *
+         * @throws IllegalArgumentException unless it is like {@code /admin/outbox}, without a trailing slash
+         */
         public Builder path(String path) {
             EmailLimits.require(
                     PATH.matcher(path).matches(),
@@ -115,7 +124,12 @@ public final class OutboxConsole {
             return this;
         }
 
-        /** Asks for this user and password with HTTP Basic. The password needs at least 16 characters. */
+        /**
+         * Asks for this user and password with HTTP Basic, so serve the console over HTTPS.
+         *
+         * @throws IllegalArgumentException if the password has fewer than 16 characters, or the user is blank or
+         *     contains a colon
+         */
         public Builder password(String user, String password) {
             gate = new PasswordGate(user, password);
             return this;

@@ -6,10 +6,13 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says how an email ended. In a Spring application, it is also published as an application event.
+ * Tells an {@link OutboxListener} what happened to an email. One email can have several events, such as {@code SENT}
+ * and then {@code BOUNCED}. In a Spring application, each is also published as an application event.
  *
- * @param id can be passed to {@link MailOutbox#status}, which gives the email's reference and replies
- * @param recipient the address in lower case
+ * @param type what happened
+ * @param id the email's id. {@link MailOutbox#status} takes it, and gives the reference, replies and bounce
+ * @param kind the email's {@link OutgoingEmail#kind}
+ * @param recipient the one address that this email is for, in lower case
  * @param reason why the email is dead or was discarded; otherwise null
  */
 @NullMarked
@@ -22,13 +25,16 @@ public record OutboxEvent(
 
     /** What happened to the email. */
     public enum Type {
-        /** The mail server accepted it. */
+        /** The mail server or provider accepted it. That does not prove that it will arrive. */
         SENT,
-        /** It will not be retried unless it is requeued. */
+        /** It failed, and will not be retried unless it is {@linkplain MailOutbox#requeue requeued}. */
         DEAD,
-        /** It was dropped, because its address is suppressed or by {@link JdbcMailOutbox#discard}. */
+        /**
+         * It was dropped, because its address is suppressed, or by {@link JdbcMailOutbox#discard} or this process's
+         * {@link OutboxConsole}. There is no event when the retention period ends a dead email.
+         */
         DISCARDED,
-        /** It was dropped, because its time ran out. */
+        /** It was dropped, because it had not been sent by its {@link OutgoingEmail#expiresAt}. */
         EXPIRED,
         /** It was accepted, but a report says that it could not be delivered. */
         BOUNCED,

@@ -8,13 +8,17 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 import org.jspecify.annotations.NullMarked;
 
-/** Publishes the outbox's metrics to Micrometer, under the same names as the Bookpost service. */
+/**
+ * Publishes the size of the queue, the outcomes of attempts and the time from commit to send to Micrometer. The meters'
+ * names start with {@code bookpost}, and are the same as in the Bookpost service. Give it to
+ * {@link MailOutboxBuilder#metrics}; the Spring Boot starter does that itself. It needs {@code micrometer-core}.
+ */
 @NullMarked
 public final class OutboxMetrics {
 
     private final MeterRegistry registry;
 
-    /** Takes the application's registry. */
+    /** Creates metrics that are added to this registry when the outbox is built. */
     public OutboxMetrics(MeterRegistry registry) {
         this.registry = registry;
     }

@@ -29,8 +29,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports each enqueue and each send to Micrometer Observation. With a tracer, the send continues the trace of the
- * request that enqueued the email, also in another process. The tags are the email's kind and id, and the outcome.
+ * Reports each enqueue and each send to Micrometer Observation, as {@code bookpost.email.enqueue} and
+ * {@code bookpost.email.send}. With a tracer, the send continues the trace of the request that enqueued the email, even
+ * in another process. The tags are the email's kind and id, and the outcome of a send.
+ *
+ * <p>Give it to {@link MailOutboxBuilder#tracing}; the Spring Boot starter does that itself.
  */
 @NullMarked
 public final class OutboxTracing {
@@ -40,7 +43,7 @@ public final class OutboxTracing {
 
     private final ObservationRegistry registry;
 
-    /** Takes the application's registry. */
+    /** Creates tracing that reports to the handlers of this registry. */
     public OutboxTracing(ObservationRegistry registry) {
         this.registry = registry;
     }

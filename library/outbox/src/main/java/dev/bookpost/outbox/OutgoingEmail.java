@@ -20,8 +20,15 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An email. It needs a subject, and text or HTML. Each method changes and returns this object, and
- * throws {@link IllegalArgumentException} for invalid input.
+ * An email to pass to {@link MailOutbox#enqueue}. Begin with {@link #to(String)}, and add a subject and a text or HTML
+ * body.
+ *
+ * <p>Each method changes and returns this object, which is not thread-safe. Changes after {@code enqueue} do not affect
+ * the stored email.
+ *
+ * <p>Invalid input causes an {@link IllegalArgumentException}. An address must be a single bare address, with only
+ * ASCII before the {@code @}. Names, kinds, references, groups and keys must be one line of 1 to 200 characters, and
+ * times must be in the years 1970 to 9999.
  */
 @NullMarked
 public final class OutgoingEmail {
@@ -77,7 +84,11 @@ public final class OutgoingEmail {
                 .toList();
     }
 
-    /** Like {@link #copiesOf}, but returns one email with all the recipients, so that an option applies to them together. */
+    /**
+     * Returns one email for all To, Cc and Bcc recipients of a complete message, which can have 100 recipients and 8
+     * MiB. You can set options such as {@link #kind} and {@link #dueAt} on it, but cannot change its content or
+     * recipients. Use {@link #copiesOf} to set options for each recipient.
+     */
     public static OutgoingEmail of(MimeMessage message) throws IOException, MessagingException {
         CompleteMessage complete = CompleteMessage.of(message);
         OutgoingEmail email = copyOf(complete, complete.recipients().getFirst(), null);
@@ -112,7 +123,7 @@ public final class OutgoingEmail {
         return this;
     }
 
-    /** Adds a recipient whom no header shows. */
+    /** Adds a recipient whom no header shows, and who gets a separately tracked email. */
     public OutgoingEmail bcc(String address) {
         addRecipient(Mailbox.of("bcc", address));
         return this;
@@ -154,7 +165,7 @@ public final class OutgoingEmail {
         return this;
     }
 
-    /** Sets where replies go. */
+    /** Sets the Reply-To address, instead of the outbox's {@linkplain MailOutboxBuilder#replyTo default}. */
     public OutgoingEmail replyTo(String address) {
         requireEditable();
         replyTo = EmailLimits.address("replyTo", address).value();
@@ -182,7 +193,12 @@ public final class OutgoingEmail {
         return this;
     }
 
-    /** Adds one of up to 50 custom headers. */
+    /**
+     * Adds one of up to 50 custom headers. The address, subject, date, message id and MIME headers are reserved.
+     *
+     * @param name up to 76 letters, digits, hyphens or underscores
+     * @param value one line of up to 900 characters
+     */
     public OutgoingEmail header(String name, String value) {
         requireEditable();
         require(headers.size() < EmailLimits.MAX_HEADERS, "An email can have at most 50 custom headers");
@@ -190,7 +206,13 @@ public final class OutgoingEmail {
         return this;
     }
 
-    /** Adds one of up to 20 attachments, which can total 5 MiB. It is an inline image if the HTML has {@code cid:fileName}. */
+    /**
+     * Adds one of up to 20 attachments, which can total 5 MiB. It is an inline image if the HTML refers to
+     * {@code cid:fileName}.
+     *
+     * @param contentType a MIME type, such as {@code application/pdf} or {@code text/csv; charset=utf-8}
+     * @param content the file, which is copied and must not be empty
+     */
     public OutgoingEmail attach(String fileName, String contentType, byte[] content) {
         requireEditable();
         require(attachments.size() < EmailLimits.MAX_ATTACHMENTS, "An email can have at most 20 attachments");
@@ -206,37 +228,54 @@ public final class OutgoingEmail {
         return this;
     }
 
-    /** Sets a category for filters and metrics, such as {@code receipt}. Use only a few different ones. */
+    /**
+     * Sets a category for filters and metrics, such as {@code receipt}. The default is {@code email}. Use only a few
+     * different ones, because each becomes a metric tag.
+     */
     public OutgoingEmail kind(String kind) {
         this.kind = EmailLimits.line("kind", kind, EmailLimits.MAX_KEY);
         return this;
     }
 
-    /** Sets what the email is about, such as {@code order:42}, so that you can look it up. */
+    /**
+     * Sets what the email is about, such as {@code order:42}, for {@link MailOutbox#findByReference}. Many emails can
+     * have the same reference.
+     */
     public OutgoingEmail reference(String reference) {
         this.reference = EmailLimits.line("reference", reference, EmailLimits.MAX_KEY);
         return this;
     }
 
-    /** Sends the emails of a group one at a time, in order if their transactions did not overlap. */
+    /**
+     * Puts the email in a group, whose emails are sent one at a time and in the order in which they were enqueued.
+     * Neither is guaranteed if their transactions overlapped. An email that is scheduled or waiting for a retry holds
+     * up the later ones.
+     */
     public OutgoingEmail group(String group) {
         this.group = EmailLimits.line("group", group, EmailLimits.MAX_KEY);
         return this;
     }
 
-    /** Makes a repeat with the same key return the first email's id, for as long as its history is kept. */
+    /**
+     * Makes enqueueing idempotent. A repeat with the same key adds nothing and returns the first email's id, for as
+     * long as that email's {@linkplain MailOutboxBuilder#retention history is kept}. Concurrent transactions with the
+     * same key wait for each other.
+     */
     public OutgoingEmail dedupKey(String dedupKey) {
         this.dedupKey = EmailLimits.line("dedupKey", dedupKey, EmailLimits.MAX_KEY);
         return this;
     }
 
-    /** Schedules the email. A time in the past means now. */
+    /** Sets the earliest time at which the email is sent. By default, or with a time in the past, it is due at once. */
     public OutgoingEmail dueAt(Instant time) {
         dueAt = EmailLimits.time("dueAt", time);
         return this;
     }
 
-    /** Sets when the email is dropped if it has not been sent. */
+    /**
+     * Sets the time after which the email ends as {@code EXPIRED} instead of being sent, as a verification code should.
+     * It must be after {@link #dueAt}. By default an email does not expire.
+     */
     public OutgoingEmail expiresAt(Instant time) {
         expiresAt = EmailLimits.time("expiresAt", time);
         return this;
@@ -261,12 +300,22 @@ public final class OutgoingEmail {
         require(complete == null, "The content of a complete message cannot be changed");
     }
 
-    /** Checks that the email is complete, and returns a snapshot of the email to its first recipient. */
+    /**
+     * Checks that the email is complete, and returns a snapshot of the email to its first recipient.
+     *
+     * @deprecated This leaves out the Cc and Bcc recipients. Use {@link #validatedCopies}.
+     */
+    @Deprecated(since = "0.5")
     public NewMessage validated() {
         return submissions().getFirst().message();
     }
 
-    /** Like {@link #validated}, but returns the email to each recipient. Implementations of {@link MailOutbox} call this. */
+    /**
+     * Returns a snapshot of the email to each recipient, for implementations of {@link MailOutbox}.
+     *
+     * @throws IllegalArgumentException if the subject or the body is missing, or the email would expire before it is
+     *     due
+     */
     public List<NewMessage> validatedCopies() {
         return submissions().stream().map(Submission::message).toList();
     }

@@ -37,7 +37,14 @@ import org.springframework.core.type.AnnotationMetadata;
 import org.springframework.mail.javamail.JavaMailSender;
 import org.springframework.mail.javamail.JavaMailSenderImpl;
 
-/** Sets up the outbox on the application's data source, for Spring Boot 3 and 4. */
+/**
+ * Sets up the outbox on the application's data source, for Spring Boot 3 and 4. It declares a
+ * {@link TransactionalOutbox} and a {@link JdbcMailOutbox}, unless the application has its own, and sends in the
+ * background while the application runs.
+ *
+ * <p>Spring Boot applies it by itself. Configure it with the {@code bookpost.outbox} and {@code spring.mail} properties
+ * or a {@link MailOutboxCustomizer}, and turn it off with {@code bookpost.outbox.enabled=false}.
+ */
 @AutoConfiguration(
         afterName = {
             "org.springframework.boot.autoconfigure.mail.MailSenderAutoConfiguration",
@@ -91,7 +98,8 @@ public class MailOutboxAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean(MailOutbox.class)
-    PostgresMailOutbox bookpostMailOutbox( // this type can be injected under either name
+    @SuppressWarnings("deprecation") // This type can be injected under either name.
+    PostgresMailOutbox bookpostMailOutbox(
             OutboxConnections connections, MailSenders senders, OutboxActivation activation, ApplicationContext context)
             throws SQLException {
         OutboxProperties properties = OutboxProperties.of(context.getEnvironment());

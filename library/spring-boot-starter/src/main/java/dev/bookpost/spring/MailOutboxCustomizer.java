@@ -3,11 +3,24 @@ package dev.bookpost.spring;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import org.jspecify.annotations.NullMarked;
 
-/** Declare a bean of this type for what properties do not cover, such as OAuth, bounces or Kafka. */
+/**
+ * Sets the options that no property covers, such as a gateway, an alert channel or a complaint listener. Declare any
+ * number of beans of this type; they run in their {@code @Order}. They do not apply to a {@code MailOutbox} bean of
+ * your own.
+ *
+ * <pre>{@code
+ * MailOutboxCustomizer alerts(Pager pager) {
+ *     return builder -> builder.alerts(pager::send);
+ * }
+ * }</pre>
+ */
 @FunctionalInterface
 @NullMarked
 public interface MailOutboxCustomizer {
 
-    /** Changes the builder, after the properties have been applied. */
+    /**
+     * Changes the builder at startup, after the {@code bookpost.outbox} properties have been applied. A mail server,
+     * URL or gateway that you set takes precedence over {@code spring.mail}.
+     */
     void customize(MailOutboxBuilder builder);
 }

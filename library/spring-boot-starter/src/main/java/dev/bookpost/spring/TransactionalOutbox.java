@@ -25,7 +25,10 @@ import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Enqueues emails in the current Spring transaction, whether JPA or JDBC manages it. */
+/**
+ * Enqueues emails in the current Spring transaction, whether JPA or JDBC manages it. The starter declares this bean,
+ * which is thread-safe. To look up or operate emails, inject {@link JdbcMailOutbox}.
+ */
 @NullMarked
 public class TransactionalOutbox {
 
@@ -42,7 +45,12 @@ public class TransactionalOutbox {
     private final Executor outsideJta;
     private final NonAtomicSends nonAtomicSends = new NonAtomicSends();
 
-    /** Takes the data source that the application's transaction manager uses. */
+    /**
+     * Creates one by hand, for an application that does not use the starter's bean.
+     *
+     * @param dataSource the data source that the application's transaction manager uses, which must reach the outbox's
+     *     database
+     */
     public TransactionalOutbox(MailOutbox outbox, DataSource dataSource) {
         this(outbox, new OutboxConnections(dataSource, 0), Runnable::run);
     }
@@ -64,9 +72,13 @@ public class TransactionalOutbox {
     }
 
     /**
-     * Enqueues the email and returns its id. Sending starts as soon as the transaction commits.
+     * Stores the email in the current transaction. Sending starts as soon as that commits, and a rollback removes the
+     * email. A failure of the database causes one of Spring's {@code DataAccessException}s.
      *
-     * @throws IllegalTransactionStateException if there is no transaction on the outbox's data source
+     * @return the id of the email to the first recipient, or the id of the first email with the same deduplication key
+     * @throws IllegalArgumentException if the email is incomplete or has no sender
+     * @throws IllegalTransactionStateException if there is no transaction on the outbox's data source, or it is on
+     *     another database than the one that the outbox sends from
      */
     public UUID enqueue(OutgoingEmail email) {
         return inCurrentTransaction(connection -> store(requireDispatchedDatabase(connection), email));
@@ -96,7 +108,12 @@ public class TransactionalOutbox {
         return connection;
     }
 
-    /** Cancels an email in the current transaction. Returns false if it is in flight, finished or unknown. */
+    /**
+     * Cancels a queued or dead email in the current transaction.
+     *
+     * @return false if the email is in flight, finished or unknown
+     * @throws IllegalTransactionStateException if there is no transaction on the outbox's data source
+     */
     public boolean withdraw(UUID id) {
         return inCurrentTransaction(connection -> outbox.withdraw(connection, id));
     }

@@ -31,8 +31,11 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link MailOutbox} for unit tests, with the real validation and retry rules and no database. It ignores the
- * connection, so a rollback does not remove an email. Nothing is sent until {@link #sendDue} is called.
+ * A {@link MailOutbox} for unit tests, with the real validation and retry rules and no database. Nothing is sent until
+ * {@link #sendDue} is called. A rejected email is retried after a minute, and its third failure makes it dead.
+ *
+ * <p>It ignores the connection, which can be null, so a rollback does not remove an email. It has no default sender and
+ * requires none. The {@linkplain dev.bookpost.testkit package overview} has an example.
  */
 @NullMarked
 public final class InMemoryMailOutbox implements MailOutbox {
@@ -58,13 +61,18 @@ public final class InMemoryMailOutbox implements MailOutbox {
     private final Map<String, UUID> byDedupKey = new HashMap<>();
     private final Map<UUID, Instant> finishedAt = new HashMap<>();
 
-    /** Takes the gateway to send to, and the initial time. Only {@link #advance} moves the clock. */
+    /**
+     * Creates an empty outbox.
+     *
+     * @param gateway receives the emails, and is usually a {@link RecordingGateway}
+     * @param now the initial time, which only {@link #advance} changes
+     */
     public InMemoryMailOutbox(MailGateway gateway, Instant now) {
         this.gateway = gateway;
         store = new InMemoryOutbox(now);
     }
 
-    /** Moves the clock forward, which makes scheduled emails and retries due. */
+    /** Moves the clock forward, which makes scheduled emails and retries due. It does not send them. */
     public void advance(Duration time) {
         store.advance(time);
     }

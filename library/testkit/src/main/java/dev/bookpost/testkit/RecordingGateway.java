@@ -21,14 +21,28 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 
-/** Records emails instead of sending them, and can simulate failures. */
+/**
+ * Records emails instead of sending them, and can simulate rejections. Give it to an {@link InMemoryMailOutbox} or to
+ * the builder's {@code gateway} method, or inject it in a test with {@link RecordEmails}. It is thread-safe.
+ */
 @NullMarked
 public final class RecordingGateway implements MailGateway {
 
-    /** An email that the gateway accepted. */
+    /**
+     * An email that the gateway accepted. Each To, Cc and Bcc recipient has one.
+     *
+     * @param id the email's id in the outbox
+     * @param recipient the one address that it was sent to, in lower case
+     * @param kind the email's kind, which is {@code email} by default
+     * @param content the subject, bodies and attachments. For a complete message, use {@link #message} instead
+     */
     public record SentEmail(UUID id, String recipient, String kind, MessageContent content) {
 
-        /** Returns the message, if it was enqueued complete, as everything sent through a {@code JavaMailSender} is. */
+        /**
+         * Returns the message, if it was enqueued complete, as everything sent through a {@code JavaMailSender} is.
+         *
+         * @throws IllegalStateException if it was not; use {@link #content} instead
+         */
         public MimeMessage message() throws MessagingException {
             String mime = content.mime();
             if (mime == null) {
@@ -44,7 +58,10 @@ public final class RecordingGateway implements MailGateway {
     private final List<SentEmail> sent = new CopyOnWriteArrayList<>();
     private volatile SendOutcome outcome = ACCEPTED;
 
-    /** Returns the accepted emails in order. */
+    /**
+     * Returns a snapshot of the accepted emails, oldest first. If the outbox sends in the background, use
+     * {@link #awaitSent}.
+     */
     public List<SentEmail> sent() {
         return List.copyOf(sent);
     }
@@ -68,12 +85,15 @@ public final class RecordingGateway implements MailGateway {
         return sent();
     }
 
-    /** Forgets the accepted emails, for tests that share this gateway. */
+    /** Forgets the accepted emails, for tests that share this gateway. It does not undo {@link #reject}. */
     public void clear() {
         sent.clear();
     }
 
-    /** Rejects further emails with this SMTP reply. A 4xx is retried, and a 5xx makes the email dead. */
+    /**
+     * Rejects further emails with this SMTP reply, until {@link #accept} is called. A 4xx is retried, and a 5xx makes
+     * the email dead. Rejected emails are not recorded.
+     */
     public void reject(int code, String text) {
         outcome = new Rejected(new Reply(code, code + " " + text), code >= 500 ? Reason.REFUSED : null, true, false);
     }

@@ -6,8 +6,8 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.OutgoingEmail;
-import dev.bookpost.outbox.PostgresMailOutbox;
 import dev.bookpost.testkit.FakeGateway;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.database.Sql;
@@ -28,12 +28,12 @@ final class ObservedOptions {
     private static final int QUEUED = 40;
 
     private final Sql database;
-    private final PostgresMailOutbox outbox;
+    private final JdbcMailOutbox outbox;
     private final FakeGateway gateway;
     private final String schema;
     private final List<String> options = new ArrayList<>();
 
-    private ObservedOptions(Sql database, PostgresMailOutbox outbox, FakeGateway gateway) {
+    private ObservedOptions(Sql database, JdbcMailOutbox outbox, FakeGateway gateway) {
         this.database = database;
         this.outbox = outbox;
         this.gateway = gateway;
@@ -45,7 +45,7 @@ final class ObservedOptions {
      *
      * @param connections how many concurrent sends to wait for
      */
-    static List<String> of(Sql database, PostgresMailOutbox outbox, FakeGateway gateway, int connections)
+    static List<String> of(Sql database, JdbcMailOutbox outbox, FakeGateway gateway, int connections)
             throws SQLException {
         ObservedOptions observed = new ObservedOptions(database, outbox, gateway);
         observed.options.add("schema=" + observed.schema);
@@ -55,7 +55,7 @@ final class ObservedOptions {
         return observed.options;
     }
 
-    static UUID enqueue(Sql database, PostgresMailOutbox outbox) throws SQLException {
+    static UUID enqueue(Sql database, JdbcMailOutbox outbox) throws SQLException {
         try (Connection connection = DriverManager.getConnection(database.url())) {
             connection.setAutoCommit(false);
             UUID id = outbox.enqueue(

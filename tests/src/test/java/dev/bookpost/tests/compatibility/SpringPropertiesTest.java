@@ -2,6 +2,7 @@ package dev.bookpost.tests.compatibility;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.bootstrap.Cli;
+import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.PostgresMailOutbox;
 import dev.bookpost.spring.MailOutboxAutoConfiguration;
 import dev.bookpost.spring.MailOutboxCustomizer;
@@ -43,6 +44,7 @@ class SpringPropertiesTest {
         Released.assertKept("spring-properties.txt", entries);
     }
 
+    @SuppressWarnings("deprecation") // The bean must still be found under its earlier name.
     private void addDefaults() {
         try (var context = start(List.of(), builder -> builder.gateway(new FakeGateway()))) {
             entries.add("by default: dispatch="
@@ -64,7 +66,7 @@ class SpringPropertiesTest {
                 "bookpost.outbox.retention=7d");
         FakeGateway gateway = new FakeGateway();
         try (var context = start(properties, builder -> builder.gateway(gateway))) {
-            ObservedOptions.of(database, context.getBean(PostgresMailOutbox.class), gateway, 2)
+            ObservedOptions.of(database, context.getBean(JdbcMailOutbox.class), gateway, 2)
                     .forEach(option -> entries.add("when configured: " + option));
         }
     }
@@ -91,7 +93,7 @@ class SpringPropertiesTest {
                     "spring.mail.host=127.0.0.1",
                     "spring.mail.port=" + provider.relay().port()));
             try (var context = start(properties, builder -> builder.skipMigrations())) {
-                PostgresMailOutbox outbox = context.getBean(PostgresMailOutbox.class);
+                JdbcMailOutbox outbox = context.getBean(JdbcMailOutbox.class);
                 database.execute("delete from bookpost.email_outbox");
                 ObservedOptions.enqueue(database, outbox);
                 String effect = outbox.sendDue() == 0

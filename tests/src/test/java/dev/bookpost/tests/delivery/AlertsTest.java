@@ -4,15 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.outbox.AlertOperatorUseCase;
 import dev.bookpost.domain.outbox.AlertChannel;
-import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.http.outbox.WebhookAlertChannel;
+import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,10 +32,8 @@ class AlertsTest extends OutboxFixture {
         databaseIsDown = false;
         webhook = new MockEndpoint(number -> "ok");
         AlertChannel channel = new WebhookAlertChannel(webhook.url(), "https://hangang.example/console");
-        processes = Stream.generate(
-                        () -> new AlertOperatorUseCase(since -> read(), database.alerts(), channel, () -> now))
-                .limit(2)
-                .toList();
+        processes = List.of(
+                new AlertOperatorUseCase(store(), () -> false, channel, () -> now), withDeprecatedConstructor(channel));
         report(RelayState.REACHABLE);
     }
 
@@ -43,11 +42,21 @@ class AlertsTest extends OutboxFixture {
         webhook.close();
     }
 
-    private MailDesk.Overview read() {
-        if (databaseIsDown) {
-            throw new IllegalStateException("unavailable");
-        }
-        return overview();
+    @SuppressWarnings("deprecation") // It must keep working.
+    private AlertOperatorUseCase withDeprecatedConstructor(AlertChannel channel) {
+        return new AlertOperatorUseCase(
+                since -> store().manage(desk -> desk.overview(since)), database.alerts(), channel, () -> now);
+    }
+
+    private OperatorStore store() {
+        OperatorStore store = new JooqOutboxStore(pool, null);
+        return (OperatorStore) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {OperatorStore.class}, (proxy, method, arguments) -> {
+                    if (databaseIsDown) {
+                        throw new IllegalStateException("unavailable");
+                    }
+                    return method.invoke(store, arguments);
+                });
     }
 
     private void report(RelayState state) {

@@ -2,11 +2,11 @@ package dev.bookpost.tests.library;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.MailServer;
 import dev.bookpost.outbox.OutgoingEmail;
-import dev.bookpost.outbox.PostgresMailOutbox;
 import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.delivery.MockProvider;
 import java.io.IOException;
@@ -33,7 +33,7 @@ abstract class HostApplication {
     final HikariDataSource pool = TestDatabase.pool(DATABASE_URL);
     final DSLContext db = DSL.using(pool, SQLDialect.POSTGRES);
     MockProvider provider;
-    PostgresMailOutbox outbox;
+    JdbcMailOutbox outbox;
 
     private static String createDatabase() {
         String url = TestDatabase.createEmpty("host");

@@ -10,11 +10,11 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
+import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.MailServer;
 import dev.bookpost.outbox.OutgoingEmail;
-import dev.bookpost.outbox.PostgresMailOutbox;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.database.Sql;
@@ -47,7 +47,7 @@ class Latin1DatabaseTest {
     void a_rejection_that_the_database_cannot_hold_is_reported_and_does_not_stop_sending()
             throws IOException, SQLException {
         try (MockProvider provider = new MockProvider();
-                PostgresMailOutbox outbox = builder(provider).start();
+                JdbcMailOutbox outbox = builder(provider).open();
                 Connection connection = POOL.getConnection()) {
             provider.script = (stage, recipient) ->
                     stage.equals("RCPT") && recipient.startsWith("full") ? "550 5.4.5 <" + recipient + "> 한도 초과" : null;
@@ -68,7 +68,7 @@ class Latin1DatabaseTest {
     @Test
     void a_gateway_may_reply_in_any_script() throws SQLException {
         MailGateway korean = mail -> new SendOutcome.Delivered(new Reply(250, "250 접수 ok"), false);
-        try (PostgresMailOutbox outbox = MailOutbox.builder(POOL)
+        try (JdbcMailOutbox outbox = MailOutbox.builder(POOL)
                         .gateway(korean)
                         .from("hello@shop.example")
                         .build();
@@ -88,7 +88,7 @@ class Latin1DatabaseTest {
     void text_that_the_database_cannot_hold_fails_at_enqueue_and_the_transaction_stays_usable()
             throws IOException, SQLException {
         try (MockProvider provider = new MockProvider();
-                PostgresMailOutbox outbox = builder(provider).build();
+                JdbcMailOutbox outbox = builder(provider).build();
                 Connection connection = POOL.getConnection()) {
             connection.setAutoCommit(false);
             OutgoingEmail email = HostApplication.welcome(HostApplication.ANN);

@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.tuple;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.OutboxEvent;
 import dev.bookpost.outbox.OutboxTracing;
 import dev.bookpost.outbox.OutgoingEmail;
-import dev.bookpost.outbox.PostgresMailOutbox;
 import dev.bookpost.testkit.RecordingGateway;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.TestDatabase;
@@ -100,7 +100,7 @@ class LibraryOperationsTest extends HostApplication {
                     throw new IllegalStateException("A bug in the application");
                 })
                 .listener(events::add)
-                .start();
+                .open();
         for (int i = 0; i < 2; i++) {
             UUID id = commit(welcome(ANN));
             outbox.wakeUp();
@@ -120,9 +120,9 @@ class LibraryOperationsTest extends HostApplication {
         commit(welcome(ANN).text("secret-link").cc("bob@mail.example"));
         assertThat(storedPayloads()).doesNotContain("secret-");
 
-        try (PostgresMailOutbox otherKey = builder().secretKey(KEY + "!").build();
-                PostgresMailOutbox noKey = builder().build()) {
-            for (PostgresMailOutbox other : List.of(otherKey, noKey)) {
+        try (JdbcMailOutbox otherKey = builder().secretKey(KEY + "!").build();
+                JdbcMailOutbox noKey = builder().build()) {
+            for (JdbcMailOutbox other : List.of(otherKey, noKey)) {
                 assertThat(other.sendDue()).isZero();
                 db.execute("update bookpost.email_outbox set next_attempt_at = now()");
             }
@@ -230,7 +230,7 @@ class LibraryOperationsTest extends HostApplication {
         outbox = builder().tracing(new OutboxTracing(registry)).build();
         UUID id = commit(welcome(ANN));
 
-        try (PostgresMailOutbox other =
+        try (JdbcMailOutbox other =
                 builder().tracing(new OutboxTracing(registry)).build()) {
             assertThat(other.sendDue()).isOne();
         }
@@ -260,7 +260,7 @@ class LibraryOperationsTest extends HostApplication {
             application.setJdbcUrl(database.url());
             application.setMaximumPoolSize(2);
             application.setConnectionInitSql("set role " + role);
-            try (PostgresMailOutbox limited = MailOutbox.builder(application)
+            try (JdbcMailOutbox limited = MailOutbox.builder(application)
                             .skipMigrations()
                             .gateway(new RecordingGateway())
                             .from("hello@shop.example")

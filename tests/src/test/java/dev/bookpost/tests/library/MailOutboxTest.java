@@ -133,7 +133,7 @@ class MailOutboxTest extends HostApplication {
         List<UUID> ids = Eventually.atOnce(8, thread -> commit(welcome(ANN).dedupKey("once")));
         assertThat(outbox.sendDue()).isOne();
         assertThat(ids).containsOnly(commit(welcome(ANN).dedupKey("once")));
-        outbox = builder().retention(Duration.ofMillis(1)).start();
+        outbox = builder().retention(Duration.ofMillis(1)).open();
         Eventually.until(() -> outbox.status(ids.getFirst()).isEmpty());
         assertThat(commit(welcome(ANN).dedupKey("once"))).isNotIn(ids);
     }
@@ -171,7 +171,7 @@ class MailOutboxTest extends HostApplication {
         outbox = builder()
                 .lease(Duration.ofSeconds(30))
                 .metrics(new OutboxMetrics(registry))
-                .start();
+                .open();
         Eventually.until(() -> registry.counter("bookpost.mails.finished", "kind", "email", "outcome", "SENT")
                         .count()
                 == 1);
@@ -190,12 +190,12 @@ class MailOutboxTest extends HostApplication {
             UUID id = commit(welcome(ANN));
             outbox = builder()
                     .kafka(new KafkaTransport("emails", client, KafkaTransport.Mode.PUBLISH))
-                    .start();
+                    .open();
             Eventually.within(Duration.ofMinutes(2), () -> state(id) == MailState.PUBLISHED);
             outbox.close();
             outbox = builder()
                     .kafka(new KafkaTransport("emails", client, KafkaTransport.Mode.CONSUME))
-                    .start();
+                    .open();
             Eventually.within(Duration.ofMinutes(1), () -> state(id) == MailState.SENT);
         }
     }

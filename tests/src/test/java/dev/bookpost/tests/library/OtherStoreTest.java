@@ -40,7 +40,7 @@ class OtherStoreTest extends HostApplication {
         outbox = MailOutbox.builderFor(recordingCalls(new JooqOutboxStore(pool, "bookpost")))
                 .gateway(gateway)
                 .from("hello@shop.example")
-                .start();
+                .open();
 
         UUID id = commit(welcome(ANN));
         outbox.wakeUp();

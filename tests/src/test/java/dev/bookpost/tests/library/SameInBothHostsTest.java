@@ -10,11 +10,11 @@ import dev.bookpost.bootstrap.Bookpost;
 import dev.bookpost.bootstrap.Settings;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.http.outbox.WebhookAlertChannel;
+import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailServer;
 import dev.bookpost.outbox.OutboxMetrics;
 import dev.bookpost.outbox.OutgoingEmail;
-import dev.bookpost.outbox.PostgresMailOutbox;
 import dev.bookpost.smtp.outbox.Relay;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Eventually;
@@ -95,7 +95,7 @@ class SameInBothHostsTest {
     }
 
     private void enqueueOriginals() throws SQLException {
-        try (PostgresMailOutbox outbox = MailOutbox.builder(pool)
+        try (JdbcMailOutbox outbox = MailOutbox.builder(pool)
                         .schema("original")
                         .smtp(MailServer.unencrypted("127.0.0.1", 1))
                         .from(SENDER)
@@ -137,13 +137,13 @@ class SameInBothHostsTest {
 
     private Host startLibrary(String schema, int smtpPort, URI webhook) {
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-        PostgresMailOutbox library = MailOutbox.builder(pool)
+        JdbcMailOutbox library = MailOutbox.builder(pool)
                 .schema(schema)
                 .smtp(MailServer.unencrypted("127.0.0.1", smtpPort))
                 .from(SENDER)
                 .metrics(new OutboxMetrics(registry))
                 .alerts(new WebhookAlertChannel(webhook, "https://shop.example/console"))
-                .start();
+                .open();
         return new Host(library::close, registry::scrape);
     }
 

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.bootstrap.Cli;
+import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutgoingEmail;
-import dev.bookpost.outbox.PostgresMailOutbox;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.database.Sql;
@@ -154,7 +154,7 @@ class SmallHeapTest {
     private static void enqueue(Sql database, Largest shape, int count)
             throws SQLException, IOException, MessagingException {
         try (HikariDataSource pool = TestDatabase.pool(database.url());
-                PostgresMailOutbox outbox = shape.configure(MailOutbox.builder(pool))
+                JdbcMailOutbox outbox = shape.configure(MailOutbox.builder(pool))
                         .schema("public")
                         .skipMigrations()
                         .from("hello@shop.example")

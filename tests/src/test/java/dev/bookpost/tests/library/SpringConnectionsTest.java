@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
-import dev.bookpost.outbox.PostgresMailOutbox;
 import dev.bookpost.spring.TransactionalOutbox;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.database.Sql;
@@ -222,8 +222,8 @@ class SpringConnectionsTest extends SpringHost {
         DataSource routed = routing(pool, replica, TransactionSynchronizationManager::isCurrentTransactionReadOnly);
         start(
                 routed,
-                beans -> beans.registerBean(
-                        PostgresMailOutbox.class, () -> builder().build()));
+                beans ->
+                        beans.registerBean(JdbcMailOutbox.class, () -> builder().build()));
 
         transaction(routed, true).executeWithoutResult(status -> send());
 
@@ -234,7 +234,7 @@ class SpringConnectionsTest extends SpringHost {
     void an_application_with_two_data_sources_can_declare_both_outbox_beans() {
         start(pool, beans -> {
             beans.registerBean("other", DataSource.class, () -> pool(DATABASE_URL, 1));
-            beans.registerBean(PostgresMailOutbox.class, () -> builder().build());
+            beans.registerBean(JdbcMailOutbox.class, () -> builder().build());
             beans.registerBean(
                     TransactionalOutbox.class, () -> new TransactionalOutbox(beans.getBean(MailOutbox.class), pool));
         });

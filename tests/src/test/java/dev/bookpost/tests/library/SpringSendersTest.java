@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
+import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailServer;
-import dev.bookpost.outbox.PostgresMailOutbox;
 import dev.bookpost.spring.MailOutboxCustomizer;
 import dev.bookpost.spring.TransactionalOutbox;
 import dev.bookpost.testkit.RecordingGateway;
@@ -373,7 +373,7 @@ class SpringSendersTest extends SpringHost {
                         .andThen(beans -> beans.registerBean(MailOutboxCustomizer.class, () -> ownServer)),
                 "bookpost.outbox.mail-sender=false");
 
-        assertThat(context.getBean(PostgresMailOutbox.class).isRunning()).isTrue();
+        assertThat(context.getBean(JdbcMailOutbox.class).isRunning()).isTrue();
     }
 
     @ParameterizedTest

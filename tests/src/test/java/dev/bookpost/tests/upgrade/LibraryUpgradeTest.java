@@ -42,7 +42,7 @@ class LibraryUpgradeTest {
                 .smtp(MailServer.unencrypted("127.0.0.1", provider.relay().port()))
                 .from("hello@shop.example")
                 .lease(Duration.ofSeconds(18)) // abandoned emails are taken over a sixth of this after the start
-                .start()) {
+                .open()) {
             Eventually.until(() -> database.count("bookpost.email_outbox where not dead") == 1);
 
             assertThat(database.column("""
