@@ -88,6 +88,15 @@ class SettingsReferenceTest {
                 .contains(methods.stream().map(SettingsReferenceTest::code).toList());
     }
 
+    @Test
+    void pages_that_library_users_share_with_the_service_name_no_variables() throws IOException {
+        for (String name : "bounces capture console databases delivery failover operations providers".split(" ", -1)) {
+            assertThat(Files.readAllLines(PAGE.resolveSibling(name + ".md")))
+                    .as(name)
+                    .noneMatch(line -> line.contains("BOOKPOST_"));
+        }
+    }
+
     private String outboxRow(String flag, String method, String name) {
         OptionSpec option = flag.equals("-") ? null : requireNonNull(flags.remove(flag), flag);
         JsonNode property = name.startsWith("spring.") ? MissingNode.getInstance() : properties.remove(name);
