@@ -13,31 +13,43 @@
     <module>testkit</module>
   </modules>
 
+  <properties>
+    <module.name/> <!-- Set by the modules that are published. -->
+  </properties>
+
   <build>
+    <resources>
+      <resource><directory>src/main/resources</directory></resource>
+      <resource>
+        <directory>${maven.multiModuleProjectDirectory}</directory>
+        <includes><include>LICENSE</include></includes>
+        <targetPath>META-INF</targetPath>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
-        <artifactId>maven-source-plugin</artifactId>
-        <version>3.4.0</version>
-        <executions><execution><goals><goal>jar-no-fork</goal></goals></execution></executions>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <compilerArgs combine.children="append"><arg>-Xdoclint:all/protected,-missing</arg></compilerArgs>
+        </configuration>
       </plugin>
       <plugin>
-        <artifactId>maven-javadoc-plugin</artifactId>
-        <version>3.12.0</version>
-        <configuration>
-          <doclint>all,-missing</doclint>
-          <quiet>true</quiet>
-          <detectOfflineLinks>false</detectOfflineLinks>
-          <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
-          <sourcepath>${project.build.sourceDirectory}</sourcepath>
-        </configuration>
-        <executions><execution><goals><goal>jar</goal></goals></execution></executions>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-jar</id>
+            <configuration>
+              <archive><manifestEntries><Automatic-Module-Name>${module.name}</Automatic-Module-Name></manifestEntries></archive>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
     <profile>
-      <!-- For ./bookpost package library. -->
+      <!-- For ./bookpost package library and bundle. The steps read the shaded jar, so they run after the package phase. -->
       <id>publish</id>
       <build>
         <plugins>
@@ -49,9 +61,56 @@
             <executions><execution><phase>package</phase><goals><goal>flatten</goal></goals></execution></executions>
           </plugin>
           <plugin>
-            <!-- The class path for Javadoc. -->
-            <artifactId>maven-dependency-plugin</artifactId>
-            <executions><execution><phase>package</phase><goals><goal>copy-dependencies</goal></goals></execution></executions>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <version>3.1.0</version>
+            <executions>
+              <execution>
+                <id>sources</id>
+                <phase>pre-integration-test</phase>
+                <goals><goal>run</goal></goals>
+                <configuration>
+                  <target><ant antfile="${maven.multiModuleProjectDirectory}/library/publish/build.xml" target="sources"/></target>
+                </configuration>
+              </execution>
+              <execution>
+                <id>repository</id>
+                <phase>verify</phase>
+                <goals><goal>run</goal></goals>
+                <configuration>
+                  <target><ant antfile="${maven.multiModuleProjectDirectory}/library/publish/build.xml" target="repository"/></target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>sources</id>
+                <phase>integration-test</phase>
+                <goals><goal>jar</goal></goals>
+                <configuration>
+                  <classifier>sources</classifier>
+                  <classesDirectory>${project.build.directory}/sources</classesDirectory>
+                  <skipIfEmpty>true</skipIfEmpty>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>3.12.0</version>
+            <configuration>
+              <doclint>all,-missing</doclint>
+              <quiet>true</quiet>
+              <detectOfflineLinks>false</detectOfflineLinks>
+              <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+              <sourcepath>${project.build.directory}/sources</sourcepath>
+              <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
+              <bottom>Licensed under the Apache License, Version 2.0.</bottom>
+              <archive><manifest><addDefaultImplementationEntries>true</addDefaultImplementationEntries></manifest></archive>
+            </configuration>
+            <executions><execution><phase>integration-test</phase><goals><goal>jar</goal></goals></execution></executions>
           </plugin>
         </plugins>
       </build>

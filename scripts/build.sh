@@ -40,7 +40,7 @@ copy_sources() {
   rm -rf "$1"
   mkdir -p "$1"
   find_sources -type f -print0 | (cd "$root" && tar -cf - --null -T -) | tar -xf - -C "$1" --no-same-owner
-  chmod -R u+w "$1"
+  chmod -R u+w,a+rX "$1" # Jars record the permissions, which must not depend on the umask of the checkout.
 }
 
 show_progress() {
@@ -52,12 +52,12 @@ show_progress() {
   done
 }
 
-# compile DIRECTORY ARGUMENT...
+# compile DIRECTORY PHASE ARGUMENT...
 # Builds a copy of the sources: the checkout may be read-only, and verify must not find classes that skipped the linters.
 compile() {
   say 'Building. The first build downloads libraries and takes a few minutes.'
   copy_sources "$1"
-  if ! maven "$1" package --also-make -Dmaven.test.skip=true -DskipLint -DskipExamples -Dmaven.javadoc.skip "${@:2}" 2>&1 | tee "$1.log" | show_progress; then
+  if ! maven "$1" "$2" --also-make -Dmaven.test.skip=true -DskipLint -DskipExamples "${@:3}" 2>&1 | tee "$1.log" | show_progress; then
     grep -m 10 '^\[ERROR\]' "$1.log" >&2 || tail -n 10 "$1.log" >&2
     fail "The build failed. The full log is in $1.log"
   fi
@@ -75,7 +75,7 @@ build() {
   run=$runs/$(date +%s)-$$
   mkdir -p "$run"
   echo "$run" >"$run/built"
-  compile "$run/build" -pl bootstrap
+  compile "$run/build" package -pl bootstrap
   mv "$run"/build/bootstrap/target/{lib,lib-kafka,bootstrap-*.jar} "$run"
   rm -rf "$run/build"
   if [ "${CI:-}" != true ]; then

@@ -81,7 +81,7 @@ detect_platform() {
 
 # package_service FORMAT...
 package_service() {
-  compile "$work/package/build" -pl bootstrap
+  compile "$work/package/build" package -pl bootstrap
   local built=$work/package/build/bootstrap/target packaging=$work/package/build/packaging version tree format
   version=$(sed -n 's/^version=//p' "$built/maven-archiver/pom.properties")
   tree=$work/package/bookpost-$version
@@ -101,19 +101,19 @@ package() {
     formats+=' image'
   fi
   for format in "$@"; do
-    [[ " $formats " = *" $format "* ]] || fail "Cannot build \"$format\". This system can build: $formats"
+    [[ " $formats bundle " = *" $format "* ]] || fail "Cannot build \"$format\". This system can build: $formats bundle"
   done
+  [[ " $* " != *' bundle '* ]] || check_release_details
   require_build_tools
   umask 022
   rm -rf "$work/package"
   mkdir -p "$dist"
   formats=${*:-$formats}
   for format in $formats; do
-    if [ "$format" = library ]; then
-      package_library
-    else
-      service_formats+=("$format")
-    fi
+    case $format in
+      library | bundle) "package_$format" ;;
+      *) service_formats+=("$format") ;;
+    esac
   done
   [ ${#service_formats[@]} -eq 0 ] || package_service "${service_formats[@]}"
   rm -rf "$work/package"

@@ -89,6 +89,8 @@ packages_for() {
     apt-get:mariadbd) echo mariadb-server-core mariadb-client-core ;;
     dnf:mariadbd) echo mariadb-server ;;
     *:mariadbd) echo mariadb ;;
+    dnf:gpg) echo gnupg2 ;;
+    *:gpg) echo gnupg ;;
     *:ps) echo procps ;;
     apt-get:psql) echo postgresql-client ;;
     *:psql) echo postgresql ;;

@@ -9,8 +9,6 @@
 
   <properties>
     <formatted.sources>*/src/*/java/**/*.java</formatted.sources>
-    <maven.javadoc.skip>true</maven.javadoc.skip>
-    <maven.source.skip>true</maven.source.skip>
   </properties>
 
   <dependencies>

@@ -167,6 +167,23 @@ class LauncherTest {
     }
 
     @Test
+    void every_problem_with_the_release_details_is_named_before_anything_is_installed_or_built() throws Exception {
+        environment.putAll(Map.of(
+                "RELEASE_KEY", "",
+                "RELEASE_PROJECT_URL", "project.example",
+                "RELEASE_SOURCE_URL", "https://user:secret@source.example/bookpost.git",
+                "RELEASE_DEVELOPER_NAME", "${user.name}",
+                "RELEASE_DEVELOPER_EMAIL", "release@project.example\n"));
+        shell("echo '<version>1-SNAPSHOT</version>' >'my checkout/pom.xml'");
+
+        assertThat(launch(1, "package", "tar", "bundle"))
+                .contains("KEY is not set", "PROJECT_URL must be", "SOURCE_URL must be", "snapshot")
+                .contains("NAME must not contain", "EMAIL must not contain")
+                .doesNotContain("secret");
+        assertThat(requests).isEmpty();
+    }
+
+    @Test
     void windows_users_are_pointed_to_wsl() throws Exception {
         platform("MINGW64_NT-10.0", "x86_64");
         assertThat(launch(1, "demo")).contains("WSL");
