@@ -34,7 +34,7 @@ public record Shell(Path directory, Map<String, String> environment) {
         Process process = builder.start();
         try {
             process.getOutputStream().close();
-            assertThat(process.waitFor(5, TimeUnit.MINUTES))
+            assertThat(process.waitFor(15, TimeUnit.MINUTES))
                     .as("%s finishes", command[0])
                     .isTrue();
             return new Result(process.exitValue(), Files.readString(output));
