@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.outbox.AlertOperatorUseCase;
 import dev.bookpost.domain.outbox.AlertChannel;
-import dev.bookpost.domain.outbox.OperatorStore;
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.OutboxActivity;
+import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.http.outbox.WebhookAlertChannel;
 import dev.bookpost.persistence.outbox.JooqOutboxStore;
@@ -44,19 +46,25 @@ class AlertsTest extends OutboxFixture {
 
     @SuppressWarnings("deprecation") // It must keep working.
     private AlertOperatorUseCase withDeprecatedConstructor(AlertChannel channel) {
-        return new AlertOperatorUseCase(
-                since -> store().manage(desk -> desk.overview(since)), database.alerts(), channel, () -> now);
+        return new AlertOperatorUseCase(since -> read(), database.alerts(), channel, () -> now);
     }
 
-    private OperatorStore store() {
-        OperatorStore store = new JooqOutboxStore(pool, null);
-        return (OperatorStore) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {OperatorStore.class}, (proxy, method, arguments) -> {
-                    if (databaseIsDown) {
-                        throw new IllegalStateException("unavailable");
-                    }
-                    return method.invoke(store, arguments);
-                });
+    private OutboxStore store() {
+        OutboxStore store = new JooqOutboxStore(pool, null);
+        return (OutboxStore) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {OutboxStore.class},
+                (proxy, method, arguments) -> method.getName().equals("activitySince")
+                        ? OutboxActivity.of(read())
+                        : method.invoke(store, arguments));
+    }
+
+    /** Ignores the test's clock, which runs ahead of the database's. */
+    private MailDesk.Overview read() {
+        if (databaseIsDown) {
+            throw new IllegalStateException("unavailable");
+        }
+        return overview();
     }
 
     private void report(RelayState state) {
