@@ -27,6 +27,7 @@ import dev.bookpost.testkit.FakeGateway;
 import dev.bookpost.testkit.InMemoryOutbox;
 import dev.bookpost.testkit.OutboxContract;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -74,7 +75,7 @@ class DispatcherTest {
         DispatcherSettings settings = new DispatcherSettings(4, 20, MOMENT, Duration.ofSeconds(1), MOMENT);
         dispatcher = new Dispatcher(outbox, RULES, settings, new DispatchObserver() {}, Providers.unnamed(gateway), () -> {
             throw new IllegalStateException("Check " + checks.incrementAndGet() + " failed");
-        });
+        }, InstantSource.system());
         dispatcher.start();
         Eventually.until(() -> checks.get() > 0);
 

@@ -3,6 +3,7 @@ package dev.bookpost.application.outbox;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -38,11 +39,17 @@ final class DispatchRounds {
      * How the rounds use time and threads, and when they may rest.
      *
      * @param clock monotonic, in nanoseconds; the only clock that sending reads, besides the database's
+     * @param wallClock dates the reports for operators
      * @param settler writes results while the senders are too fast for one thread to keep up with
      * @param afterPartialBatch may wait for more commits, so that one claim serves many
      * @param isIdle finds out cheaply that a claim would find nothing
      */
-    record Environment(LongSupplier clock, Executor settler, Runnable afterPartialBatch, BooleanSupplier isIdle) {}
+    record Environment(
+            LongSupplier clock,
+            InstantSource wallClock,
+            Executor settler,
+            Runnable afterPartialBatch,
+            BooleanSupplier isIdle) {}
 
     private final ClaimEmailsUseCase claim;
     private final ProviderLanes lanes;
@@ -58,6 +65,7 @@ final class DispatchRounds {
     private final SideTask idleCheck;
     private final Runnable afterPartialBatch;
     private final BooleanSupplier isIdle;
+    private final InstantSource wallClock;
     private final MemoryBudget budget = new MemoryBudget(Runtime.getRuntime().maxMemory());
     private final BlockingQueue<SendResult> results = new LinkedBlockingQueue<>();
     private volatile List<ClaimedEmail> lastAbandoned = List.of();
@@ -90,6 +98,7 @@ final class DispatchRounds {
         idleCheck = new SideTask("check whether the outbox is idle", clock);
         afterPartialBatch = environment.afterPartialBatch();
         isIdle = environment.isIdle();
+        wallClock = environment.wallClock();
     }
 
     ProviderLanes lanes() {
@@ -169,7 +178,7 @@ final class DispatchRounds {
         } finally {
             hasUnsettled = !settlements.isEmpty();
             renewal.run(this::renewLeases);
-            reporting.run(reports::exchange);
+            reporting.run(() -> reports.exchange(wallClock.instant()));
         }
         if (isWaitingForMailServer()) {
             schedule.onProgress();

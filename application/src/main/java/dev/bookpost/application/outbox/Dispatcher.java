@@ -7,6 +7,7 @@ import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.internal.ThreadLoop;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -44,18 +45,18 @@ public final class Dispatcher implements AutoCloseable {
     public Dispatcher(
             OutboxTransactions transactions, MailRules rules, DispatcherSettings settings, DispatchObserver observer,
             Providers providers) {
-        this(transactions, rules, settings, observer, providers, () -> false);
+        this(transactions, rules, settings, observer, providers, () -> false, InstantSource.system());
     }
 
     /** @param isIdle is asked before a claim that follows an empty one; true skips it. See {@link OutboxStore#isIdle} */
     public Dispatcher(
             OutboxTransactions transactions, MailRules rules, DispatcherSettings settings, DispatchObserver observer,
-            Providers providers, BooleanSupplier isIdle) {
+            Providers providers, BooleanSupplier isIdle, InstantSource clock) {
         settings.requireShorterThan(rules.leaseLength());
         this.settings = settings;
         rounds = new DispatchRounds(
                 transactions, rules, settings, observer, providers,
-                new DispatchRounds.Environment(System::nanoTime, settler, this::gatherCommits, isIdle));
+                new DispatchRounds.Environment(System::nanoTime, clock, settler, this::gatherCommits, isIdle));
         lanes = rounds.lanes();
         schedule = rounds.schedule();
     }

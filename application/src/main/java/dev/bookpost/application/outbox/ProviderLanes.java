@@ -4,6 +4,7 @@ import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.RelayState;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
@@ -80,11 +81,11 @@ final class ProviderLanes {
     }
 
     /** Returns nothing for an unnamed gateway. Call it at each round, because it follows the use of the fallback. */
-    List<ProviderStatus> statuses() {
+    List<ProviderStatus> statuses(Instant now) {
         if (fallback == null) {
             return primary.name().isEmpty()
                     ? List.of()
-                    : List.of(primary.report().status(false, primary.report().lastState(), true));
+                    : List.of(primary.report().status(false, primary.report().lastState(), true, now));
         }
         fallbackUse.update(primary.isDown(), fallback.send().attempts());
         // An outage that no other email has met, such as one lost reply on an idle system, is soon forgotten.
@@ -94,8 +95,8 @@ final class ProviderLanes {
         RelayState second = fallbackUse.isRecent() ? fallback.report().lastState() : RelayState.UNKNOWN;
         boolean isReplaced = active().equals(fallback) && !first.isUp();
         return List.of(
-                primary.report().status(false, first, !isReplaced),
-                fallback.report().status(true, second, isReplaced));
+                primary.report().status(false, first, !isReplaced, now),
+                fallback.report().status(true, second, isReplaced, now));
     }
 
     /** Whether any provider is being left alone for now. */

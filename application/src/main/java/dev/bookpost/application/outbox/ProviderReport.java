@@ -8,7 +8,6 @@ import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -54,11 +53,9 @@ final class ProviderReport {
         return new DispatcherReport(state, error, pacer.acceptedPerSecond(), slowSends);
     }
 
-    ProviderStatus status(boolean isFallback, RelayState state, boolean isActive) {
+    ProviderStatus status(boolean isFallback, RelayState state, boolean isActive, Instant now) {
         ProviderStatus last = lastStatus;
-        Instant since = last != null && last.state() == state && last.active() == isActive
-                ? last.since()
-                : InstantSource.system().instant();
+        Instant since = last != null && last.state() == state && last.active() == isActive ? last.since() : now;
         String error = state.isUp() || state == RelayState.UNKNOWN ? null : lastError();
         String storable = error == null ? null : IsolatedWrites.inAscii(error);
         lastStatus = new ProviderStatus(name, isFallback, state, isActive, since, storable);

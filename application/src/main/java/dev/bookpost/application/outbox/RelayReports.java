@@ -41,9 +41,9 @@ final class RelayReports {
     }
 
     /** To be called at each poll; it has something to do on news, during a pause, and every ten seconds. */
-    void exchange() {
+    void exchange(Instant now) {
         DispatcherReport report = lanes.report();
-        List<ProviderStatus> providers = lanes.statuses();
+        List<ProviderStatus> providers = lanes.statuses(now);
         RelayState state = report.state();
         // The console estimates from the rate, and emails are lost until a quota in an event is noticed.
         long attempts = lanes.all().stream().mapToLong(lane -> lane.send().attempts()).sum();

@@ -182,7 +182,11 @@ final class Simulation {
                     new DispatchObserver() {},
                     providers,
                     new DispatchRounds.Environment(
-                            () -> now, Runnable::run, () -> {}, () -> !isConsumer && store.isIdle()));
+                            () -> now,
+                            () -> START.plusNanos(now),
+                            Runnable::run,
+                            () -> {},
+                            () -> !isConsumer && store.isIdle()));
         }
 
         private void in(Duration delay, Runnable action) {

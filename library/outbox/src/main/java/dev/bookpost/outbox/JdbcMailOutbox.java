@@ -69,7 +69,7 @@ public abstract class JdbcMailOutbox implements MailOutbox {
 
     private static final int MAX_PAGE = 200;
 
-    private final InstantSource clock = InstantSource.system();
+    private final InstantSource clock;
     private final OutboxOptions options;
     private final LibraryStore store;
     private final LibraryWiring wiring;
@@ -87,6 +87,7 @@ public abstract class JdbcMailOutbox implements MailOutbox {
         this.options = options;
         this.store = store;
         this.wiring = wiring;
+        clock = wiring.clock();
         providers = wiring.providers(options, store);
         runtime = new OutboxRuntime(options, store, clock);
         encoder = new EmailEncoder(wiring.sending(), wiring.cipher());
@@ -123,7 +124,7 @@ public abstract class JdbcMailOutbox implements MailOutbox {
         running.close();
         store.requireWritable();
         try {
-            OutboxAdapters adapters = wiring.open(providers, options, observer, recordBounce, clock, running);
+            OutboxAdapters adapters = wiring.open(providers, options, observer, recordBounce, running);
             running.add(runtime).start(adapters);
         } catch (RuntimeException | Error e) {
             running.close();

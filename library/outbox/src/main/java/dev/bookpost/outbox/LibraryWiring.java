@@ -34,7 +34,8 @@ record LibraryWiring(
         @Nullable AlertChannel alerts,
         @Nullable OutboxTracing tracing,
         List<OutboxListener> listeners,
-        @Nullable AesPayloadCipher cipher) {
+        @Nullable AesPayloadCipher cipher,
+        InstantSource clock) {
 
     /** An IMAP account, and the folder to read. */
     record BounceMailbox(Relay server, String folder, SmtpOptions options) {}
@@ -60,7 +61,6 @@ record LibraryWiring(
             OutboxOptions options,
             DispatchObserver observer,
             RecordBounceUseCase recordBounce,
-            InstantSource clock,
             Running running) {
         Map<OutboxAdapters.Role, Providers> byRole = kafka == null
                 ? Map.of(OutboxAdapters.Role.DISPATCHER, providers.open(running))

@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -518,7 +519,8 @@ public final class MailOutboxBuilder {
                         alerts,
                         tracing,
                         List.copyOf(listeners),
-                        cipher));
+                        cipher,
+                        InstantSource.system()));
     }
 
     private ProviderChoice providers() {

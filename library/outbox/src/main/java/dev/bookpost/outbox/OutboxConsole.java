@@ -15,7 +15,6 @@ import dev.bookpost.wiring.outbox.internal.EmailPreviews;
 import dev.bookpost.wiring.outbox.internal.TestEmails;
 import java.io.InputStream;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -179,7 +178,8 @@ public final class OutboxConsole {
             outbox.operationsOf(new Operator("", false, false));
             StandaloneConsole.Options options = new StandaloneConsole.Options(
                     path, gate, isReadOnly, showsContents, zone, new StandaloneTexts(settings));
-            return new OutboxConsole(new StandaloneConsole(options, backendOf(outbox), InstantSource.system()));
+            return new OutboxConsole(new StandaloneConsole(
+                    options, backendOf(outbox), outbox.wiring().clock()));
         }
     }
 

@@ -14,6 +14,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.observation.ObservationRegistry;
 import jakarta.mail.MessagingException;
 import java.sql.SQLException;
+import java.time.InstantSource;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.beans.factory.ObjectProvider;
@@ -83,7 +84,7 @@ public class MailOutboxAutoConfiguration {
 
     @Bean
     static MailSenders bookpostMailSenders(ConfigurableListableBeanFactory beans, Environment environment) {
-        return new MailSenders(beans, OutboxProperties.of(environment));
+        return new MailSenders(beans, OutboxProperties.of(environment), InstantSource.system());
     }
 
     /** Lazy, because an application that declares both outbox beans may have no primary data source. */

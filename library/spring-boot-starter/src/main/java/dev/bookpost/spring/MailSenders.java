@@ -47,12 +47,12 @@ final class MailSenders implements BeanPostProcessor, PriorityOrdered, SmartInit
     /** Looked up late, because the outbox needs the sender's settings first. */
     private final SingletonSupplier<TransactionalOutbox> outbox;
 
-    MailSenders(ConfigurableListableBeanFactory beans, OutboxProperties properties) {
+    MailSenders(ConfigurableListableBeanFactory beans, OutboxProperties properties, InstantSource clock) {
         this.beans = beans;
         outbox = SingletonSupplier.of(() -> beans.getBean(TransactionalOutbox.class));
         replacesSender = properties.mailSender();
         chosenName = properties.mailSenderBean();
-        options = OptionHeaders.of(properties.expireAfter(), InstantSource.system());
+        options = OptionHeaders.of(properties.expireAfter(), clock);
     }
 
     /** Comes before the application's post-processors, so that what they wrap around the sender keeps working. */

@@ -84,7 +84,8 @@ public final class OutboxRuntime implements AutoCloseable {
                         settings(role, roles),
                         observer,
                         requireNonNull(adapters.providers().get(role)),
-                        role == Role.CONSUMER ? () -> false : this::checkIdle))) // a consumer's work is in Kafka
+                        role == Role.CONSUMER ? () -> false : this::checkIdle, // a consumer's work is in Kafka
+                        clock)))
                 .toList();
         dispatchers.forEach(Dispatcher::start);
         if (!roles.isEmpty()) {
