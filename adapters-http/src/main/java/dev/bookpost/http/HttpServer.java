@@ -53,7 +53,7 @@ public final class HttpServer implements AutoCloseable {
     public HttpServer(
             HttpSettings settings, UseCases useCases, Monitoring monitoring, Inbox inbox,
             List<HttpExtension> extensions) {
-        Limits limits = new Limits(new Sources(settings.trustedProxies()), settings.throttleFactor());
+        Limits limits = new Limits(new Sources(settings.trustedProxies()), settings.throttleFactor(), useCases.clock());
         LimitedMembers members = new LimitedMembers(useCases.members(), useCases.accounts(), limits);
         Pages pages = new Pages(useCases, settings, members);
         SignInPages signIn = new SignInPages(pages, members);

@@ -7,8 +7,11 @@ import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.member.Member;
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.ConsumptionProbe;
+import io.github.bucket4j.TimeMeter;
 import io.javalin.http.Context;
 import java.time.Duration;
+import java.time.InstantSource;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** How often somebody can do something. Each process counts for itself. */
@@ -41,8 +44,28 @@ public final class Limits {
             Caffeine.newBuilder().maximumSize(MOST_KEYS).expireAfterAccess(Duration.ofHours(1)).build();
     private final Sources sources;
     private final int factor;
+    private final TimeMeter time;
 
     Limits(Sources sources, int factor) {
+        this(sources, factor, TimeMeter.SYSTEM_MILLISECONDS);
+    }
+
+    Limits(Sources sources, int factor, InstantSource clock) {
+        this(sources, factor, new TimeMeter() {
+            @Override
+            public long currentTimeNanos() {
+                return TimeUnit.MILLISECONDS.toNanos(clock.millis());
+            }
+
+            @Override
+            public boolean isWallClockBased() {
+                return true;
+            }
+        });
+    }
+
+    private Limits(Sources sources, int factor, TimeMeter time) {
+        this.time = time;
         this.sources = sources;
         this.factor = factor;
     }
@@ -56,6 +79,7 @@ public final class Limits {
     private Bucket count(Context ctx, Limit limit, String who) {
         long times = (long) limit.times * factor;
         Bucket bucket = buckets.get(limit + " " + who, key -> Bucket.builder()
+                .withCustomTimePrecision(time)
                 .addLimit(bandwidth -> bandwidth.capacity(times).refillGreedy(times, limit.period))
                 .build());
         ConsumptionProbe probe = bucket.tryConsumeAndReturnRemaining(1);

@@ -47,10 +47,15 @@ final class BookingService {
     private final Running running;
     private final UseCases useCases;
 
-    BookingService(Settings settings, Transactions transactions, MailPreview preview, Clock clock, Running running) {
+    BookingService(
+            Settings settings,
+            Transactions transactions,
+            MailPreview preview,
+            Passwords passwords,
+            Clock clock,
+            Running running) {
         this.settings = settings;
         this.running = running;
-        Passwords passwords = new Argon2Passwords();
         Reminders reminders = new Reminders(clock);
         boolean confirmedEmailOnly = requireNonNullElse(settings.requireConfirmedEmail, true);
         BookingLifecycle lifecycle = StudioLifecycle.create(

@@ -11,6 +11,7 @@ import dev.bookpost.application.outbox.internal.OutboxRuntime;
 import dev.bookpost.application.outbox.internal.Running;
 import dev.bookpost.bootstrap.Settings.ProcessRole;
 import dev.bookpost.domain.Transactions;
+import dev.bookpost.domain.member.Passwords;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailPreview;
 import dev.bookpost.domain.outbox.OutboxStore;
@@ -61,8 +62,12 @@ public final class Bookpost implements AutoCloseable {
      *     null. Bookings still write their emails to {@code email_outbox}, in their own transactions.
      */
     public Bookpost(Settings settings, Inbox inbox, MailGateway gateway, OutboxStore store) {
+        this(settings, inbox, gateway, store, Clock.systemUTC(), new Argon2Passwords());
+    }
+
+    Bookpost(Settings settings, Inbox inbox, MailGateway gateway, OutboxStore store, Clock time, Passwords passwords) {
         // PostgreSQL keeps microseconds; more would make an answer differ from what is read later.
-        Clock clock = Clock.tick(Clock.systemUTC(), Duration.ofNanos(1_000));
+        Clock clock = Clock.tick(time, Duration.ofNanos(1_000));
         boolean outboxOnly = settings.outboxSchema != null
                 && (!settings.roles.contains(ProcessRole.HTTP) || settings.console.hasPassword());
         if (outboxOnly) {
@@ -91,7 +96,7 @@ public final class Bookpost implements AutoCloseable {
                 database.transactions(outbox::wakeUp, new AesPayloadCipher(settings.secretKey)), settings.dbPoolSize);
         MailPreview previews = new EmailPreviews(composer, new AesPayloadCipher(settings.secretKey));
         BookingService bookings =
-                outboxOnly ? null : new BookingService(settings, transactions, previews, clock, running);
+                outboxOnly ? null : new BookingService(settings, transactions, previews, passwords, clock, running);
         if (bookings != null) {
             Runnable readLogo = () -> logo.set(bookings.useCases().branding().logo().orElse(null));
             readLogo.run(); // before the first mail leaves

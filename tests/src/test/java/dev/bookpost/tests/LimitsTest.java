@@ -9,6 +9,9 @@ import dev.bookpost.tests.Client.Answer;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -22,8 +25,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LimitsTest {
 
     private static final Inbox INBOX = new Inbox();
+
+    /** Stands still, so that no allowance is regained during a test, however long that takes. */
+    private static final Clock CLOCK = Clock.fixed(Instant.now(), ZoneOffset.UTC);
+
     private static final Bookpost BOOKPOST = Program.start(
-            TestDatabase.create("limits"), INBOX, settings -> settings.trustedProxies = "10.0.0.0/8, 127.0.0.1");
+            TestDatabase.create("limits"), INBOX, CLOCK, settings -> settings.trustedProxies = "10.0.0.0/8, 127.0.0.1");
     private static final Client NOBODY = new Client("http://127.0.0.1:" + BOOKPOST.httpPort(), null);
 
     private final String email = Program.newEmail();
@@ -43,7 +50,7 @@ class LimitsTest {
         }
         Answer refused = signIn("long enough", "192.0.2.1");
         assertThat(refused.problem()).isEqualTo("too-many-requests");
-        assertThat(refused.response().headers().firstValueAsLong("Retry-After").orElseThrow()).isBetween(1L, 900L);
+        assertThat(refused.response().headers().firstValueAsLong("Retry-After").orElseThrow()).isEqualTo(91L);
         assertThat(signIn("long enough", "192.0.2.2").status()).isEqualTo(201);
         assertThat(signIn("long enough", "2001:db8::1").status()).isEqualTo(201);
     }
@@ -65,11 +72,11 @@ class LimitsTest {
 
     @Test
     void one_source_cannot_try_one_password_on_everybody() {
-        int guesses = 0; // it regains a few while it guesses
+        int guesses = 0;
         while (signInAs("member" + guesses + "@guess.example") == 401) {
             assertThat(++guesses).isLessThan(200);
         }
-        assertThat(guesses).isGreaterThanOrEqualTo(100);
+        assertThat(guesses).isEqualTo(100);
     }
 
     private static int signInAs(String account) {
@@ -154,12 +161,12 @@ class LimitsTest {
         while (Client.send(NOBODY.request("/assets/css/reset.css").header("X-Forwarded-For", "192.0.2.66")).status() == 200) {
             assertThat(++requests).isLessThan(3_000);
         }
-        assertThat(requests).isGreaterThanOrEqualTo(1_000);
+        assertThat(requests).isEqualTo(1_000);
     }
 
     private static String raw(String request) throws IOException {
         try (Socket socket = new Socket("127.0.0.1", BOOKPOST.httpPort())) {
-            socket.setSoTimeout(5_000);
+            socket.setSoTimeout(20_000);
             socket.getOutputStream().write(request.getBytes(US_ASCII));
             return new String(socket.getInputStream().readAllBytes(), US_ASCII);
         }

@@ -4,11 +4,13 @@ import dev.bookpost.bootstrap.Bookpost;
 import dev.bookpost.bootstrap.Inbox;
 import dev.bookpost.bootstrap.Inbox.CaughtMail;
 import dev.bookpost.bootstrap.Settings;
+import dev.bookpost.bootstrap.TestService;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.smtp.outbox.Relay.Security;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ServerSocket;
+import java.time.Clock;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -62,6 +64,10 @@ public final class Program {
 
     /** Another one, for a test that needs other settings. */
     public static Bookpost start(String databaseUrl, Inbox inbox, Consumer<Settings> change) {
+        return start(databaseUrl, inbox, Clock.systemUTC(), change);
+    }
+
+    public static Bookpost start(String databaseUrl, Inbox inbox, Clock clock, Consumer<Settings> change) {
         Settings settings = new Settings();
         settings.httpPort = 0;
         settings.secretKey = "a key for tests, long enough to be accepted";
@@ -75,7 +81,7 @@ public final class Program {
         settings.mailFrom = new EmailAddress("studio@hangang.example");
         settings.operatorsMail = new EmailAddress("desk@hangang.example");
         change.accept(settings);
-        return new Bookpost(settings, inbox.toShow(INBOX_SECRET));
+        return TestService.start(settings, inbox.toShow(INBOX_SECRET), clock);
     }
 
     /** Of nobody yet. */

@@ -1,0 +1,16 @@
+package dev.bookpost.bootstrap;
+
+import dev.bookpost.http.pages.InboxPages.Inbox;
+import java.time.Clock;
+
+/** Starts the service with cheap password hashes. {@link Argon2PasswordsTest} and the child processes use real ones. */
+public final class TestService {
+
+    private static final int KIBIBYTES = 64;
+
+    private TestService() {}
+
+    public static Bookpost start(Settings settings, Inbox inbox, Clock clock) {
+        return new Bookpost(settings, inbox, null, null, clock, new Argon2Passwords(KIBIBYTES));
+    }
+}
