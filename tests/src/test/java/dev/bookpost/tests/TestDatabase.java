@@ -15,6 +15,9 @@ public final class TestDatabase {
 
     private static final DatabaseServer SERVER = DatabaseServer.start();
 
+    /** Copying it is cheaper than migrating again. Nothing may connect to it. */
+    private static final String SAMPLE = createSample();
+
     /** Shared by tests that need no program around it. */
     private static final HikariDataSource POOL = pool(create("shared"));
 
@@ -31,7 +34,11 @@ public final class TestDatabase {
 
     /** @return the URL of a new database with the sample studio */
     public static String create(String name) {
-        String url = createEmpty(name);
+        return SERVER.copyDatabase(SAMPLE, name);
+    }
+
+    private static String createSample() {
+        String url = createEmpty("sample_template");
         PGSimpleDataSource database = new PGSimpleDataSource();
         database.setUrl(url);
         Migrations.migrate(database);

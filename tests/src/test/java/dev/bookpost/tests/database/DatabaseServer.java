@@ -65,11 +65,20 @@ public record DatabaseServer(Kind kind, String url) {
 
     /** Creates an empty database and returns its URL. */
     public String createDatabase(String name) {
+        return create(name, "template1");
+    }
+
+    /** Copies the database with this URL, which must have no open connections, and returns the copy's URL. */
+    public String copyDatabase(String templateUrl, String name) {
+        return create(name, templateUrl.replaceFirst("jdbc:postgresql://[^/]+/([^?]*).*", "$1"));
+    }
+
+    private String create(String name, String template) {
         // An external server is shared with other test processes, and outlives them.
         String unique = kind == Kind.EXTERNAL
                 ? name + "_" + UUID.randomUUID().toString().substring(0, 8)
                 : name;
-        execute("create database {0}", unique);
+        execute("create database {0} template " + DSL.name(template), unique);
         if (kind == Kind.EXTERNAL) {
             Runtime.getRuntime()
                     .addShutdownHook(new Thread(() -> execute("drop database if exists {0} with (force)", unique)));
