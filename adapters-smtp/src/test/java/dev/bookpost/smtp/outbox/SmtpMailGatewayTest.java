@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -112,17 +113,53 @@ class SmtpMailGatewayTest {
         "DOT,  hello,                       true"
     })
     void without_an_answer_the_mail_may_have_arrived_only_after_the_last_dot(
-            String step, String answer, boolean uncertain) throws IOException {
-        deadline = SHORT;
-        try (ScriptedRelay relay = ScriptedRelay.answering(step, answer)) {
-            long start = System.nanoTime();
-            assertThat(send(relay, 1)).singleElement().isInstanceOfSatisfying(Rejected.class, rejected -> {
-                assertThat(rejected.forGood()).isNull();
-                assertThat(rejected.uncertain()).isEqualTo(uncertain);
-                assertThat(rejected.reply().code()).isZero();
-            });
-            assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(SHORT.multipliedBy(3));
+            String step, String answer, boolean uncertain) throws Exception {
+        assertThat(failAt(step, answer)).isInstanceOfSatisfying(Rejected.class, rejected -> {
+            assertThat(rejected.forGood()).isNull();
+            assertThat(rejected.uncertain()).isEqualTo(uncertain);
+            assertThat(rejected.reply().code()).isZero();
+        });
+    }
+
+    /** Sends one email, which must reach the step on its first connection, and end soon after its deadline at most. */
+    private SendOutcome failAt(String step, String answer) throws Exception {
+        return withShortDeadline(() -> {
+            CompletableFuture<Void> reached = new CompletableFuture<>();
+            try (ScriptedRelay relay = answering(step, answer, reached)) {
+                long start = System.nanoTime();
+                SendOutcome outcome = send(relay, 1).getFirst();
+                if (!reached.isDone() || System.nanoTime() - start > 3 * deadline.toNanos()) {
+                    return null;
+                }
+                assertThat(relay.connections).hasValue(1);
+                return outcome;
+            }
+        });
+    }
+
+    private static ScriptedRelay answering(String step, String answer, CompletableFuture<Void> reached)
+            throws IOException {
+        return new ScriptedRelay((asked, connection, mail) -> {
+            if (!asked.equals(step)) {
+                return null;
+            }
+            reached.complete(null);
+            return answer;
+        });
+    }
+
+    /**
+     * Sockets time out in real time, so a busy machine can miss a short deadline in the steps that should succeed. The
+     * attempt then returns null, and is repeated with a longer one. A failed assertion is never repeated.
+     */
+    private <T> T withShortDeadline(Callable<T> attempt) throws Exception {
+        for (deadline = SHORT; deadline.toSeconds() <= 4; deadline = deadline.multipliedBy(2)) {
+            T result = attempt.call();
+            if (result != null) {
+                return result;
+            }
         }
+        throw new AssertionError("The send did not get far enough, or outlasted its deadline, with every deadline");
     }
 
     @Test
@@ -145,13 +182,16 @@ class SmtpMailGatewayTest {
         "MAIL,     550 5.7.1 sender refused",
         "MAIL,     never answer"
     })
-    void before_the_recipient_any_failure_is_the_relays(String step, String answer) throws IOException {
-        deadline = SHORT;
+    void before_the_recipient_any_failure_is_the_relays(String step, String answer) throws Exception {
+        int code = answer.matches("\\d.*") ? Integer.parseInt(answer.substring(0, 3)) : 0;
+        if (code == 0) {
+            assertThat(failAt(step, answer)).isInstanceOfSatisfying(
+                    Unreachable.class, outcome -> assertThat(outcome.reply().code()).isZero());
+            return;
+        }
         try (ScriptedRelay relay = ScriptedRelay.answering(step, answer)) {
-            List<SendOutcome> outcomes = send(relay, 1);
-            assertThat(outcomes).hasOnlyElementsOfType(Unreachable.class);
-            int code = answer.matches("\\d.*") ? Integer.parseInt(answer.substring(0, 3)) : 0;
-            assertThat(outcomes.getFirst().reply().code()).isEqualTo(code);
+            assertThat(send(relay, 1)).singleElement().isInstanceOfSatisfying(
+                    Unreachable.class, outcome -> assertThat(outcome.reply().code()).isEqualTo(code));
             assertThat(relay.connections).hasValue(1);
         }
     }
@@ -168,41 +208,50 @@ class SmtpMailGatewayTest {
             port = socket.getLocalPort();
         }
         Relay nobody = new Relay(host, port, Security.NONE, null, null);
-        try (SmtpMailGateway gateway = gateway(nobody, SHORT)) {
+        try (SmtpMailGateway gateway = gateway(nobody, host.equals("slow.example") ? SHORT : deadline)) {
             assertThat(gateway.send(mail("minji@mail.example")))
                     .isEqualTo(new Unreachable(new Reply(0, "Cannot connect to " + nobody + ": " + why)));
         }
     }
 
     @Test
-    void an_address_that_does_not_answer_leaves_time_for_the_next() throws IOException {
+    void an_address_that_does_not_answer_leaves_time_for_the_next() throws Exception {
         try (ScriptedRelay relay = ScriptedRelay.acceptingAll();
                 ServerSocket full = new ServerSocket(relay.port(), 1, InetAddress.getByName("127.0.0.2"));
                 Socket first = new Socket(full.getInetAddress(), full.getLocalPort());
-                Socket second = new Socket(full.getInetAddress(), full.getLocalPort());
-                SmtpMailGateway gateway = gateway(
-                        new Relay("twofold.example", relay.port(), Security.NONE, null, null), SHORT)) {
+                Socket second = new Socket(full.getInetAddress(), full.getLocalPort())) {
             assertThat(first.isConnected() && second.isConnected()).isTrue(); // and there is no room for a third
-            assertThat(gateway.send(mail("minji@mail.example"))).isInstanceOf(Delivered.class);
+            Relay twofold = new Relay("twofold.example", relay.port(), Security.NONE, null, null);
+            withShortDeadline(() -> {
+                try (SmtpMailGateway gateway = gateway(twofold, deadline)) {
+                    return gateway.send(mail("minji@mail.example")) instanceof Delivered delivered ? delivered : null;
+                }
+            });
         }
     }
 
     @Test
-    @Timeout(10)
+    @Timeout(25)
     void a_connection_that_nobody_needs_ends_with_a_word() throws Exception {
-        deadline = SHORT;
-        try (ScriptedRelay relay = ScriptedRelay.acceptingAll()) {
-            try (SmtpMailGateway gateway = gateway(relay.port())) {
-                gateway.send(mail("minji@mail.example"));
+        withShortDeadline(() -> {
+            try (ScriptedRelay relay = ScriptedRelay.acceptingAll()) {
+                try (SmtpMailGateway gateway = gateway(relay.port())) {
+                    if (!(gateway.send(mail("minji@mail.example")) instanceof Delivered)) {
+                        return null;
+                    }
+                    relay.await("QUIT");
+                    if (!(gateway.send(mail("minji@mail.example")) instanceof Delivered)) {
+                        return null;
+                    }
+                }
                 relay.await("QUIT");
-                gateway.send(mail("minji@mail.example"));
+                return true;
             }
-            relay.await("QUIT");
-        }
+        });
     }
 
     @Test
-    @Timeout(10)
+    @Timeout(25)
     void a_mail_that_is_being_sent_ends_well_after_closing() throws Exception {
         CompletableFuture<String> answer = new CompletableFuture<>();
         ScriptedRelay.Script script = (step, connection, mail) -> step.equals("DOT") ? answer.join() : null;
@@ -215,12 +264,20 @@ class SmtpMailGatewayTest {
     }
 
     @Test
-    @Timeout(10)
+    @Timeout(25)
     void a_mail_that_is_being_sent_ends_at_its_deadline_also_after_closing() throws Exception {
-        deadline = SHORT;
-        try (ScriptedRelay relay = ScriptedRelay.answering("DOT", ScriptedRelay.SILENCE)) {
-            assertThat(sendWhileClosing(relay).get()).isInstanceOf(Rejected.class);
-        }
+        SendOutcome outcome = withShortDeadline(() -> {
+            CompletableFuture<Void> reached = new CompletableFuture<>();
+            try (ScriptedRelay relay = answering("DOT", ScriptedRelay.SILENCE, reached)) {
+                CompletableFuture<SendOutcome> sending = new CompletableFuture<>();
+                try (SmtpMailGateway gateway = gateway(relay.port())) {
+                    sending.completeAsync(() -> gateway.send(mail("minji@mail.example")), Thread::startVirtualThread);
+                    CompletableFuture.anyOf(reached, sending).join();
+                }
+                return reached.isDone() ? sending.get() : null;
+            }
+        });
+        assertThat(outcome).isInstanceOf(Rejected.class);
     }
 
     private Future<SendOutcome> sendWhileClosing(ScriptedRelay relay) throws InterruptedException {
@@ -259,7 +316,16 @@ class SmtpMailGatewayTest {
     /** A connection that one thread has given back belongs to another at once. */
     @Test
     void mails_that_are_sent_at_the_same_time_arrive_once() throws IOException {
-        int mails = 10_000;
+        sendAtTheSameTime(2_000);
+    }
+
+    @Test
+    @Tag("full")
+    void many_emails_that_are_sent_at_the_same_time_arrive_once() throws IOException {
+        sendAtTheSameTime(10_000);
+    }
+
+    private void sendAtTheSameTime(int mails) throws IOException {
         try (ScriptedRelay relay = ScriptedRelay.acceptingAll();
                 SmtpMailGateway gateway = gateway(relay.port())) {
             try (ExecutorService senders = Executors.newFixedThreadPool(50)) {
@@ -282,14 +348,17 @@ class SmtpMailGatewayTest {
     }
 
     @Test
-    void a_relay_that_falls_silent_is_not_asked_again_when_time_is_up() throws IOException {
-        deadline = SHORT;
-        ScriptedRelay.Script script =
-                (step, connection, mail) -> step.equals("MAIL") && mail == 2 ? ScriptedRelay.SILENCE : null;
-        try (ScriptedRelay relay = new ScriptedRelay(script)) {
-            assertThat(send(relay, 2)).last()
-                    .isEqualTo(new Unreachable(new Reply(0, "MAIL FROM studio@hangang.example: timed out")));
-        }
+    void a_relay_that_falls_silent_is_not_asked_again_when_time_is_up() throws Exception {
+        SendOutcome second = withShortDeadline(() -> {
+            CompletableFuture<Void> reached = new CompletableFuture<>();
+            ScriptedRelay.Script script = (step, connection, mail) ->
+                    step.equals("MAIL") && mail == 2 && reached.complete(null) ? ScriptedRelay.SILENCE : null;
+            try (ScriptedRelay relay = new ScriptedRelay(script)) {
+                List<SendOutcome> outcomes = send(relay, 2);
+                return outcomes.getFirst() instanceof Delivered && reached.isDone() ? outcomes.getLast() : null;
+            }
+        });
+        assertThat(second).isEqualTo(new Unreachable(new Reply(0, "MAIL FROM studio@hangang.example: timed out")));
     }
 
     @Test

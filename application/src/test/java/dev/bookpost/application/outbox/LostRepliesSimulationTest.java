@@ -3,6 +3,7 @@ package dev.bookpost.application.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.outbox.InjectedFault.Stage;
+import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.Reason;
 import java.time.Duration;
 import java.util.List;
@@ -36,6 +37,22 @@ class LostRepliesSimulationTest extends SimulationFixture {
         run(InjectedFault.outage(Stage.NO_REPLY, 503, Duration.ofSeconds(200)));
 
         assertSentBy(emails, Duration.ofSeconds(270));
+    }
+
+    @Test
+    void new_emails_are_not_spent_on_probing_a_primary_that_loses_replies() {
+        simulation.hasFallback = true;
+        simulation.rules = new MailRules(Duration.ofMinutes(1), 3, Duration.ofMillis(30));
+        SimulatedEmail first = simulation.enqueueAt(Duration.ZERO);
+        List<SimulatedEmail> later = enqueue(3, i -> Duration.ofSeconds(5 + i));
+
+        run(InjectedFault.outage(Stage.NO_REPLY, 503, Duration.ofMinutes(1)));
+
+        assertSentWithin(later, Duration.ofSeconds(2));
+        assertThat(later).allMatch(email -> email.tries.size() == 1);
+        assertThat(first.tries)
+                .filteredOn(attempt -> attempt.at().toSeconds() < 10)
+                .hasSize(2);
     }
 
     @Test

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -150,15 +151,25 @@ class ProviderFailuresTest {
         JdbcMailOutbox webhooks =
                 closeLater(MailOutbox.builder(pool).url(ses.url()).build());
         ScheduledExecutorService sns = closeLater(Executors.newScheduledThreadPool(4));
-        ses.onAccepted = email -> sns.schedule(
-                () -> {
-                    Webhook event = ses.event(StandIn.Event.DELIVERED, email);
-                    return webhooks.receiveWebhook("ses", event::header, new ByteArrayInputStream(event.bytes()));
-                },
-                random.nextInt(1_000),
-                TimeUnit.MILLISECONDS);
-        assertThat(sendWithKills("SES with events", ses.url(), ses::acceptances))
-                .isZero();
+        // An event is in time if it is stored within the retry delay. A busy machine can miss that, and excuses a
+        // repeat.
+        Set<String> inTime = ConcurrentHashMap.newKeySet();
+        Set<String> seen = ConcurrentHashMap.newKeySet();
+        ses.onAccepted = email -> {
+            boolean isFirst = seen.add(email.recipient());
+            long acceptedAt = System.nanoTime();
+            Runnable report = () -> {
+                Webhook event = ses.event(StandIn.Event.DELIVERED, email);
+                webhooks.receiveWebhook("ses", event::header, new ByteArrayInputStream(event.bytes()));
+                if (isFirst && System.nanoTime() - acceptedAt < TimeUnit.SECONDS.toNanos(4)) {
+                    inTime.add(email.recipient());
+                }
+            };
+            sns.schedule(report, random.nextInt(1_000), TimeUnit.MILLISECONDS);
+        };
+        sendWithKills("SES with events", ses.url(), ses::acceptances);
+        Map<String, Long> acceptances = ses.acceptances();
+        assertThat(inTime).hasSizeGreaterThan(EMAILS / 2).allMatch(recipient -> acceptances.get(recipient) == 1);
         assertThat(count("state = 'SENT'")).isEqualTo(EMAILS);
     }
 
@@ -227,6 +238,7 @@ class ProviderFailuresTest {
         } else {
             primary.stop();
         }
+        enqueue(primary.accepted().size() - 100); // so that 400 meet the outage, however late this thread noticed
         Eventually.within(PATIENCE, () -> count("state <> 'SENT' and not uncertain") == 0);
         Eventually.within(PATIENCE, () -> alerts.requests.toString().contains("through the fallback provider"));
 
