@@ -1,5 +1,6 @@
 package dev.bookpost.db.schema;
 
+import dev.bookpost.db.schema.internal.MigrationFolder;
 import java.sql.SQLException;
 import java.util.Locale;
 import java.util.Optional;
@@ -43,7 +44,11 @@ public enum SchemaPart {
 
     /** Returns whether every migration of this release has been applied, unchanged, to the current schema. */
     boolean isUpToDate(MaintenanceTransaction transaction) throws SQLException {
-        return version(transaction).isPresent() && flyway(transaction).load().validateWithResult().validationSuccessful;
+        if (version(transaction).isEmpty()) {
+            return false;
+        }
+        return (this == OUTBOX && MigrationFolder.POSTGRESQL.matchesHistory(transaction.connection(), historyTable()))
+                || flyway(transaction).load().validateWithResult().validationSuccessful;
     }
 
     /** Applies all pending migrations to the current schema. */

@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
-import org.flywaydb.core.api.logging.Log;
-import org.flywaydb.core.api.logging.LogFactory;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Warns about roles that got access to our tables without anyone deciding so. Some hosted services grant every new table
@@ -63,7 +63,7 @@ final class UnintendedGrants {
     private UnintendedGrants() {}
 
     static void warn(DataSource database, @Nullable String schema) {
-        Log log = LogFactory.getLog(UnintendedGrants.class);
+        Logger log = LoggerFactory.getLogger(UnintendedGrants.class);
         try (MaintenanceTransaction transaction = MaintenanceTransaction.readOnlyWithTimeout(database)) {
             if (schema != null) {
                 transaction.execute("set local search_path = " + MaintenanceTransaction.quote(schema));
@@ -72,7 +72,7 @@ final class UnintendedGrants {
                     .query(QUERY, String.join(",", ourNames(transaction, SchemaPart.values())), WARNING)
                     .forEach(log::warn);
         } catch (SQLException e) {
-            log.warn("Could not check which database roles can use Bookpost's tables: " + e.getMessage());
+            log.warn("Could not check which database roles can use Bookpost's tables: {}", e.getMessage());
         }
     }
 

@@ -3,6 +3,7 @@ package dev.bookpost.tests.databases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.db.schema.internal.MigrationFolder;
 import dev.bookpost.outbox.MailOutbox;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,6 +23,19 @@ class H2Test {
     @Tag("full")
     void the_packaged_library_migrates_and_sends_without_a_warning(@TempDir Path folder) throws IOException {
         Workers.assertRunsQuietly(inMemory(""), folder);
+    }
+
+    @Nested
+    class MigrationHistory extends MigrationHistoryContract {
+        @Override
+        String createDatabase() {
+            return inMemory("");
+        }
+
+        @Override
+        MigrationFolder folder() {
+            return MigrationFolder.H2;
+        }
     }
 
     @Nested

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.db.schema.internal.MigrationFolder;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.outbox.MailOutbox;
@@ -23,6 +24,19 @@ import org.junit.jupiter.api.io.TempDir;
 abstract class MysqlContracts {
 
     abstract MysqlServer server();
+
+    @Nested
+    class MigrationHistory extends MigrationHistoryContract {
+        @Override
+        String createDatabase() {
+            return server().createDatabase();
+        }
+
+        @Override
+        MigrationFolder folder() {
+            return MigrationFolder.MYSQL;
+        }
+    }
 
     @Nested
     class Claims extends ClaimContract {

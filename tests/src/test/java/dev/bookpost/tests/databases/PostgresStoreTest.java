@@ -1,5 +1,6 @@
 package dev.bookpost.tests.databases;
 
+import dev.bookpost.db.schema.internal.MigrationFolder;
 import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.database.Sql;
 import org.junit.jupiter.api.Nested;
@@ -12,6 +13,19 @@ class PostgresStoreTest {
         @Override
         String createDatabase() {
             return Sql.emptyDatabase().url();
+        }
+    }
+
+    @Nested
+    class MigrationHistory extends MigrationHistoryContract {
+        @Override
+        String createDatabase() {
+            return TestDatabase.createEmpty("migration_history");
+        }
+
+        @Override
+        MigrationFolder folder() {
+            return MigrationFolder.POSTGRESQL;
         }
     }
 

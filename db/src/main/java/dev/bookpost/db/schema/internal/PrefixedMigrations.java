@@ -45,24 +45,44 @@ public final class PrefixedMigrations {
             "provider");
 
     private final DataSource database;
-    private final String qualifiedPrefix;
-    private final Flyway flyway;
+    private final boolean isH2;
+    private final String name;
+    private final String prefix;
 
     /** @param name the database that holds the tables, or their schema on H2 */
     public PrefixedMigrations(DataSource database, DatabaseKind kind, String name, String prefix) {
         this.database = database;
-        qualifiedPrefix = (kind == DatabaseKind.H2 ? "\"%s\".%s" : "`%s`.%s").formatted(name, prefix);
-        flyway = Flyway.configure(PrefixedMigrations.class.getClassLoader())
-                .dataSource(kind == DatabaseKind.H2 ? database : SessionVariables.hiddenFromFlyway(database))
+        this.isH2 = kind == DatabaseKind.H2;
+        this.name = name;
+        this.prefix = prefix;
+    }
+
+    private Flyway flyway() {
+        return Flyway.configure(PrefixedMigrations.class.getClassLoader())
+                .dataSource(isH2 ? database : SessionVariables.hiddenFromFlyway(database))
                 .defaultSchema(name)
                 .createSchemas(false)
-                .locations(kind == DatabaseKind.H2 ? "classpath:db/h2/outbox" : "classpath:db/mysql/outbox")
+                .locations("classpath:" + folder().path())
                 .placeholders(Map.of("prefix", prefix))
-                .table(kind == DatabaseKind.H2 ? historyOnH2(database, name, prefix + "flyway") : prefix + "flyway")
+                .table(isH2 ? historyOnH2(database, name, prefix + "flyway") : prefix + "flyway")
                 .baselineOnMigrate(true)
                 .baselineVersion("0")
                 .loggers("slf4j")
                 .load();
+    }
+
+    private MigrationFolder folder() {
+        return isH2 ? MigrationFolder.H2 : MigrationFolder.MYSQL;
+    }
+
+    private String qualified(String table) {
+        String quote = isH2 ? "\"" : "`";
+        return quote + name.replace(quote, quote + quote) + quote + "." + prefix + table;
+    }
+
+    /** Returns the qualified names of the tables that the outbox reads and writes. */
+    public List<String> qualifiedTables() {
+        return TABLES.stream().map(this::qualified).toList();
     }
 
     /**
@@ -96,8 +116,8 @@ public final class PrefixedMigrations {
     private boolean canUseTables() {
         try (Connection connection = database.getConnection();
                 Statement statement = connection.createStatement()) {
-            for (String table : TABLES) {
-                statement.execute("select 1 from " + qualifiedPrefix + table + " where 1 = 0");
+            for (String table : qualifiedTables()) {
+                statement.execute("select 1 from " + table + " where 1 = 0");
             }
             return true;
         } catch (SQLException e) {
@@ -109,7 +129,15 @@ public final class PrefixedMigrations {
     }
 
     private boolean isUpToDate() {
-        return flyway.validateWithResult().validationSuccessful;
+        return matchesHistory() || flyway().validateWithResult().validationSuccessful;
+    }
+
+    private boolean matchesHistory() {
+        try (Connection connection = database.getConnection()) {
+            return folder().matchesHistory(connection, qualified("flyway"));
+        } catch (SQLException e) {
+            return false; // the table may be missing, and Flyway reports anything worse
+        }
     }
 
     /**
@@ -143,6 +171,7 @@ public final class PrefixedMigrations {
 
     private void repairAndMigrate() {
         synchronized (IN_THIS_PROCESS) {
+            Flyway flyway = flyway();
             MigrationInfo last = flyway.info().current();
             if (last != null && last.getState().isFailed()) {
                 flyway.repair();
