@@ -86,11 +86,6 @@ public final class JooqOutboxStore implements OperatorStore {
     }
 
     @Override
-    public void requireWritable() {
-        WritePrivileges.require(transactions);
-    }
-
-    @Override
     public <R> R manage(Function<MailDesk, R> work) {
         return transactions.call(db -> work.apply(new JooqMailDesk(db)));
     }

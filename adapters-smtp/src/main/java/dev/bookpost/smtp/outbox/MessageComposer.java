@@ -5,8 +5,6 @@ import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MessageContent;
@@ -36,9 +34,6 @@ import org.simplejavamail.email.EmailBuilder;
 @NullMarked
 public final class MessageComposer implements EmailComposer {
 
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .build();
     private static final Session SESSION = session();
 
     /** Quotes inside JSON strings are escaped, so this can only match the field. */
@@ -94,11 +89,11 @@ public final class MessageComposer implements EmailComposer {
 
     /** Reads the stored payload of an email. */
     public static MessageContent read(Mail mail) throws IOException {
-        return JSON.readValue(payloadOf(mail), MessageContent.Payload.class).message();
+        return Payloads.read(payloadOf(mail), MessageContent.Payload.class).message();
     }
 
     private static Decoded decode(Mail mail) throws IOException {
-        return JSON.readValue(payloadOf(mail), DecodedPayload.class).message();
+        return Payloads.read(payloadOf(mail), DecodedPayload.class).message();
     }
 
     private static String payloadOf(Mail mail) throws IOException {

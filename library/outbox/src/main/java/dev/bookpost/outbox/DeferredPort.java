@@ -19,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands in for the store, or a part of it, when the database was unavailable at startup and so could not be detected.
+ * Stands in for the store, or a part of it, while it is being loaded or while the database cannot be detected.
  * Each call tries to open the real one until that succeeds, and is then forwarded to it.
  */
 @NullMarked
@@ -38,8 +38,12 @@ final class DeferredPort<T> implements InvocationHandler {
         this.opener = opener;
     }
 
-    /** The store's parts are requested at startup, so they are deferred too. */
-    static OperatorStore store(Opener<OperatorStore> opener) {
+    /**
+     * The store's parts are requested at startup, so they are deferred too.
+     *
+     * @param writeCheck implements {@link OperatorStore#requireWritable} without the store
+     */
+    static OperatorStore store(Opener<OperatorStore> opener, Runnable writeCheck) {
         DeferredPort<OperatorStore> whole = new DeferredPort<>(opener);
         return proxy(OperatorStore.class, (proxy, method, arguments) -> switch (method.getName()) {
             case "bounces" -> part(BounceRepository.class, whole, OperatorStore::bounces);
@@ -50,7 +54,10 @@ final class DeferredPort<T> implements InvocationHandler {
                         whole,
                         store -> store.captures().orElseThrow()));
             case "alerts" -> part(AlertRepository.class, whole, OperatorStore::alerts);
-            case "requireWritable" -> null; // starting must not wait for the database
+            case "requireWritable" -> {
+                writeCheck.run();
+                yield null;
+            }
             default -> whole.invoke(proxy, method, arguments);
         });
     }

@@ -6,19 +6,24 @@ import dev.bookpost.db.schema.Migrator;
 import dev.bookpost.db.schema.SchemaPart;
 import dev.bookpost.db.schema.internal.DatabaseKind;
 import dev.bookpost.db.schema.internal.PrefixedMigrations;
+import dev.bookpost.db.schema.internal.WritePrivileges;
 import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import dev.bookpost.persistence.outbox.internal.mysql.MysqlOutboxStore;
+import dev.bookpost.persistence.outbox.internal.mysql.WriteCheck;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.flywaydb.core.api.FlywayException;
 import org.jooq.Log;
 import org.jooq.SQLDialect;
-import org.jooq.impl.DSL;
 import org.jooq.tools.JooqLogger;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -52,9 +57,6 @@ record OutboxDatabase(DataSource dataSource, String schema) {
     }
 
     LibraryStore open(boolean migrate, @Nullable DataSource privileged) {
-        // Silences our relocated jOOQ, not the host's. It prints a banner, and warns about all but the newest
-        // databases.
-        JooqLogger.globalThreshold(Log.Level.ERROR);
         Detected database;
         try {
             database = detect();
@@ -64,14 +66,30 @@ record OutboxDatabase(DataSource dataSource, String schema) {
             }
             LoggerFactory.getLogger(OutboxDatabase.class)
                     .warn("Starting without checking the database: {}", e.getMessage());
-            return DeferredPort.store(connection -> store(connection == null ? detect() : detectForCaller(connection)));
+            return DeferredPort.store(
+                    connection -> storeFor(connection == null ? detect() : detectForCaller(connection))
+                            .get(),
+                    () -> {}); // starting must not wait for the database
         }
         if (migrate) {
             migrate(database, privileged);
         } else if (database.kind() == DatabaseKind.POSTGRESQL) {
             Migrator.warnAboutOtherRoles(dataSource, schema);
         }
-        return store(database);
+        // Loading jOOQ takes longer than the rest of a start. One thread does it, because its classes refer to each
+        // other.
+        CompletableFuture<OperatorStore> store = CompletableFuture.supplyAsync(
+                storeFor(database), Thread.ofPlatform().daemon().name("outbox-startup")::start);
+        return DeferredPort.store(connection -> store.join(), () -> requireWritable(database));
+    }
+
+    private void requireWritable(Detected database) {
+        switch (database.kind()) {
+            case POSTGRESQL -> WritePrivileges.require(dataSource, schema);
+            case MYSQL, MARIADB ->
+                WriteCheck.run(dataSource, migrations(dataSource, database).qualifiedTables());
+            case H2 -> {}
+        }
     }
 
     private void migrate(Detected database, @Nullable DataSource privileged) {
@@ -100,13 +118,26 @@ record OutboxDatabase(DataSource dataSource, String schema) {
         return new PrefixedMigrations(as, database.kind(), database.requireName(), prefix());
     }
 
-    private OperatorStore store(Detected database) {
-        return switch (database.kind()) {
-            case POSTGRESQL -> new JooqOutboxStore(dataSource, schema);
-            case MYSQL -> new MysqlOutboxStore(dataSource, SQLDialect.MYSQL, database.requireName(), prefix());
-            case MARIADB -> new MysqlOutboxStore(dataSource, SQLDialect.MARIADB, database.requireName(), prefix());
-            case H2 -> new MysqlOutboxStore(dataSource, SQLDialect.H2, database.requireName(), prefix());
+    /** Checks the names now, and leaves loading jOOQ to whoever calls the result. */
+    private Supplier<OperatorStore> storeFor(Detected database) {
+        if (database.kind() == DatabaseKind.POSTGRESQL) {
+            return () -> {
+                silenceJooq();
+                return new JooqOutboxStore(dataSource, schema);
+            };
+        }
+        String name = database.requireName();
+        String prefix = prefix();
+        return () -> {
+            silenceJooq();
+            return new MysqlOutboxStore(
+                    dataSource, SQLDialect.valueOf(database.kind().name()), name, prefix);
         };
+    }
+
+    /** Affects our relocated jOOQ, not the host's. It prints a banner, and warns about all but the newest databases. */
+    private static void silenceJooq() {
+        JooqLogger.globalThreshold(Log.Level.ERROR);
     }
 
     private String prefix() {
@@ -141,9 +172,16 @@ record OutboxDatabase(DataSource dataSource, String schema) {
                 switch (kind) {
                     case POSTGRESQL -> null;
                     case H2 -> connection.getSchema();
-                    // What getCatalog returns depends on the driver's settings.
-                    case MYSQL, MARIADB ->
-                        DSL.using(connection, SQLDialect.MYSQL).fetchValue(DSL.currentSchema());
+                    case MYSQL, MARIADB -> currentDatabase(connection);
                 });
+    }
+
+    /** What {@link Connection#getCatalog} returns depends on the driver's settings. */
+    private static @Nullable String currentDatabase(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery("select database()")) {
+            row.next();
+            return row.getString(1);
+        }
     }
 }

@@ -11,9 +11,11 @@ import org.junit.jupiter.api.Test;
 class DeferredPortTest {
 
     private final RuntimeException outage = new IllegalStateException("The database is unavailable");
-    private final LibraryStore store = DeferredPort.store(connection -> {
-        throw outage;
-    });
+    private final LibraryStore store = DeferredPort.store(
+            connection -> {
+                throw outage;
+            },
+            () -> {});
 
     @Test
     void the_store_and_its_parts_can_be_logged_and_compared_without_the_database() {

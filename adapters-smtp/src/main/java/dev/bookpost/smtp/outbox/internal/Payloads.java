@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
-/** Writes the two parts of an application's payload, and reads the envelope without parsing the message. */
+/** Writes and reads the two parts of an application's payload. The envelope is read without parsing the message. */
 @NullMarked
 public final class Payloads {
 
@@ -49,6 +49,11 @@ public final class Payloads {
         }
     }
 
+    /** Reads a payload, or a part of one, and ignores the fields that the type does not have. */
+    public static <T> T read(String json, Class<T> type) throws IOException {
+        return JSON.readValue(json, type);
+    }
+
     /** Returns the email's envelope, which is empty unless an application needed one. */
     public static Envelope envelopeOf(Mail mail) throws IOException {
         String json = mail.contents();
@@ -57,7 +62,7 @@ public final class Payloads {
         }
         Matcher key = ENVELOPE_KEY.matcher(json);
         return key.find(Math.max(0, json.length() - TAIL_LENGTH))
-                ? JSON.readValue(json.substring(key.end()), Envelope.class)
+                ? read(json.substring(key.end()), Envelope.class)
                 : Envelope.EMPTY;
     }
 }

@@ -63,11 +63,6 @@ public final class MysqlOutboxStore implements OperatorStore {
     }
 
     @Override
-    public void requireWritable() {
-        WriteCheck.run(transactions);
-    }
-
-    @Override
     public UUID add(Connection connection, EncodedEmail email) throws SQLException {
         return write(connection, writes -> writes.add(email));
     }

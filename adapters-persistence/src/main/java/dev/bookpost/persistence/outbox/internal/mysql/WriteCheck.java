@@ -1,20 +1,22 @@
 package dev.bookpost.persistence.outbox.internal.mysql;
 
-import dev.bookpost.persistence.outbox.internal.mysql.generated.DefaultSchema;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.jooq.Condition;
-import org.jooq.DSLContext;
-import org.jooq.Field;
-import org.jooq.Table;
-import org.jooq.exception.DataAccessException;
-import org.jooq.impl.DSL;
+import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 
-/** Finds privileges and settings that would stop sending or cleanup, by trying writes that match no row. */
+/**
+ * Finds privileges and settings that would stop sending or cleanup on MySQL and MariaDB, by trying writes that match no
+ * row. It uses plain JDBC, so that a start does not wait for jOOQ to load.
+ */
 @NullMarked
-final class WriteCheck {
+public final class WriteCheck {
 
     private static final String GRANT = "Grant SELECT, INSERT, UPDATE and DELETE on the outbox's tables";
 
@@ -24,33 +26,45 @@ final class WriteCheck {
 
     private WriteCheck() {}
 
-    static void run(OwnTransactions transactions) {
-        try {
-            transactions.run(db ->
-                    DefaultSchema.DEFAULT_SCHEMA.getTables().forEach(table -> tryWrites(db, table, table.fields()[0])));
-        } catch (DataAccessException e) {
-            if (e.getCause() instanceof SQLException cause && FIXES.containsKey(cause.getErrorCode())) {
+    /** Takes the tables' qualified names, and throws an {@link IllegalStateException} that names what to change. */
+    public static void run(DataSource database, List<String> tables) {
+        try (Connection connection = database.getConnection();
+                ReadCommitted transaction = new ReadCommitted(connection, false);
+                Statement statement = connection.createStatement()) {
+            transaction.begin();
+            for (String table : tables) {
+                tryWrites(statement, table);
+            }
+        } catch (SQLException e) {
+            if (FIXES.containsKey(e.getErrorCode())) {
                 throw new IllegalStateException(
-                        "The outbox cannot write to its tables: " + cause.getMessage() + ". "
-                                + FIXES.get(cause.getErrorCode()),
-                        cause);
+                        "The outbox cannot write to its tables: " + e.getMessage() + ". " + FIXES.get(e.getErrorCode()),
+                        e);
             }
         }
     }
 
-    private static <T> void tryWrites(DSLContext db, Table<?> table, Field<T> key) {
+    private static void tryWrites(Statement statement, String table) throws SQLException {
+        List<String> required = requiredColumns(statement, table);
+        String key = required.getFirst();
         // With a column and a limit, so that sql_safe_updates accepts it.
-        Condition never = key.isNull();
-        db.update(table).set(key, key).where(never).limit(1).execute();
-        db.deleteFrom(table).where(never).limit(1).execute();
-        db.insertInto(table, columns(table))
-                .select(DSL.select(columns(table)).from(table).where(never))
-                .execute();
+        String never = " where " + key + " is null limit 1";
+        statement.execute("update " + table + " set " + key + " = " + key + never);
+        statement.execute("delete from " + table + never);
+        String columns = String.join(", ", required);
+        statement.execute("insert into " + table + " (" + columns + ") select " + columns + " from " + table + never);
     }
 
-    private static List<Field<?>> columns(Table<?> table) {
-        return table.fieldStream()
-                .filter(column -> !column.getDataType().nullable())
-                .toList();
+    private static List<String> requiredColumns(Statement statement, String table) throws SQLException {
+        List<String> names = new ArrayList<>();
+        try (ResultSet empty = statement.executeQuery("select * from " + table + " limit 0")) {
+            ResultSetMetaData columns = empty.getMetaData();
+            for (int i = 1; i <= columns.getColumnCount(); i++) {
+                if (columns.isNullable(i) == ResultSetMetaData.columnNoNulls) {
+                    names.add("`" + columns.getColumnName(i) + "`");
+                }
+            }
+        }
+        return names;
     }
 }
