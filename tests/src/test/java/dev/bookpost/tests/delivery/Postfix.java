@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** A private Postfix on loopback that cannot send anything on. Starting it needs root. */
-final class Postfix implements AutoCloseable {
+public final class Postfix implements AutoCloseable {
 
     private static final String SETTINGS = """
             compatibility_level = 3.6
@@ -55,12 +55,14 @@ final class Postfix implements AutoCloseable {
             postlog unix-dgram n - n - 1 postlogd
             """;
 
-    final int port = Program.freePort();
+    public final int port = Program.freePort();
     private final Path folder;
+    private boolean isStopped;
 
-    Postfix(Path folder) throws IOException {
+    /** Takes further lines for main.cf. */
+    public Postfix(Path folder, String... settings) throws IOException {
         this.folder = folder;
-        Files.writeString(folder.resolve("main.cf"), SETTINGS.formatted(folder));
+        Files.writeString(folder.resolve("main.cf"), SETTINGS.formatted(folder) + String.join("\n", settings) + "\n");
         Files.writeString(folder.resolve("master.cf"), SERVICES.formatted(port));
         run("chmod 755 . && mkdir queue data mail && chown postfix data && chown 65534 mail");
         run("openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost -keyout key.pem -out certificate.pem");
@@ -87,7 +89,10 @@ final class Postfix implements AutoCloseable {
     }
 
     @Override
-    public void close() throws IOException {
-        run("/usr/sbin/postfix -c \"$PWD\" stop");
+    public synchronized void close() throws IOException {
+        if (!isStopped) {
+            isStopped = true;
+            run("/usr/sbin/postfix -c \"$PWD\" stop");
+        }
     }
 }

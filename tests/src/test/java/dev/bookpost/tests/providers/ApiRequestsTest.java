@@ -75,13 +75,13 @@ class ApiRequestsTest {
                 ApiGateway gateway = Emails.gateway(resend.url())) {
             Mail mail = Emails.simple();
             resend.always(Behaviour.LOSE_REPLY);
-            assertThat(List.of(gateway.send(mail), gateway.send(mail))).allMatch(GatewayContractTest::isUncertain);
+            assertThat(List.of(gateway.send(mail), gateway.send(mail))).allMatch(GatewayContract::isUncertain);
             resend.always(Behaviour.ACCEPT);
             assertThat(gateway.submit(new SendRequest(Emails.requeued(mail), () -> true))
                             .providerId())
                     .isEqualTo(resend.accepted().getFirst().id());
             assertThat(gateway.send(mail.withContents(mail.contents().replace("Hello", "Bye"))))
-                    .matches(GatewayContractTest::isUncertain);
+                    .matches(GatewayContract::isUncertain);
             assertThat(resend.accepted()).hasSize(1);
 
             gateway.submit(new SendRequest(mail, SendRequest.keyOf(mail, 1), () -> true));

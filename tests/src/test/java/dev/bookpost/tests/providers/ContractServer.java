@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The server behind a gateway of {@link GatewayContractTest}. */
+/** The server behind a gateway of {@link GatewayContract}. */
 abstract class ContractServer {
 
     private final List<AutoCloseable> gateways = new ArrayList<>();
@@ -125,11 +125,11 @@ abstract class ContractServer {
         }
     }
 
-    static final class Smtp extends ContractServer {
-        private final MockProvider server = new MockProvider();
+    static class Smtp extends ContractServer {
+        final MockProvider server = new MockProvider();
         private final CountDownLatch released = new CountDownLatch(1);
-        private final AtomicInteger unanswered = new AtomicInteger();
-        private final boolean pipelines;
+        final AtomicInteger unanswered = new AtomicInteger();
+        final boolean pipelines;
 
         Smtp(boolean pipelines) {
             this.pipelines = pipelines;
