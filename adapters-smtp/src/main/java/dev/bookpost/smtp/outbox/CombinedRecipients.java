@@ -53,8 +53,17 @@ final class CombinedRecipients {
             if (code == CLOSING || (code / 100 != 2 && !CommandGroup.isRefusal(code))) {
                 return false;
             }
+            if (hasReachedLimit()) {
+                break;
+            }
         }
         return hasAcceptedBefore(codes.size());
+    }
+
+    /** One such reply may only mean a full mailbox. Servers close the connection after many. */
+    private boolean hasReachedLimit() {
+        int last = codes.size() - 1;
+        return last > 0 && wasOneTooMany(last) && wasOneTooMany(last - 1);
     }
 
     private boolean hasAcceptedBefore(int index) {
@@ -64,8 +73,9 @@ final class CombinedRecipients {
     /** Call it when a transaction has ended, with whether it got as far as DATA. */
     void settle(boolean reachedData, Function<EmailAddress, SendOutcome> outcomeFor) {
         outcomes = new ArrayList<>();
-        for (int i = 0; reachedData && i < codes.size(); i++) {
-            outcomes.add(codes.get(i) / 100 == 2 ? Optional.of(outcomeFor.apply(addresses.get(i))) : Optional.empty());
+        for (int i = 0; reachedData && i < addresses.size(); i++) {
+            boolean isAccepted = i < codes.size() && codes.get(i) / 100 == 2;
+            outcomes.add(isAccepted ? Optional.of(outcomeFor.apply(addresses.get(i))) : Optional.empty());
         }
     }
 
@@ -78,8 +88,9 @@ final class CombinedRecipients {
         return outcomes.get(index);
     }
 
-    /** Whether the server said "too many recipients" for it (RFC 5321, section 4.5.3.1.10). */
+    /** Whether the server said "too many recipients" for it (RFC 5321, section 4.5.3.1.10), or it was not offered. */
     boolean wasOneTooMany(int index) {
-        return (codes.get(index) == 452 || codes.get(index) == 552) && hasAcceptedBefore(index);
+        return index >= codes.size()
+                || ((codes.get(index) == 452 || codes.get(index) == 552) && hasAcceptedBefore(index));
     }
 }

@@ -182,6 +182,25 @@ abstract class CombinedRecipientsContract extends StoreFixture {
     }
 
     @Test
+    void a_server_that_also_limits_errors_still_gets_combined_messages() {
+        AtomicInteger offered = new AtomicInteger();
+        use(combining("").connections(1));
+        smtp.script = (stage, argument) -> {
+            offered.set(stage.equals("MAIL") ? 0 : offered.get());
+            if (!stage.equals("RCPT") || offered.incrementAndGet() <= 4) {
+                return null;
+            }
+            return offered.get() <= 7 ? "452 4.5.3 Too many recipients" : "421 4.7.0 Too many errors";
+        };
+        commit(toMany(12));
+
+        sendAll();
+
+        assertThat(smtp.recipients()).hasSize(12).doesNotHaveDuplicates();
+        assertThat(messages()).isEqualTo(3);
+    }
+
+    @Test
     void a_lost_reply_makes_all_uncertain_and_each_is_retried_alone() {
         AtomicBoolean isFirst = new AtomicBoolean(true);
         smtp.script = (stage, argument) -> {
