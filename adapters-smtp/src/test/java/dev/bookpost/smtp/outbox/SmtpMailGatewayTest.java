@@ -128,7 +128,7 @@ class SmtpMailGatewayTest {
             try (ScriptedRelay relay = answering(step, answer, reached)) {
                 long start = System.nanoTime();
                 SendOutcome outcome = send(relay, 1).getFirst();
-                if (!reached.isDone() || System.nanoTime() - start > 3 * deadline.toNanos()) {
+                if (!reached.isDone() || System.nanoTime() - start > deadline.plus(SHORT.multipliedBy(2)).toNanos()) {
                     return null;
                 }
                 assertThat(relay.connections).hasValue(1);

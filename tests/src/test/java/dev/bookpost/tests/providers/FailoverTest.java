@@ -183,9 +183,9 @@ class FailoverTest {
         assertThat(primary.keys()).containsOnly(primary.keys().getFirst());
     }
 
-    /** Whether they reach the primary too depends on the time, so {@code LostRepliesSimulationTest} checks that. */
+    /** Whether new emails reach the primary too depends on the time, so {@code LostRepliesSimulationTest} checks that. */
     @Test
-    void new_emails_are_sent_while_the_primary_loses_replies() {
+    void the_fallback_takes_over_while_the_primary_loses_replies() {
         primary.answer(NO_REPLY);
         enqueue(1);
         await(1, "attempt_count = 2 and log::text like '%Waiting for resend%'");

@@ -169,7 +169,7 @@ class ProviderFailuresTest {
         };
         sendWithKills("SES with events", ses.url(), ses::acceptances);
         Map<String, Long> acceptances = ses.acceptances();
-        assertThat(inTime).hasSizeGreaterThan(EMAILS / 2).allMatch(recipient -> acceptances.get(recipient) == 1);
+        assertThat(inTime).hasSizeGreaterThan(EMAILS * 9 / 10).allMatch(recipient -> acceptances.get(recipient) == 1);
         assertThat(count("state = 'SENT'")).isEqualTo(EMAILS);
     }
 
