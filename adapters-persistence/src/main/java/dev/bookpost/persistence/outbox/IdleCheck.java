@@ -33,7 +33,7 @@ final class IdleCheck {
     }
 
     boolean isIdle() {
-        return Autocommit.test(
+        return Autocommit.call(
                 dataSource,
                 connection ->
                         DSL.using(connection, SQLDialect.POSTGRES, settings).fetchValue(IS_IDLE));

@@ -23,6 +23,7 @@ import dev.bookpost.persistence.Json;
 import dev.bookpost.persistence.jdbc.JdbcTransactions;
 import dev.bookpost.persistence.outbox.internal.JooqCaptures;
 import dev.bookpost.persistence.outbox.internal.JooqMailboxStatus;
+import dev.bookpost.persistence.outbox.internal.PostgresWriteCheck;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -63,6 +64,7 @@ public final class JooqOutboxStore implements OperatorStore {
     private final Settings qualifiedNames;
     private final MessageInserts inserts;
     private final IdleCheck idleCheck;
+    private final Runnable writeCheck;
     private final ClaimCursor cursor = new ClaimCursor();
     private final DatabaseEncoding encoding = new DatabaseEncoding();
 
@@ -78,11 +80,17 @@ public final class JooqOutboxStore implements OperatorStore {
         }
         inserts = new MessageInserts(schema);
         idleCheck = new IdleCheck(dataSource, qualifiedNames);
+        writeCheck = () -> PostgresWriteCheck.run(dataSource, schema);
     }
 
     @Override
     public <R> R call(Function<OutboxRepository, R> work) {
         return dispatcherTransactions.call(db -> work.apply(new JooqOutboxRepository(db, cursor, Set.of())));
+    }
+
+    @Override
+    public void requireWritable() {
+        writeCheck.run();
     }
 
     @Override

@@ -63,7 +63,7 @@ final class CombinedRecipients {
     /** One such reply may only mean a full mailbox. Servers close the connection after many. */
     private boolean hasReachedLimit() {
         int last = codes.size() - 1;
-        return last > 0 && wasOneTooMany(last) && wasOneTooMany(last - 1);
+        return last > 0 && isBeyondLimit(last) && isBeyondLimit(last - 1);
     }
 
     private boolean hasAcceptedBefore(int index) {
@@ -89,7 +89,7 @@ final class CombinedRecipients {
     }
 
     /** Whether the server said "too many recipients" for it (RFC 5321, section 4.5.3.1.10), or it was not offered. */
-    boolean wasOneTooMany(int index) {
+    boolean isBeyondLimit(int index) {
         return index >= codes.size()
                 || ((codes.get(index) == 452 || codes.get(index) == 552) && hasAcceptedBefore(index));
     }

@@ -102,7 +102,7 @@ final class CombinedSends {
         List<SendReceipt> receipts = new ArrayList<>();
         for (int i = 0; i < copies.size(); i++) {
             Optional<SendOutcome> outcome = recipients.outcomeOf(i);
-            if (outcome.isEmpty() && !recipients.wasOneTooMany(i)) {
+            if (outcome.isEmpty() && !recipients.isBeyondLimit(i)) {
                 mustGoAlone.add(copies.get(i).id());
             }
             receipts.add(outcome.map(known -> new SendReceipt(known, code.text(), Duration.ZERO))

@@ -6,20 +6,18 @@ import dev.bookpost.db.schema.Migrator;
 import dev.bookpost.db.schema.SchemaPart;
 import dev.bookpost.db.schema.internal.DatabaseKind;
 import dev.bookpost.db.schema.internal.PrefixedMigrations;
-import dev.bookpost.db.schema.internal.WritePrivileges;
 import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.persistence.outbox.JooqOutboxStore;
+import dev.bookpost.persistence.outbox.internal.PostgresWriteCheck;
 import dev.bookpost.persistence.outbox.internal.mysql.MysqlOutboxStore;
-import dev.bookpost.persistence.outbox.internal.mysql.WriteCheck;
+import dev.bookpost.persistence.outbox.internal.mysql.MysqlWriteCheck;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.flywaydb.core.api.FlywayException;
 import org.jooq.Log;
@@ -39,6 +37,9 @@ record OutboxDatabase(DataSource dataSource, String schema) {
 
     /** MySQL allows 64 characters in the name of a table or index. */
     private static final int MAX_PREFIX = 40;
+
+    /** The classes of jOOQ refer to each other, so two threads that initialize them can deadlock. */
+    private static final Object LOADING_JOOQ = new Object();
 
     /** @param name the database that holds the tables on MySQL and MariaDB, or their schema on H2 */
     private record Detected(DatabaseKind kind, @Nullable String name) {
@@ -67,8 +68,7 @@ record OutboxDatabase(DataSource dataSource, String schema) {
             LoggerFactory.getLogger(OutboxDatabase.class)
                     .warn("Starting without checking the database: {}", e.getMessage());
             return DeferredPort.store(
-                    connection -> storeFor(connection == null ? detect() : detectForCaller(connection))
-                            .get(),
+                    connection -> store(connection == null ? detect() : detectForCaller(connection)),
                     () -> {}); // starting must not wait for the database
         }
         if (migrate) {
@@ -76,18 +76,19 @@ record OutboxDatabase(DataSource dataSource, String schema) {
         } else if (database.kind() == DatabaseKind.POSTGRESQL) {
             Migrator.warnAboutOtherRoles(dataSource, schema);
         }
-        // Loading jOOQ takes longer than the rest of a start. One thread does it, because its classes refer to each
-        // other.
-        CompletableFuture<OperatorStore> store = CompletableFuture.supplyAsync(
-                storeFor(database), Thread.ofPlatform().daemon().name("outbox-startup")::start);
-        return DeferredPort.store(connection -> store.join(), () -> requireWritable(database));
+        if (database.kind() != DatabaseKind.POSTGRESQL) {
+            migrations(dataSource, database); // checks the names, which must not wait for the first call
+        }
+        // Loading jOOQ takes longer than the rest of a start. If it fails here, the first call fails with the cause.
+        Thread.ofPlatform().daemon().name("outbox-startup").start(() -> store(database));
+        return DeferredPort.store(connection -> store(database), () -> requireWritable(database));
     }
 
     private void requireWritable(Detected database) {
         switch (database.kind()) {
-            case POSTGRESQL -> WritePrivileges.require(dataSource, schema);
+            case POSTGRESQL -> PostgresWriteCheck.run(dataSource, schema);
             case MYSQL, MARIADB ->
-                WriteCheck.run(dataSource, migrations(dataSource, database).qualifiedTables());
+                MysqlWriteCheck.run(dataSource, migrations(dataSource, database).qualifiedTables());
             case H2 -> {}
         }
     }
@@ -118,26 +119,17 @@ record OutboxDatabase(DataSource dataSource, String schema) {
         return new PrefixedMigrations(as, database.kind(), database.requireName(), prefix());
     }
 
-    /** Checks the names now, and leaves loading jOOQ to whoever calls the result. */
-    private Supplier<OperatorStore> storeFor(Detected database) {
-        if (database.kind() == DatabaseKind.POSTGRESQL) {
-            return () -> {
-                silenceJooq();
-                return new JooqOutboxStore(dataSource, schema);
+    private OperatorStore store(Detected database) {
+        synchronized (LOADING_JOOQ) {
+            // Silences our relocated jOOQ, not the host's. It prints a banner, and warns about older databases.
+            JooqLogger.globalThreshold(Log.Level.ERROR);
+            return switch (database.kind()) {
+                case POSTGRESQL -> new JooqOutboxStore(dataSource, schema);
+                case MYSQL -> new MysqlOutboxStore(dataSource, SQLDialect.MYSQL, database.requireName(), prefix());
+                case MARIADB -> new MysqlOutboxStore(dataSource, SQLDialect.MARIADB, database.requireName(), prefix());
+                case H2 -> new MysqlOutboxStore(dataSource, SQLDialect.H2, database.requireName(), prefix());
             };
         }
-        String name = database.requireName();
-        String prefix = prefix();
-        return () -> {
-            silenceJooq();
-            return new MysqlOutboxStore(
-                    dataSource, SQLDialect.valueOf(database.kind().name()), name, prefix);
-        };
-    }
-
-    /** Affects our relocated jOOQ, not the host's. It prints a banner, and warns about all but the newest databases. */
-    private static void silenceJooq() {
-        JooqLogger.globalThreshold(Log.Level.ERROR);
     }
 
     private String prefix() {

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /** The outbox works with what an application or an administrator has set on a MySQL or MariaDB session, or refuses to start. */
 abstract class SessionContract extends StoreFixture {
@@ -177,6 +178,19 @@ abstract class SessionContract extends StoreFixture {
             assertThat(own.isRunning()).isFalse();
         } finally {
             server().query("drop user " + accounts);
+        }
+    }
+
+    @Test
+    void checking_the_tables_leaves_no_snapshot_in_a_pool_that_does_not_roll_back() throws SQLException {
+        Jdbc.query(database.pool, "create table theirs (id int)");
+        try (Connection kept = Jdbc.begin(database.pool)) {
+            assertThat(builder(new SingleConnectionDataSource(kept, true)).isMigrated())
+                    .isTrue();
+
+            Jdbc.query(database.pool, "insert into theirs values (1)");
+
+            assertThat(Jdbc.query(kept, "select id from theirs")).containsExactly("1");
         }
     }
 

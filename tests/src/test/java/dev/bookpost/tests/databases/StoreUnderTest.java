@@ -23,6 +23,10 @@ import org.springframework.test.util.ReflectionTestUtils;
 /** An outbox in a new database of any kind, and what tests must do behind its back. */
 final class StoreUnderTest implements AutoCloseable {
 
+    static {
+        DSL.using(SQLDialect.DEFAULT).render(DSL.one()); // unshaded, jOOQ must not load beside an outbox's start
+    }
+
     final String url;
     final HikariDataSource pool;
     final LibraryStore store;

@@ -2,7 +2,6 @@ package dev.bookpost.persistence.outbox.internal;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.function.Predicate;
 import javax.sql.DataSource;
 import org.jooq.exception.DataAccessException;
 import org.jspecify.annotations.NullMarked;
@@ -13,10 +12,16 @@ public final class Autocommit {
 
     private static final int NETWORK_TIMEOUT_MILLIS = 30_000;
 
+    /** Reads from a connection, and does not close it. */
+    public interface Query<T> {
+        /** Returns the answer. */
+        T run(Connection connection) throws SQLException;
+    }
+
     private Autocommit() {}
 
     /** Returns the query's answer, and leaves the connection as it was found. */
-    public static boolean test(DataSource dataSource, Predicate<Connection> query) {
+    public static <T> T call(DataSource dataSource, Query<T> query) {
         try (Connection connection = dataSource.getConnection()) {
             boolean autoCommit = connection.getAutoCommit();
             boolean needsTimeout = connection.getNetworkTimeout() == 0;
@@ -27,7 +32,7 @@ public final class Autocommit {
                 if (!autoCommit) {
                     connection.setAutoCommit(true); // commits the pool's own settings, which a rollback would undo
                 }
-                return query.test(connection);
+                return query.run(connection);
             } finally {
                 if (!autoCommit && !connection.isClosed()) {
                     connection.setAutoCommit(false);

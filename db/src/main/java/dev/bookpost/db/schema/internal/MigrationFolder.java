@@ -26,12 +26,12 @@ public enum MigrationFolder {
     private static final Set<String> MARKERS = Set.of("BASELINE", "TABLE");
 
     private final String path;
-    private final int scripts;
+    private final int scriptCount;
 
     /** Takes the number of scripts, because counting them would mean reading the jar's index. A test checks it. */
-    MigrationFolder(String path, int scripts) {
+    MigrationFolder(String path, int scriptCount) {
         this.path = path;
-        this.scripts = scripts;
+        this.scriptCount = scriptCount;
     }
 
     /** Returns the folder's name on the class path. */
@@ -51,7 +51,7 @@ public enum MigrationFolder {
                 }
             }
         }
-        return applied.size() == scripts;
+        return applied.size() == scriptCount;
     }
 
     private boolean isAppliedUnchanged(ResultSet row) throws SQLException {

@@ -114,8 +114,8 @@ public final class PrefixedMigrations {
     }
 
     private boolean canUseTables() {
-        try (Connection connection = database.getConnection();
-                Statement statement = connection.createStatement()) {
+        try (Reading reading = new Reading(database.getConnection());
+                Statement statement = reading.connection().createStatement()) {
             for (String table : qualifiedTables()) {
                 statement.execute("select 1 from " + table + " where 1 = 0");
             }
@@ -133,10 +133,22 @@ public final class PrefixedMigrations {
     }
 
     private boolean matchesHistory() {
-        try (Connection connection = database.getConnection()) {
-            return folder().matchesHistory(connection, qualified("flyway"));
+        try (Reading reading = new Reading(database.getConnection())) {
+            return folder().matchesHistory(reading.connection(), qualified("flyway"));
         } catch (SQLException e) {
             return false; // the table may be missing, and Flyway reports anything worse
+        }
+    }
+
+    /** Closing it ends the transaction that a query began, which not every pool does. */
+    private record Reading(Connection connection) implements AutoCloseable {
+        @Override
+        public void close() throws SQLException {
+            try (connection) {
+                if (!connection.getAutoCommit()) {
+                    connection.rollback();
+                }
+            }
         }
     }
 

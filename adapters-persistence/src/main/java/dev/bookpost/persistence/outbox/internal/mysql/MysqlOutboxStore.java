@@ -124,7 +124,7 @@ public final class MysqlOutboxStore implements OperatorStore {
 
     @Override
     public boolean isIdle() {
-        return Autocommit.test(transactions.dataSource(), connection -> Claims.isIdle(transactions.on(connection)));
+        return Autocommit.call(transactions.dataSource(), connection -> Claims.isIdle(transactions.on(connection)));
     }
 
     @Override

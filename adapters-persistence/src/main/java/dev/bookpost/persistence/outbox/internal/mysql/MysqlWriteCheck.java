@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
  * row. It uses plain JDBC, so that a start does not wait for jOOQ to load.
  */
 @NullMarked
-public final class WriteCheck {
+public final class MysqlWriteCheck {
 
     private static final String GRANT = "Grant SELECT, INSERT, UPDATE and DELETE on the outbox's tables";
 
@@ -24,7 +24,7 @@ public final class WriteCheck {
     private static final Map<Integer, String> FIXES =
             Map.of(1142, GRANT, 1143, GRANT, 1665, "Set binlog_format to ROW or MIXED");
 
-    private WriteCheck() {}
+    private MysqlWriteCheck() {}
 
     /** Takes the tables' qualified names, and throws an {@link IllegalStateException} that names what to change. */
     public static void run(DataSource database, List<String> tables) {
