@@ -2,7 +2,9 @@ package dev.bookpost.db.schema.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.bookpost.db.schema.Scripts;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -55,11 +57,14 @@ public enum MigrationFolder {
     }
 
     private boolean isAppliedUnchanged(ResultSet row) throws SQLException {
-        String script = path + "/" + row.getString("script");
-        return row.getString("type").equals("SQL")
-                && row.getBoolean("success")
-                && Scripts.class.getResource("/" + script) != null
-                && checksum(Scripts.read(script)) == row.getInt("checksum");
+        if (!row.getString("type").equals("SQL") || !row.getBoolean("success")) {
+            return false;
+        }
+        try (InputStream script = getClass().getResourceAsStream("/" + path + "/" + row.getString("script"))) {
+            return script != null && checksum(new String(script.readAllBytes(), UTF_8)) == row.getInt("checksum");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Flyway's checksum, which ignores line endings. */
