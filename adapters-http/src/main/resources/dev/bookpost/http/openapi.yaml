@@ -1046,7 +1046,7 @@ components:
     Override:
       type: boolean
       writeOnly: true
-      description: Operators only. Ignores the notice period and horizon, and allows a time that has already started.
+      description: Operators and the front desk only. Ignores the notice period and horizon, and allows a time that has already started.
     MailedToken:
       type: object
       required: [token]
