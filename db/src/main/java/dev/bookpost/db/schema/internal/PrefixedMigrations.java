@@ -15,6 +15,7 @@ import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.MigrationInfo;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** The outbox's migrations on MySQL, MariaDB and H2, where its tables have a prefix and are beside the application's. */
 @NullMarked
@@ -48,6 +49,7 @@ public final class PrefixedMigrations {
     private final boolean isH2;
     private final String name;
     private final String prefix;
+    private @Nullable Flyway flyway;
 
     /** @param name the database that holds the tables, or their schema on H2 */
     public PrefixedMigrations(DataSource database, DatabaseKind kind, String name, String prefix) {
@@ -57,7 +59,15 @@ public final class PrefixedMigrations {
         this.prefix = prefix;
     }
 
+    /** An up-to-date schema never needs it. */
     private Flyway flyway() {
+        if (flyway == null) {
+            flyway = loadFlyway();
+        }
+        return flyway;
+    }
+
+    private Flyway loadFlyway() {
         return Flyway.configure(PrefixedMigrations.class.getClassLoader())
                 .dataSource(isH2 ? database : SessionVariables.hiddenFromFlyway(database))
                 .defaultSchema(name)
@@ -183,12 +193,11 @@ public final class PrefixedMigrations {
 
     private void repairAndMigrate() {
         synchronized (IN_THIS_PROCESS) {
-            Flyway flyway = flyway();
-            MigrationInfo last = flyway.info().current();
+            MigrationInfo last = flyway().info().current();
             if (last != null && last.getState().isFailed()) {
-                flyway.repair();
+                flyway().repair();
             }
-            flyway.migrate();
+            flyway().migrate();
         }
     }
 }
