@@ -242,10 +242,13 @@ public final class MailOutboxBuilder {
 
     /**
      * Returns whether the schema has all migrations of this version, and this role can use it. It connects to the
-     * database, and throws if it cannot. With a store of your own, the result is always true.
+     * database. With a store of your own, the result is always true.
+     *
+     * @throws OutboxStoreException if the database is unavailable
      */
     public boolean isMigrated() {
-        return dataSource == null || new OutboxDatabase(dataSource, schema).isMigrated();
+        return dataSource == null
+                || OutboxStoreException.translating(new OutboxDatabase(dataSource, schema)::isMigrated);
     }
 
     /** Sets how many emails this process sends to a provider at once, from 1 to 100. The default is 4. */
@@ -488,9 +491,9 @@ public final class MailOutboxBuilder {
 
     /**
      * Creates or upgrades the tables, and returns an outbox that does not send until {@link JdbcMailOutbox#start} is
-     * called. Assign it to a {@link JdbcMailOutbox}. Without {@link #skipMigrations}, an unavailable database causes an
-     * unchecked exception.
+     * called. Assign it to a {@link JdbcMailOutbox}.
      *
+     * @throws OutboxStoreException if a migration fails or, without {@link #skipMigrations}, the database is unavailable
      * @throws IllegalArgumentException if an option is invalid, or the lease is too short for the send deadline
      * @throws IllegalStateException if both {@link #smtp} and {@link #url} are set, or {@code capture://default} is or
      *     has a fallback
@@ -503,10 +506,7 @@ public final class MailOutboxBuilder {
         sending.warnAboutUnencryptedLogins();
         return new PostgresMailOutbox(
                 checked,
-                store == null
-                        ? new OutboxDatabase(Objects.requireNonNull(dataSource), schema)
-                                .open(migrate, migrationDataSource)
-                        : store,
+                store == null ? openDatabase() : store,
                 new LibraryWiring(
                         sending,
                         kafka,
@@ -521,6 +521,11 @@ public final class MailOutboxBuilder {
                         List.copyOf(listeners),
                         cipher,
                         InstantSource.system()));
+    }
+
+    private LibraryStore openDatabase() {
+        OutboxDatabase database = new OutboxDatabase(Objects.requireNonNull(dataSource), schema);
+        return OutboxStoreException.translating(() -> database.open(migrate, migrationDataSource));
     }
 
     private ProviderChoice providers() {

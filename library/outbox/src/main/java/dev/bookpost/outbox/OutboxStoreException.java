@@ -31,7 +31,9 @@ public final class OutboxStoreException extends RuntimeException {
         try {
             return work.get();
         } catch (DataAccessException | FlywayException e) {
-            throw new OutboxStoreException(e.getMessage(), causeOf(e));
+            OutboxStoreException translated = new OutboxStoreException(e.getMessage(), causeOf(e));
+            Stream.of(e.getSuppressed()).forEach(translated::addSuppressed);
+            throw translated;
         }
     }
 

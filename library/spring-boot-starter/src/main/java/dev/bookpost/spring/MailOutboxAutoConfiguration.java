@@ -135,7 +135,7 @@ public class MailOutboxAutoConfiguration {
                     migrations.isPostgres()
                             ? "As its owner, run: bookpost migrate --outbox-schema "
                                     + requireNonNullElse(properties.schema(), "bookpost")
-                                    + ". Then check the grants in docs/spring.md."
+                                    + ". Then check the grants in docs/databases.md."
                             : "Create the tables as a user who may do so, and check the grants in docs/databases.md.");
         }
         return builder.build();

@@ -24,6 +24,7 @@ import dev.bookpost.domain.outbox.TrackingCode;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
+import dev.bookpost.outbox.OutboxStoreException;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.testkit.FakeGateway;
 import dev.bookpost.testkit.OutboxContract;
@@ -50,6 +51,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -93,7 +95,12 @@ abstract class LibraryContract extends SuppressionContract implements RequeueCon
             }
         };
         MailOutboxBuilder builder = MailOutbox.builder(pool).gateway(gateway).from("hello@shop.example");
-        assertThatThrownBy(builder::open).hasMessageContaining("Could not connect to the outbox's database");
+        for (ThrowingCallable start : List.<ThrowingCallable>of(builder::open, builder::isMigrated)) {
+            assertThatThrownBy(start)
+                    .isInstanceOf(OutboxStoreException.class)
+                    .hasMessageContaining("Could not connect to the outbox's database")
+                    .hasCauseInstanceOf(SQLTransientConnectionException.class);
+        }
 
         try (JdbcMailOutbox early = builder.skipMigrations().open();
                 Connection connection = begin()) {

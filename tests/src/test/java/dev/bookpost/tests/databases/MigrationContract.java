@@ -7,6 +7,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
+import dev.bookpost.outbox.OutboxStoreException;
 import dev.bookpost.testkit.FakeGateway;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -14,7 +15,6 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.flywaydb.core.api.FlywayException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -91,7 +91,7 @@ abstract class MigrationContract {
     @Test
     void a_migration_that_failed_continues_once_the_cause_is_fixed() throws SQLException {
         Jdbc.query(pool, "create table bookpost_control (in_the_way int)");
-        assertThatThrownBy(() -> MailOutbox.builder(pool).build()).isInstanceOf(FlywayException.class);
+        assertThatThrownBy(() -> MailOutbox.builder(pool).build()).isInstanceOf(OutboxStoreException.class);
         assertThat(MailOutbox.builder(pool).isMigrated()).isFalse();
 
         Jdbc.query(pool, "drop table bookpost_control");
