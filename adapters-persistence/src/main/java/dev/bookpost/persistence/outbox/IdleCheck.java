@@ -13,7 +13,10 @@ import org.jooq.conf.StatementType;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 
-/** Finds out with one statement that a claim would have nothing to do. */
+/**
+ * Finds out with one statement that a claim would have nothing to do. A claim's transaction would fill an application's
+ * SQL log every second. The price is one more round trip for the first email after a pause.
+ */
 @NullMarked
 final class IdleCheck {
 

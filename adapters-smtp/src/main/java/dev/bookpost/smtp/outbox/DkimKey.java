@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
-/** A private key that signs outgoing messages with DKIM. */
+/**
+ * A private key that signs outgoing messages with DKIM. It hashes a message as it is written. Hashing a decoded copy would
+ * break the signature for bare line feeds and 8-bit text, and hold a large email in memory several times.
+ */
 @NullMarked
 public final class DkimKey {
 

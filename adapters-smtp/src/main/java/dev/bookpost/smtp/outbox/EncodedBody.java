@@ -20,8 +20,8 @@ import org.simplejavamail.api.email.EmailPopulatingBuilder;
 
 /**
  * The one shortcut around Simple Java Mail: a body whose parts are all in Base64 is joined here, and the Mailer builds only
- * the headers. Building and writing the parts as objects was the largest cost of a send; see docs/decisions.md. Every
- * email that needs more than this, such as an encoded file name, is left entirely to the library.
+ * the headers. The library's search for embedded images, and building and writing the parts, take about half of a send.
+ * Every email that needs more than this, such as an encoded file name, is left entirely to the library.
  *
  * @param type the Content-Type
  * @param otherHeaders further header lines of a nested part, each ending in CRLF

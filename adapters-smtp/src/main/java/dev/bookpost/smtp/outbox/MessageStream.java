@@ -12,6 +12,10 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Carries the messages of one connection. The superclass converts line endings and escapes leading dots. A typical email
  * is sent in one write, together with its final dot.
+ *
+ * <p>The mail client's own stream checks every byte, even of a Base64 body, and writes in 8 kB pieces, which takes about a
+ * sixth of a sender's CPU time. The client still handles TLS and authentication, but its protocol trace does not show the
+ * message.
  */
 @NullMarked
 final class MessageStream extends SMTPOutputStream {

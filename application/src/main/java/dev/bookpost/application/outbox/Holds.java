@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps emails away from a provider while {@link Blame} expects them to fail there. They take the fallback or wait, and
  * now and then one of them probes. All other emails are sent as usual.
+ *
+ * <p>A held email is claimed and put back, because its sender is part of the contents, which may be encrypted. That costs
+ * two writes for each held email and probe, but needs no column that an older release would leave empty.
  */
 @NullMarked
 final class Holds {

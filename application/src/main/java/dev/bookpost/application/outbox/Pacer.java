@@ -14,6 +14,9 @@ import org.jspecify.annotations.NullMarked;
  * Learns how fast, and over how many connections, the mail server accepts emails from this process. A rate limit halves
  * the rate, and every accepted email raises it a little. Replies to RCPT are ignored, because a stranger's domain can
  * dictate them.
+ *
+ * <p>A limiter shared by all processes would add a contended row to every claim, and each of them sees the provider's
+ * rejections anyway.
  */
 @NullMarked
 final class Pacer {

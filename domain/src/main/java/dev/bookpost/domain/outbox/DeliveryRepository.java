@@ -11,6 +11,9 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Stores which provider has each email and what it reported, inside an open transaction. An email has at most one
  * record. Retention deletes it once the email is in neither the outbox nor the history.
+ *
+ * <p>The provider is stored in the claim's transaction, so that a crash leaves a record of who may have the email. A first
+ * attempt without a fallback writes nothing, so plain SMTP is no slower.
  */
 @NullMarked
 public interface DeliveryRepository {

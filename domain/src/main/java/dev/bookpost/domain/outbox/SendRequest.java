@@ -9,7 +9,8 @@ import org.jspecify.annotations.NullMarked;
 /**
  * One attempt to send an email.
  *
- * @param idempotencyKey lets a provider recognise a repeat; it never changes once the email may have been accepted
+ * @param idempotencyKey lets a provider recognise a repeat; it changes after a definite failure, which the provider could
+ *     otherwise replay, but never once the email may have been accepted
  * @param mayKeepWaiting see {@link MailGateway#send(Mail, BooleanSupplier)}
  */
 @NullMarked

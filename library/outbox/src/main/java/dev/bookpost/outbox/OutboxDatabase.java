@@ -79,7 +79,8 @@ record OutboxDatabase(DataSource dataSource, String schema) {
         if (database.kind() != DatabaseKind.POSTGRESQL) {
             migrations(dataSource, database); // checks the names, which must not wait for the first call
         }
-        // Loading jOOQ takes longer than the rest of a start. If it fails here, the first call fails with the cause.
+        // Loading jOOQ takes longer than the rest of a start, so the checks that can stop a start use plain JDBC.
+        // The first call waits for the loading, and fails with the cause if that fails.
         Thread.ofPlatform().daemon().name("outbox-startup").start(() -> store(database));
         return DeferredPort.store(connection -> store(database), () -> requireWritable(database));
     }

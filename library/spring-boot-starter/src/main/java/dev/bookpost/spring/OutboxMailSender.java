@@ -28,7 +28,12 @@ import org.springframework.mail.javamail.JavaMailSenderImpl;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
-/** Does the work of a wrapped sender's {@code send} methods. Spring converts each message as usual, and this enqueues it. */
+/**
+ * Does the work of a wrapped sender's {@code send} methods. Spring converts each message as usual, and this enqueues it.
+ *
+ * <p>The sender is wrapped, not replaced, so that its bean keeps its name, type and settings. Nothing that injects it has
+ * to change, and the outbox cannot end up with weaker encryption.
+ */
 @NullMarked
 final class OutboxMailSender extends JavaMailSenderImpl {
 

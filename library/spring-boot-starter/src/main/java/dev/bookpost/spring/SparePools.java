@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Connections for threads that already hold one of the application's. If all of them waited for a second one from the
  * same pool, none would ever get it. This class needs HikariCP.
+ *
+ * <p>The dispatcher stays on the application's pool, because the metrics and credentials are there.
  */
 @NullMarked
 final class SparePools implements AutoCloseable {

@@ -34,6 +34,8 @@ import org.jspecify.annotations.Nullable;
  * Applies an authentic delivery event to its email. An unfinished email ends as sent, even if it is leased, unless the
  * event says that it was not sent: then it can be tried again. Applying an event again changes nothing.
  *
+ * <p>The email ends at once, under its row's lock, so that claims and settling need no lookup and dead emails no sweep.
+ *
  * @param observer hears of the emails that an event has ended
  * @param onDelivered is given the id of an email when its delivery is first recorded
  */
