@@ -1,5 +1,6 @@
 /**
- * The statuses and results that the outbox returns, and the interfaces for a store or gateway of your own.
+ * The statuses and results that the outbox returns. The interfaces for a gateway or store of your own, such as {@code
+ * MailGateway} and {@code LibraryStore}, are in this package too, and are documented in the sources jar.
  *
  * <h2>The status of an email</h2>
  *

@@ -58,8 +58,9 @@ import org.jspecify.annotations.Nullable;
  * creates one. It is thread-safe, and any number of processes can share its tables.
  *
  * <p>Only {@link #enqueue} and {@link #withdraw} use your transaction. The other methods that need the database borrow
- * a connection, commit their own work, and throw {@link OutboxStoreException} if the database fails. An invalid
- * address, cursor or limit causes an {@link IllegalArgumentException}.
+ * a connection and commit their own work. If the database fails, they throw {@link OutboxStoreException}, except for
+ * {@link #start}, {@link #drain} and {@link #receiveWebhook}. An invalid address, cursor or limit causes an {@link
+ * IllegalArgumentException}.
  *
  * <p>With {@linkplain MailOutbox#builderFor a store of your own}, filtered searches, {@link #requeueAll} and
  * {@link #suppressions} throw {@link UnsupportedOperationException} unless it implements {@link OperatorStore}.

@@ -95,8 +95,8 @@ public interface MailOutbox extends AutoCloseable {
     void wakeUp();
 
     /**
-     * Attempts each due email once on the calling thread, and returns how many were sent. It is meant for tests, with
-     * an outbox from {@link MailOutboxBuilder#build}, which does not send in the background.
+     * Attempts each due email on the calling thread, at most once for each provider, and returns how many were sent. It is
+     * meant for tests, with an outbox from {@link MailOutboxBuilder#build}, which does not send in the background.
      *
      * @throws IllegalStateException if no mail server, provider URL or gateway is set
      * @throws OutboxStoreException if the database fails

@@ -269,8 +269,8 @@ public final class MailOutboxBuilder {
     }
 
     /**
-     * Sets how many failed attempts make an email dead. The default is 3. Outages and rate limits do not count, and a
-     * permanent rejection, such as an unknown address, makes it dead at once.
+     * Sets how many failed attempts make an email dead. The default is 3. Without {@link #countAllFailures}, outages
+     * and rate limits do not count, and a permanent rejection, such as an unknown address, makes it dead at once.
      */
     public MailOutboxBuilder maxAttempts(int maxAttempts) {
         options.maxAttempts(maxAttempts);
@@ -289,7 +289,10 @@ public final class MailOutboxBuilder {
         return this;
     }
 
-    /** Sets whether outages and rate limits count as failed attempts, so that they can make emails dead. The default is false. */
+    /**
+     * Sets whether every failure counts as one attempt. Outages and rate limits can then make emails dead, and permanent
+     * rejections are retried. The default is false.
+     */
     public MailOutboxBuilder countAllFailures(boolean countAll) {
         options.countAllFailures(countAll);
         return this;
@@ -393,8 +396,8 @@ public final class MailOutboxBuilder {
 
     /**
      * Calls the listener with the address of a recipient who reported spam, possibly more than once. It runs before the
-     * complaint is recorded, so unlike an {@link OutboxEvent}, the call is not lost in a crash. It replaces any earlier
-     * one.
+     * complaint is recorded, so unlike an {@link OutboxEvent}, the call is not lost in a crash. It is not called for a
+     * message with combined recipients. It replaces any earlier listener.
      */
     public MailOutboxBuilder onComplaint(Consumer<String> listener) {
         onComplaint = listener;
@@ -495,8 +498,8 @@ public final class MailOutboxBuilder {
      *
      * @throws OutboxStoreException if a migration fails or, without {@link #skipMigrations}, the database is unavailable
      * @throws IllegalArgumentException if an option is invalid, or the lease is too short for the send deadline
-     * @throws IllegalStateException if both {@link #smtp} and {@link #url} are set, or {@code capture://default} is or
-     *     has a fallback
+     * @throws IllegalStateException if both {@link #smtp} and {@link #url} are set, or {@code capture://default} is the
+     *     fallback or is given one
      * @throws UnsupportedDatabaseException if the database is available, but it or its version is not supported
      */
     @SuppressWarnings("deprecation") // Compiled callers depend on the return type.

@@ -8,11 +8,12 @@ import org.jspecify.annotations.NullMarked;
  * number of beans of this type; they run in their {@code @Order}. They do not apply to a {@code MailOutbox} bean of
  * your own.
  *
- * <pre>{@code
+ * {@snippet :
+ * @Bean
  * MailOutboxCustomizer alerts(Pager pager) {
  *     return builder -> builder.alerts(pager::send);
  * }
- * }</pre>
+ * }
  */
 @FunctionalInterface
 @NullMarked

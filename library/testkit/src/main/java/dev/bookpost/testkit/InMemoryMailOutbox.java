@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link MailOutbox} for unit tests, with the real validation and retry rules and no database. Nothing is sent until
- * {@link #sendDue} is called. A rejected email is retried after a minute, and its third failure makes it dead.
+ * {@link #sendDue} is called. After a temporary rejection, an email is retried in a minute, and its third failure
+ * makes it dead.
  *
  * <p>It ignores the connection, which can be null, so a rollback does not remove an email. It has no default sender and
  * requires none. The {@linkplain dev.bookpost.testkit package overview} has an example.
