@@ -17,9 +17,9 @@ sign() {
   gpg --quiet --local-user "$RELEASE_KEY" --armor --output "$2" --detach-sign "$1"
 }
 
-# check_detail VARIABLE PATTERN DESCRIPTION
+# check_variable VARIABLE PATTERN DESCRIPTION
 # Adds to the caller's problems. Maven would expand ${...} whenever it read the published POM.
-check_detail() {
+check_variable() {
   local value=${!1:-}
   if [ -z "$value" ]; then
     problems+=("  $1 is not set. Set it to $3.")
@@ -30,24 +30,26 @@ check_detail() {
   fi
 }
 
-check_release_details() {
+check_release_variables() {
   local problems=() text='[^[:space:]]' url='^https://[^[:space:]/@]{1,}(/[^[:space:]]*)?$'
-  check_detail RELEASE_KEY "$text" 'the fingerprint of the GnuPG key that signs the files'
-  if [ ${#problems[@]} -eq 0 ]; then
-    require gpg
+  check_variable RELEASE_KEY "$text" 'the fingerprint of the GnuPG key that signs the files'
+  if ! has gpg; then
+    problems+=('  GnuPG is not installed. It signs the files.')
+  elif [ ${#problems[@]} -eq 0 ]; then
     sign "$root/LICENSE" - >/dev/null ||
       problems+=('  GnuPG cannot sign with RELEASE_KEY. Check "gpg --list-secret-keys", the expiry date and the passphrase.')
   fi
-  check_detail RELEASE_PROJECT_URL "$url" "the project's https URL, without a user name or password"
-  check_detail RELEASE_SOURCE_URL "$url" "the Git repository's https URL, without a user name or password"
-  check_detail RELEASE_DEVELOPER_NAME "$text" "the developer's name"
-  check_detail RELEASE_DEVELOPER_EMAIL '^[^[:space:]@]+@[^[:space:]@]+$' "the developer's email address"
+  check_variable RELEASE_PROJECT_URL "$url" "the project's https URL, without a user name or password"
+  check_variable RELEASE_SOURCE_URL "$url" "the Git repository's https URL, without a user name or password"
+  check_variable RELEASE_DEVELOPER_NAME "$text" "the developer's name"
+  check_variable RELEASE_DEVELOPER_EMAIL '^[^[:space:]@]+@[^[:space:]@]+$' "the developer's email address"
   ! grep -q -e '-SNAPSHOT</version>' "$root/pom.xml" || problems+=('  pom.xml has a snapshot version. Set a release version.')
   [ ${#problems[@]} -eq 0 ] || fail 'Cannot build the bundle (see docs/releasing.md):' "${problems[@]}"
 }
 
 package_bundle() {
   local contents=$work/package/bundle file version
+  rm -f "$work"/dist/central-bundle-*.zip # or a failed run would leave an older bundle to be uploaded
   build_repository "$contents" "-Drelease.project=$RELEASE_PROJECT_URL" "-Drelease.source=$RELEASE_SOURCE_URL" \
     "-Drelease.developer=$RELEASE_DEVELOPER_NAME" "-Drelease.email=$RELEASE_DEVELOPER_EMAIL"
   say 'Signing'

@@ -103,7 +103,7 @@ package() {
   for format in "$@"; do
     [[ " $formats bundle " = *" $format "* ]] || fail "Cannot build \"$format\". This system can build: $formats bundle"
   done
-  [[ " $* " != *' bundle '* ]] || check_release_details
+  [[ " $* " != *' bundle '* ]] || check_release_variables
   require_build_tools
   umask 022
   rm -rf "$work/package"

@@ -34,6 +34,7 @@
     </xsl:if>
   </xsl:template>
 
-  <!-- The modules that are copied into bookpost-outbox are not published. -->
+  <!-- These are copied into bookpost-outbox, and the modules are not published. -->
+  <xsl:template match="pom:dependency[pom:artifactId = 'jte-runtime']"/>
   <xsl:template match="pom:dependency[pom:groupId = 'dev.bookpost' and not(starts-with(pom:artifactId, 'bookpost-outbox'))]"/>
 </xsl:stylesheet>

@@ -72,6 +72,7 @@ class PackagedContentsTest {
         JsonNode sbom = new JsonMapper().readTree(read(outbox, SBOM));
         List<String> libraries = new ArrayList<>();
         List<String> lines = new ArrayList<>();
+        Set<String> relocations = new TreeSet<>();
         for (JsonNode component : sbom.get("components")) {
             Object[] id = {
                 component.get("group").asText(),
@@ -86,6 +87,9 @@ class PackagedContentsTest {
                             license.at("/license/id")
                                     .asText(license.path("expression").asText())));
             assertThat(component.get("purl").asText()).isEqualTo("pkg:maven/%s/%s@%s".formatted(id));
+            String relocation = component.at("/properties/0/value").asText();
+            assertThat(id[0].toString()).startsWith(relocation.split(" -> ")[0]);
+            relocations.add("  " + relocation);
         }
 
         assertThat(libraries).containsAll(declaredLibraries());
@@ -93,6 +97,8 @@ class PackagedContentsTest {
                 .containsExactlyInAnyOrderElementsOf(originsOfShadedClasses());
         assertThat(read(outbox, "META-INF/NOTICE").lines().filter(line -> line.matches("  \\S+:\\S+:\\S+ .*")))
                 .containsExactlyElementsOf(lines);
+        assertThat(read(outbox, "META-INF/NOTICE").lines().filter(line -> line.contains(" -> ")))
+                .containsExactlyElementsOf(relocations);
         assertThat(sbom.at("/metadata/component/version").asText()).isEqualTo(version(outbox));
         assertThat(sbom.at("/metadata/component/purl").asText()).endsWith("@" + version(outbox));
     }

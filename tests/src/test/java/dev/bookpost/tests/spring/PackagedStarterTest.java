@@ -240,7 +240,7 @@ class PackagedStarterTest {
                 .formatted(PublishedLibrary.REPOSITORY, artifact);
 
         assertThat(Files.readString(Path.of(base + ".pom")))
-                .doesNotContain("<parent>", "${")
+                .doesNotContain("<parent>", "${", "jte-runtime")
                 .doesNotContainPattern("dev.bookpost</groupId>\\s*<artifactId>(?!bookpost-outbox)");
         try (ZipFile sources = new ZipFile(base + "-sources.jar");
                 ZipFile javadoc = new ZipFile(base + "-javadoc.jar")) {
