@@ -172,7 +172,12 @@ abstract class MysqlContracts {
         server().query("grant select, insert, update, delete on " + name + ".* to " + accounts);
         try (HikariDataSource pool = Jdbc.pool(url + "?user=" + name, 4)) {
             assertThatThrownBy(() -> MailOutbox.builder(pool).build())
-                    .hasMessageContaining("bookpost.outbox.migrate=false");
+                    .hasMessageContainingAll("Grant it CREATE, ALTER and INDEX", "bookpost.outbox.migrate=false");
+
+            server().query("grant create, alter, index on " + name + ".* to " + accounts);
+            pool.getHikariPoolMXBean().softEvictConnections(); // a session keeps the privileges that it started with
+            MailOutbox.builder(pool).build().close();
+            assertThat(MailOutbox.builder(pool).isMigrated()).isTrue();
         } finally {
             server().query("drop user " + accounts);
         }

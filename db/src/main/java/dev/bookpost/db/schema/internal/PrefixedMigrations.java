@@ -174,9 +174,9 @@ public final class PrefixedMigrations {
             } catch (FlywayException e) {
                 if (isDenied(e)) {
                     throw new FlywayException(
-                            "This database user may not create or upgrade the outbox's tables. Let an administrator do"
-                                    + " that, and call skipMigrations() or set bookpost.outbox.migrate=false. See"
-                                    + " docs/databases.md.",
+                            "This database user may not create or upgrade the outbox's tables. Grant it CREATE, ALTER"
+                                    + " and INDEX. Or let an administrator migrate, and call skipMigrations() or set"
+                                    + " bookpost.outbox.migrate=false. See docs/databases.md.",
                             e);
                 }
                 if (attempt == MAX_ATTEMPTS) {
