@@ -117,5 +117,6 @@ package() {
   done
   [ ${#service_formats[@]} -eq 0 ] || package_service "${service_formats[@]}"
   rm -rf "$work/package"
+  say 'Done. The packages are:'
   du -sh "$dist"/*
 }

@@ -58,7 +58,8 @@ record EmailEncoder(Sending sending, @Nullable AesPayloadCipher cipher) {
         EmailAddress from = sending.defaultFrom();
         if (from == null) {
             throw new IllegalArgumentException(
-                    "The email has no sender. Set from(...) on the email, or a default sender on the outbox");
+                    "The email has no sender. Set its From address, or a default with the builder's"
+                            + " from(...) or the property bookpost.outbox.from");
         }
         if (sending.composesEmails()) {
             return content;

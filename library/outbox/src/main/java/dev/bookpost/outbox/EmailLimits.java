@@ -42,8 +42,10 @@ final class EmailLimits {
     static EmailAddress address(String field, @Nullable String text) {
         return Optional.ofNullable(text)
                 .flatMap(EmailAddress::parseAnyHost)
-                .orElseThrow(() -> new IllegalArgumentException(
-                        field + " must be one email address, with only ASCII before the @ and no display name"));
+                .orElseThrow(
+                        () -> new IllegalArgumentException(
+                                field
+                                        + " must be one email address such as ann@example.com, with only ASCII before the @ and no display name"));
     }
 
     static String line(String field, @Nullable String text, int maxLength) {
