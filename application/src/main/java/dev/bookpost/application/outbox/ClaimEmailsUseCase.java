@@ -90,8 +90,14 @@ public final class ClaimEmailsUseCase {
                     providers,
                     (outbox, most) -> gateway.lockDue(outbox.skippingDomains(busyDomains), most));
         } catch (RefusedWrite e) {
+            refused.onAllRefused();
             throw e.error();
         }
+    }
+
+    /** Whether an empty claim may only mean that another process has locked the emails, and is failing on them too. */
+    boolean hasFailedRecently() {
+        return refused.hasFailedRecently();
     }
 
     /** Claims at most one email whose lease expired because its process crashed or froze. */

@@ -222,7 +222,7 @@ final class DispatchRounds {
         } finally {
             assignToLanes(claimed).forEach((lane, emails) -> lane.queue().add(Copies.combine(emails, lane.gateway())));
         }
-        if (queue.isEmpty()) {
+        if (queue.isEmpty() && !(lastBatchWasEmpty && claim.hasFailedRecently())) {
             schedule.onProgress(); // there is nothing to send
         }
         if (!lastBatchWasFull) {

@@ -1,5 +1,6 @@
 package dev.bookpost.application.outbox;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,17 +24,24 @@ final class RefusedClaims {
     /** When more emails than this cannot be leased, the cause is not in their rows. */
     private static final int MAX_SUSPECTS = 1_000;
 
+    /** Much longer than another process holds a row's lock for a claim. */
+    private static final Duration FAILURE_IS_RECENT_FOR = Duration.ofSeconds(10);
+
     /** The emails that failed alone, and how many claims had succeeded until then. */
     private final Map<UUID, Long> suspects = new HashMap<>();
 
     private final Set<UUID> passedOver = new HashSet<>();
     private final RejectedRows postponed;
+    private final LongSupplier clock;
+    private long failingUntil;
     private long successes;
     private int singleClaims;
 
     /** Takes a monotonic clock in nanoseconds. */
     RefusedClaims(LongSupplier clock) {
+        this.clock = clock;
         postponed = new RejectedRows(clock);
+        failingUntil = clock.getAsLong();
     }
 
     /** Returns how many emails the next claim may take. */
@@ -58,6 +66,15 @@ final class RefusedClaims {
             suspects.remove(id);
             postponed.remove(id);
         }
+    }
+
+    /** Notes that due emails were found, and none of them could be claimed. */
+    synchronized void onAllRefused() {
+        failingUntil = clock.getAsLong() + FAILURE_IS_RECENT_FOR.toNanos();
+    }
+
+    synchronized boolean hasFailedRecently() {
+        return clock.getAsLong() - failingUntil < 0;
     }
 
     synchronized boolean isPassingOver() {

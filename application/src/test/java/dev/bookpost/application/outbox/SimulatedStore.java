@@ -49,6 +49,8 @@ final class SimulatedStore implements OutboxTransactions, OutboxRepository, Deli
     final List<RelayState> states = new ArrayList<>();
 
     boolean isDown;
+    boolean refusesWrites;
+    boolean isLockedByAnother;
     Instant retryAskedAt;
 
     SimulatedStore(Supplier<Instant> clock) {
@@ -147,6 +149,9 @@ final class SimulatedStore implements OutboxTransactions, OutboxRepository, Deli
 
     @Override
     public List<Mail> lockDue(int limit) {
+        if (isLockedByAnother) {
+            return List.of();
+        }
         List<Mail> first = due(urgent, limit).toList();
         return Stream.concat(first.stream(), due(bulk, limit - first.size())).toList();
     }
@@ -189,6 +194,9 @@ final class SimulatedStore implements OutboxTransactions, OutboxRepository, Deli
 
     @Override
     public void save(Collection<Mail> mails) {
+        if (refusesWrites && !mails.isEmpty()) {
+            throw new IllegalStateException("The disk is full");
+        }
         for (Mail mail : mails) {
             Row row = rows.remove(mail.id());
             indexOf(row.email()).remove(row);

@@ -71,6 +71,15 @@ final class Simulation {
         return Duration.ofNanos(now);
     }
 
+    /** Runs a round in every process, because idle polls are otherwise skipped. */
+    void poll() {
+        nodes.forEach(node -> node.wakeIn(Duration.ZERO));
+    }
+
+    boolean isStalled() {
+        return nodes.stream().anyMatch(node -> node.rounds.schedule().isStalled());
+    }
+
     void countAllFailures(int maxAttempts) {
         RetryPolicy policy = new RetryPolicy(true, Backoff.FIXED, Set.of());
         rules = new MailRules(
