@@ -2,24 +2,24 @@ package dev.bookpost.tests.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.bootstrap.Bookpost;
 import dev.bookpost.bootstrap.Inbox;
 import dev.bookpost.bootstrap.Settings;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.Program;
-import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.database.SilentProxy;
 import dev.bookpost.tests.database.Sql;
 import dev.bookpost.tests.database.TestService;
 import java.io.IOException;
 import java.net.ServerSocket;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import org.jooq.SQLDialect;
-import org.jooq.impl.DSL;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -69,22 +69,38 @@ class StuckDispatcherTest {
     }
 
     @Test
-    void health_fails_while_the_dispatcher_is_blocked_and_recovers_afterwards() throws IOException {
-        String url = TestDatabase.create("stuck");
-        try (HikariDataSource pool = TestDatabase.pool(url);
-                SilentProxy network = new SilentProxy(url);
-                TestService service = new TestService(network.url(), 4)) {
-            DSL.using(pool, SQLDialect.POSTGRES).transaction(tx -> {
-                tx.dsl().execute("lock table email_outbox in exclusive mode");
-                Eventually.until(() -> tx.dsl()
-                        .fetch("select 1 from pg_locks where not granted and mode = 'RowShareLock'")
-                        .isNotEmpty());
-                network.silence(); // in the middle of a claim
-            });
-            for (int status : List.of(503, 200)) {
-                Eventually.within(
-                        Duration.ofSeconds(90),
-                        () -> service.anonymous().get("/health/live").status() == status);
+    void health_fails_while_a_claim_is_blocked_and_recovers_afterwards() throws Exception {
+        Sql database = Sql.sampleDatabase();
+        database.execute("select outbox_enqueue('ann@mail.example', 'Welcome', 'Hello')");
+
+        assertHealthFollowsBlock(database, "exclusive", "%for update%");
+    }
+
+    @Test
+    void health_fails_while_an_idle_poll_is_blocked_and_recovers_afterwards() throws Exception {
+        assertHealthFollowsBlock(Sql.sampleDatabase(), "access exclusive", "%transaction_isolation%");
+    }
+
+    /** Cuts the network while a query of the dispatcher is waiting for a table lock. */
+    private static void assertHealthFollowsBlock(Sql database, String lockMode, String query)
+            throws IOException, SQLException {
+        try (Connection connection = DriverManager.getConnection(database.url());
+                Statement locks = connection.createStatement();
+                SilentProxy network = new SilentProxy(database.url())) {
+            connection.setAutoCommit(false);
+            locks.execute("select from email_outbox for update"); // a due email stays due
+            try (TestService service = new TestService(network.url(), 4)) {
+                locks.execute("lock table email_outbox in " + lockMode + " mode");
+                Eventually.until(() -> database.count("pg_stat_activity where datname = current_database()"
+                                + " and wait_event_type = 'Lock' and query ilike '" + query + "'")
+                        > 0);
+                network.silence();
+                connection.rollback();
+                for (int status : List.of(503, 200)) {
+                    Eventually.within(
+                            Duration.ofSeconds(90),
+                            () -> service.anonymous().get("/health/live").status() == status);
+                }
             }
         }
     }
