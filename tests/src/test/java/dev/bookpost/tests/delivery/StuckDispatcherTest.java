@@ -73,7 +73,7 @@ class StuckDispatcherTest {
         Sql database = Sql.sampleDatabase();
         database.execute("select outbox_enqueue('ann@mail.example', 'Welcome', 'Hello')");
 
-        assertHealthFollowsBlock(database, "exclusive", "%for update%");
+        assertHealthFollowsBlock(database, "exclusive", "%read_at%");
     }
 
     @Test
