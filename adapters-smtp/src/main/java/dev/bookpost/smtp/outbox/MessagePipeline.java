@@ -13,8 +13,10 @@ import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.simplejavamail.api.email.Email;
@@ -35,6 +37,8 @@ final class MessagePipeline implements AutoCloseable {
 
     /** Log filters know this name. */
     private static final Logger log = LoggerFactory.getLogger("dev.bookpost.smtp.outbox.SmtpMailGateway");
+
+    private static final int MAX_CAUSES = 20;
 
     /** Adds headers before the message is signed. */
     interface ExtraHeaders {
@@ -82,6 +86,7 @@ final class MessagePipeline implements AutoCloseable {
                 compose(mail, transfer);
                 return Optional.ofNullable(transfer.result);
             } catch (IOException | MessagingException | RuntimeException e) {
+                rethrowWrappedError(e);
                 Throwable cause = requireNonNullElse(e.getCause(), e); // the Mailer's own message can quote the subject
                 log.atWarn()
                         .addKeyValue("mail", mail.id())
@@ -92,6 +97,17 @@ final class MessagePipeline implements AutoCloseable {
                 current.remove();
             }
         });
+    }
+
+    /** An error such as a full heap says nothing about the email, which must not end because a library wrapped it. */
+    private static void rethrowWrappedError(Exception failure) {
+        Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .forEach(cause -> {
+                    if (cause instanceof Error error) {
+                        throw error;
+                    }
+                });
     }
 
     private void compose(Mail mail, Transfer<?> transfer) throws IOException, MessagingException {

@@ -2,6 +2,7 @@ package dev.bookpost.tests.providers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
@@ -14,7 +15,9 @@ import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
 import dev.bookpost.domain.outbox.SendOutcome.Unsendable;
 import dev.bookpost.domain.outbox.TrackingCode;
 import dev.bookpost.outbox.OutgoingEmail;
+import dev.bookpost.smtp.outbox.Composer;
 import dev.bookpost.smtp.outbox.EmailComposer;
+import jakarta.mail.MessagingException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -217,6 +220,19 @@ abstract class GatewayContract {
                 .filter(outcome -> outcome instanceof Delivered || isUncertain(outcome))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /** Jakarta Mail wraps an error that it meets while it looks for its stream provider. */
+    @Test
+    void a_wrapped_error_of_the_jvm_is_not_the_emails_fault() {
+        for (Error error : List.of(new OutOfMemoryError("Java heap space"), new NoClassDefFoundError("Missing"))) {
+            Composer failing = mail -> {
+                throw new MessagingException("Could not write", new IllegalStateException("Could not load", error));
+            };
+
+            assertThatThrownBy(() -> server.gateway(failing, AMPLE).send(Emails.simple()))
+                    .isSameAs(error);
+        }
     }
 
     @Test
