@@ -36,7 +36,10 @@ final class ChaosAudit {
                     attempt_count = new.attempt_count,
                     uncertain = new.uncertain,
                     lost_leases = lost_leases + ((old.lease is not null and old.next_attempt_at <= clock_timestamp()
-                        and (new.lease <> old.lease or new.reason = 'LOST')) is true)::int,
+                        and (new.lease <> old.lease or new.reason = 'LOST'
+                            -- the claim that took it over held it at once, so no reply was logged
+                            or (new.lease is null and new.uncertain and new.attempt_count = old.attempt_count + 1
+                                and (new.log = old.log or new.log -> -1 ->> 'text' like 'Waiting for %')))) is true)::int,
                     unanswered = unanswered + ((new.log <> old.log and new.log -> -1 ->> 'code' = '0'
                         and new.log -> -1 ->> 'text' ~ '^(RCPT|DATA|DOT):') is true)::int
                 where id = new.id;
