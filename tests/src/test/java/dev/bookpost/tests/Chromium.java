@@ -107,6 +107,12 @@ final class Chromium {
         return this;
     }
 
+    /** Keeps the page as it is, although it would refresh itself every few seconds. */
+    Chromium withoutRefreshing() {
+        DRIVER.executeScript("document.addEventListener('htmx:beforeRequest', event => event.preventDefault())");
+        return this;
+    }
+
     /** The next page must be refused with this status. Any other failed request fails the test. */
     Chromium expecting(int status) {
         expectedStatus = status;

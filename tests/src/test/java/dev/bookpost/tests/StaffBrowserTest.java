@@ -83,7 +83,7 @@ class StaffBrowserTest {
 
     @Test
     void a_button_on_the_page_of_somebody_who_is_no_operator_any_longer_does_nothing() {
-        page.open("/console").as(VIEWER).expecting(403).press("Pause");
+        page.open("/console").withoutRefreshing().as(VIEWER).expecting(403).press("Pause");
         assertThat(page.text()).contains("You don’t have permission to do this.");
     }
 
