@@ -48,7 +48,8 @@ class GeneratedFailuresTest {
     }
 
     private static void check(LongStream seeds) {
-        List<String> violations = seeds.mapToObj(seed -> new Promises(run(seed)).firstViolation())
+        List<String> violations = seeds.parallel()
+                .mapToObj(seed -> new Promises(run(seed)).firstViolation())
                 .flatMap(Optional::stream)
                 .limit(Long.getLong("simulation.show", 3))
                 .toList();
