@@ -1,12 +1,11 @@
 package dev.bookpost.http.internal;
 
+import dev.bookpost.domain.outbox.internal.Causes;
 import jakarta.servlet.ServletException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.FileSystemException;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Stream;
 import org.eclipse.jetty.http.HttpException;
 import org.eclipse.jetty.io.EofException;
 import org.jspecify.annotations.NullMarked;
@@ -23,8 +22,7 @@ public enum TransferFailure {
 
     /** Classifies an exception by its causes. */
     public static TransferFailure of(Throwable failure) {
-        List<Throwable> causes =
-                Stream.iterate(failure, Objects::nonNull, Throwable::getCause).toList();
+        List<Throwable> causes = Causes.of(failure);
         if (causes.stream().anyMatch(TransferFailure::isLostConnection)) {
             return CLIENT_GONE;
         }

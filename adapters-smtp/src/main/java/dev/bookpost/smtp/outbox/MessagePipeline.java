@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MessageContent;
+import dev.bookpost.domain.outbox.internal.Causes;
 import dev.bookpost.domain.outbox.internal.EmailNames;
 import dev.bookpost.domain.outbox.internal.Envelope;
 import dev.bookpost.smtp.outbox.internal.Payloads;
@@ -13,10 +14,8 @@ import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.simplejavamail.api.email.Email;
@@ -37,8 +36,6 @@ final class MessagePipeline implements AutoCloseable {
 
     /** Log filters know this name. */
     private static final Logger log = LoggerFactory.getLogger("dev.bookpost.smtp.outbox.SmtpMailGateway");
-
-    private static final int MAX_CAUSES = 20;
 
     /** Adds headers before the message is signed. */
     interface ExtraHeaders {
@@ -101,13 +98,9 @@ final class MessagePipeline implements AutoCloseable {
 
     /** An error such as a full heap says nothing about the email, which must not end because a library wrapped it. */
     private static void rethrowWrappedError(Exception failure) {
-        Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(MAX_CAUSES)
-                .forEach(cause -> {
-                    if (cause instanceof Error error) {
-                        throw error;
-                    }
-                });
+        Causes.ofType(Error.class, failure).findFirst().ifPresent(error -> {
+            throw error;
+        });
     }
 
     private void compose(Mail mail, Transfer<?> transfer) throws IOException, MessagingException {

@@ -1,5 +1,6 @@
 package dev.bookpost.application.outbox;
 
+import dev.bookpost.domain.outbox.internal.Causes;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
@@ -20,9 +21,6 @@ final class OutageLog {
 
     /** Spaces out further causes, because some messages differ at every attempt. */
     private static final Duration MIN_INTERVAL = Duration.ofMinutes(1);
-
-    /** Ends the search for the root of causes that form a cycle. */
-    private static final int MAX_DEPTH = 20;
 
     private static final Pattern NUMBER = Pattern.compile("\\d+");
 
@@ -59,10 +57,6 @@ final class OutageLog {
 
     /** Drivers and pools put connection ids and waiting times in their messages. */
     private static String rootCauseWithoutNumbers(Throwable failure) {
-        Throwable root = failure;
-        for (int depth = 0; depth < MAX_DEPTH && root.getCause() != null; depth++) {
-            root = root.getCause();
-        }
-        return NUMBER.matcher(root.toString()).replaceAll("");
+        return NUMBER.matcher(Causes.of(failure).getLast().toString()).replaceAll("");
     }
 }

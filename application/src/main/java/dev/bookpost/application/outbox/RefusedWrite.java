@@ -2,10 +2,10 @@ package dev.bookpost.application.outbox;
 
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
+import dev.bookpost.domain.outbox.internal.Causes;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
@@ -34,7 +34,6 @@ final class RefusedWrite extends Exception {
 
     private static final int MARIADB_LOCK_TIMEOUT = 1205;
     private static final Duration LONG_WAIT = Duration.ofSeconds(1);
-    private static final int MAX_CAUSES = 20;
 
     private final RuntimeException error;
     private final UUID email;
@@ -107,9 +106,6 @@ final class RefusedWrite extends Exception {
     }
 
     private static Stream<SQLException> sqlErrors(Throwable error) {
-        return Stream.iterate(error, Objects::nonNull, Throwable::getCause)
-                .limit(MAX_CAUSES)
-                .filter(SQLException.class::isInstance)
-                .map(SQLException.class::cast);
+        return Causes.ofType(SQLException.class, error);
     }
 }

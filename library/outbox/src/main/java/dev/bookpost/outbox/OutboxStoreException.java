@@ -1,10 +1,10 @@
 package dev.bookpost.outbox;
 
+import dev.bookpost.domain.outbox.internal.Causes;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.sql.SQLRecoverableException;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.flywaydb.core.api.FlywayException;
@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 public final class OutboxStoreException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
-    private static final int MAX_CAUSES = 20;
 
     private OutboxStoreException(@Nullable String message, Throwable cause) {
         super(message, cause);
@@ -49,9 +48,7 @@ public final class OutboxStoreException extends RuntimeException {
      * such a failure is attached as suppressed instead.
      */
     private static Throwable causeOf(RuntimeException error) {
-        List<Throwable> causes = Stream.<Throwable>iterate(error, Objects::nonNull, Throwable::getCause)
-                .limit(MAX_CAUSES)
-                .toList();
+        List<Throwable> causes = Causes.of(error);
         Throwable driverError = causes.stream()
                 .filter(SQLException.class::isInstance)
                 .findFirst()

@@ -1,5 +1,6 @@
 package dev.bookpost.spring;
 
+import dev.bookpost.domain.outbox.internal.Causes;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.PostgresMailOutbox;
@@ -29,7 +30,7 @@ final class OutboxFailureAnalyzer implements FailureAnalyzer, Ordered {
 
     @Override
     public @Nullable FailureAnalysis analyze(Throwable failure) {
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+        for (Throwable cause : Causes.of(failure)) {
             if (cause instanceof OutboxSetupException setup) {
                 return new FailureAnalysis(setup.problem(), setup.action(), setup);
             }

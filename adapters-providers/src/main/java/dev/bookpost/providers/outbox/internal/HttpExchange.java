@@ -2,6 +2,7 @@ package dev.bookpost.providers.outbox.internal;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.bookpost.domain.outbox.internal.Causes;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -141,7 +142,7 @@ final class HttpExchange {
     /** For operators. Many of the client's exceptions have no message. */
     private static String explain(Throwable failure) {
         String why = "the connection failed";
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+        for (Throwable cause : Causes.of(failure)) {
             switch (cause) {
                 case TimeoutException timeout -> {
                     return "timed out";
