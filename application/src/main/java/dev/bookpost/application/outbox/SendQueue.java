@@ -35,12 +35,14 @@ final class SendQueue {
     /** Senders that finish a whole batch in this time would run out of emails while the dispatcher settles. */
     private static final long FAST_BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
+    private record Send(Thread sender, long startedAt) {}
+
     private final DispatcherSettings settings;
     private final Pacer pacer;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final Deque<ClaimedEmail> waiting = new ArrayDeque<>();
-    private final Map<ClaimedEmail, Long> startTimes = new HashMap<>();
+    private final Map<ClaimedEmail, Send> sends = new HashMap<>();
     private final Deque<Long> latestStarts = new ArrayDeque<>();
     private final LongSupplier clock;
     private boolean closed;
@@ -78,14 +80,18 @@ final class SendQueue {
 
     /** Frees the connection of an email that was taken. Its sender is expected to take the next one. */
     void finish(ClaimedEmail email) {
-        locked(() -> startTimes.remove(email));
+        locked(() -> sends.remove(email));
     }
 
-    /** Blocks until an email may start, or returns null once the queue is closed. */
+    /**
+     * Blocks until an email may start, or returns null once the queue is closed. The calling thread's previous send
+     * ends here at the latest. Otherwise an error before {@link #finish} would keep its connection and its lease.
+     */
     @Nullable
     ClaimedEmail take() throws InterruptedException {
         lock.lock();
         try {
+            sends.values().removeIf(send -> send.sender().equals(Thread.currentThread()));
             while (!closed) {
                 ClaimedEmail next = poll();
                 if (next != null) {
@@ -125,7 +131,7 @@ final class SendQueue {
     private void start(ClaimedEmail email) {
         long now = clock.getAsLong();
         waiting.remove(email);
-        startTimes.put(email, now);
+        sends.put(email, new Send(Thread.currentThread(), now));
         latestStarts.addLast(now);
         if (latestStarts.size() > startsToCompare()) {
             latestStarts.removeFirst();
@@ -142,7 +148,7 @@ final class SendQueue {
 
     private @Nullable ClaimedEmail nextToStart() {
         int slow = countSlow();
-        if (startTimes.size() >= Math.min(settings.senders() + slow, pacer.connectionLimit())) {
+        if (sends.size() >= Math.min(settings.senders() + slow, pacer.connectionLimit())) {
             return null;
         }
         if (slow == 0) {
@@ -158,8 +164,8 @@ final class SendQueue {
     private int countSlow() {
         long now = clock.getAsLong();
         int slow = 0;
-        for (long start : startTimes.values()) {
-            if (now - start > SLOW_AFTER) {
+        for (Send send : sends.values()) {
+            if (now - send.startedAt() > SLOW_AFTER) {
                 slow++;
             }
         }
@@ -176,10 +182,10 @@ final class SendQueue {
             int share = Math.clamp(pacer.connectionLimit() - 1L, 1, settings.senders());
             Map<String, Integer> connections = new HashMap<>();
             Set<String> slow = new HashSet<>();
-            startTimes.forEach((email, start) -> {
+            sends.forEach((email, send) -> {
                 String domain = email.mail().recipientDomain();
                 connections.merge(domain, 1, Integer::sum);
-                if (clock.getAsLong() - start > SLOW_AFTER) {
+                if (clock.getAsLong() - send.startedAt() > SLOW_AFTER) {
                     slow.add(domain);
                 }
             });
@@ -190,8 +196,8 @@ final class SendQueue {
 
     /** Returns the emails in flight whose leases should be kept alive. */
     List<ClaimedEmail> inFlight() {
-        return locked(() -> startTimes.entrySet().stream()
-                .filter(send -> clock.getAsLong() - send.getValue() < MAX_SEND_TIME)
+        return locked(() -> sends.entrySet().stream()
+                .filter(entry -> clock.getAsLong() - entry.getValue().startedAt() < MAX_SEND_TIME)
                 .map(Map.Entry::getKey)
                 .toList());
     }

@@ -3,6 +3,9 @@ package dev.bookpost.application.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -43,6 +46,43 @@ class SendQueueTest {
         }
 
         assertThat(fill()).isEqualTo(40);
+    }
+
+    @Test
+    void an_error_at_any_point_of_taking_an_email_leaves_nothing_in_flight() throws InterruptedException {
+        AtomicInteger untilError = new AtomicInteger();
+        LongSupplier clock = () -> {
+            if (untilError.decrementAndGet() == 0) {
+                throw new OutOfMemoryError();
+            }
+            return now;
+        };
+        for (int point = 1; ; point++) {
+            untilError.set(0);
+            queue = new SendQueue(DispatcherSettings.DEFAULT, new Pacer(Double.POSITIVE_INFINITY, clock), clock);
+            fill();
+            untilError.set(point);
+            try {
+                queue.take();
+                assertThat(point).isGreaterThan(1);
+                return;
+            } catch (OutOfMemoryError e) {
+                ClaimedEmail next = queue.take();
+                assertThat(queue.inFlight()).as("after error %d", point).containsExactly(next);
+            }
+        }
+    }
+
+    @Test
+    void a_sender_that_failed_to_finish_frees_only_its_own_connection() throws InterruptedException {
+        fill();
+        ClaimedEmail other = CompletableFuture.supplyAsync(queue::poll, task -> new Thread(task).start())
+                .join();
+        queue.take();
+
+        ClaimedEmail next = queue.take();
+
+        assertThat(queue.inFlight()).containsExactlyInAnyOrder(other, next);
     }
 
     private SendQueue queue(DispatcherSettings settings) {

@@ -70,7 +70,10 @@ class OutOfMemoryHostTest extends HostApplication {
                     Duration.ofMinutes(4),
                     () -> db.fetchCount(db.selectOne().from("bookpost.email").where("state = 'SENT'")) == EMAILS + 2);
         } catch (AssertionError e) {
-            throw new AssertionError(read(log), e);
+            String unsent = db.fetch(
+                            "select id, state, attempt_count, reason, log from bookpost.email where state <> 'SENT'")
+                    .formatCSV();
+            throw new AssertionError(read(log) + unsent, e);
         } finally {
             host.destroyForcibly();
         }
