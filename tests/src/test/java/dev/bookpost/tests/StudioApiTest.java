@@ -73,10 +73,12 @@ class StudioApiTest {
                 select payload::text from email_outbox where kind = 'booking-reminder' and reference = ?::uuid""", booking))
                 .contains("New street 2", "Europe/Berlin").doesNotContain("Old street");
 
+        String queued = "select count(*) from email_outbox where reference = ?::uuid";
+        Eventually.until(() -> Program.DB.fetchValue(queued, booking).equals(1L)); // the confirmation has been sent
         OPERATOR.post("/api/outbox/pause", "").expect(200); // as if the relay were away
         Program.DB.execute("update email_outbox set due_at = now(), next_attempt_at = now() where reference = ?::uuid", booking);
         OPERATOR.send("PATCH", path(room), "{'reminderLead': 'PT500H', 'locations': {'en': 'Third street 3'}}").expect(200);
-        assertThat(Program.DB.fetchValue("select count(*) from email_outbox where reference = ?::uuid", booking)).isEqualTo(1L);
+        assertThat(Program.DB.fetchValue(queued, booking)).isEqualTo(1L);
         OPERATOR.post("/api/outbox/resume", "").expect(200);
     }
 
