@@ -56,6 +56,7 @@ public final class TestStudio implements AutoCloseable {
     public final Person operator;
     private final HikariDataSource pool;
     private final HttpServer server;
+    private final int throttleFactor;
 
     /** A member who is signed in. */
     public record Person(Member member, Client client) {
@@ -89,10 +90,20 @@ public final class TestStudio implements AutoCloseable {
     }
 
     public TestStudio(String name) {
-        this(name, Clock.fixed(NOW, ZoneOffset.UTC));
+        this(name, 1);
+    }
+
+    /** Rate limits never refill on the fixed clock, so a studio that many tests share needs a high throttle factor. */
+    public TestStudio(String name, int throttleFactor) {
+        this(name, Clock.fixed(NOW, ZoneOffset.UTC), throttleFactor);
     }
 
     public TestStudio(String name, Clock clock) {
+        this(name, clock, 1);
+    }
+
+    private TestStudio(String name, Clock clock, int throttleFactor) {
+        this.throttleFactor = throttleFactor;
         pool = TestDatabase.pool(TestDatabase.create(name));
         pool.setMinimumIdle(1);
         db = DSL.using(pool, SQLDialect.POSTGRES);
@@ -122,7 +133,7 @@ public final class TestStudio implements AutoCloseable {
     public HttpServer serve(String publicUrl) {
         Monitoring monitoring = new Monitoring(() -> true, new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
         return new HttpServer(
-                new HttpSettings("127.0.0.1", 0, null, "", 1, publicUrl),
+                new HttpSettings("127.0.0.1", 0, null, "", throttleFactor, publicUrl),
                 useCases,
                 monitoring,
                 null,

@@ -8,7 +8,7 @@ import java.util.UUID;
 
 /** One studio for all feature tests. Each test creates its own resources and members. */
 abstract class StudioFixture {
-    static final TestStudio STUDIO = new TestStudio("studio_features");
+    static final TestStudio STUDIO = new TestStudio("studio_features", 1_000);
     static final Client OWNER = STUDIO.operator.client();
     static final int WEEK = 7 * 24;
 
