@@ -85,15 +85,16 @@ class LargeStudioTest {
             from (values ('STUDIO', 0, ''), ('TEACHER', 0, 'Teacher0'), ('MEMBER', 1, '')) feed (scope, owner, teacher);
             analyze""";
 
-    /** The classes that have bookings, and those that the timetable offers in the coming year. */
+    /** This test's classes that began with bookings, and those that its timetable offers in the coming year. */
     private static final String CLASSES_IN_FEED = """
-            (select resource_id, starts_at from booking where ends_at > now() - interval '30 days'
+            (select resource_id, starts_at from booking
+             where ends_at > now() - interval '30 days' and starts_at < now()
              union
              select resource.id, (day + hour * interval '1 h') at time zone 'UTC'
              from resource, generate_series(9, 14) hour,
                   generate_series(date_trunc('day', now() at time zone 'UTC'),
                                   now() at time zone 'UTC' + interval '366 days', interval '1 day') day
-             where extract(isodow from day) <= 5) class""";
+             where teacher like 'Teacher%' and extract(isodow from day) <= 5) class""";
 
     private static final String WALK_INS_IN_FEED =
             "booking where member_id = md5('member1')::uuid and ends_at > now() - interval '30 days'";
@@ -133,8 +134,8 @@ class LargeStudioTest {
     private void checkStreamsAreComplete() throws IOException, InterruptedException {
         assertThat(count("/api/bookings/export", "")).isEqualTo(200_001);
         assertThat(count("/api/members/export", "")).isEqualTo(20_001);
-        // The margins allow for the classes that leave the feed's 30 days while it is read.
-        assertThat(count("/calendar.ics?token=STUDIO", "UID:"))
+        // The margins allow for the classes that begin, or leave the feed's 30 days, while it is read.
+        assertThat(count("/calendar.ics?token=STUDIO", "SUMMARY:Class"))
                 .isCloseTo(database.count(CLASSES_IN_FEED), Offset.offset(2L));
         assertThat(count("/calendar.ics?token=MEMBER", "UID:"))
                 .isCloseTo(database.count(WALK_INS_IN_FEED), Offset.offset(4L));
