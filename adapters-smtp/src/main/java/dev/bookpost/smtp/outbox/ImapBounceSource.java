@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * Reads bounces from an IMAP folder. The folder is opened read-only, so no message is deleted, moved or marked, and
  * people and other processes can use the same mailbox. After a start, it reads the last seven days again.
  *
- * <p>A message that cannot be fetched or handled is tried again on later reads, after the new messages.
+ * <p>A message that cannot be fetched, parsed or handled is tried again on later reads, after the new messages.
  */
 @NullMarked
 public final class ImapBounceSource implements BounceSource {
@@ -158,7 +158,7 @@ public final class ImapBounceSource implements BounceSource {
         }
     }
 
-    /** Returns no reports for a message that was deleted, is over a limit or cannot be parsed. */
+    /** Returns no reports for a message that was deleted, is over a limit or is not an email. */
     private static List<BounceReport> fetchReports(ImapCommands imap, long uid) throws MessagingException {
         if (imap.size(uid) > BounceParser.MAX_BYTES) {
             log.warn("Skipped message {} in the bounce mailbox: it is larger than 10 MiB", uid);
@@ -170,9 +170,10 @@ public final class ImapBounceSource implements BounceSource {
             return content.isPresent() ? BounceParser.parse(content.get()) : List.of();
         } catch (IOException e) {
             log.warn("Skipped message {} in the bounce mailbox: {}", uid, e.getMessage());
-        } catch (RuntimeException e) {
-            log.error("Skipped message {} in the bounce mailbox: the parser failed", uid, e);
+            return List.of();
+        } catch (RuntimeException e) { // may not be the message's fault: Jakarta Mail wraps an OutOfMemoryError
+            log.error("Could not parse message {} in the bounce mailbox", uid, e);
+            throw new MessagingException("the parser failed", e);
         }
-        return List.of();
     }
 }

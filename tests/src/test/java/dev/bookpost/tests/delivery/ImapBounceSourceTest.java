@@ -2,6 +2,7 @@ package dev.bookpost.tests.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.icegreen.greenmail.user.GreenMailUser;
 import com.icegreen.greenmail.util.GreenMail;
@@ -14,8 +15,10 @@ import dev.bookpost.smtp.outbox.Relay;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.tests.delivery.ImapProxy.Failure;
 import java.io.IOException;
+import java.net.URL;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.Enumeration;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
@@ -91,6 +94,30 @@ class ImapBounceSourceTest {
         }
         mailbox.read(this::handle);
         assertThat(recipients).containsExactly(BOB);
+    }
+
+    /** Jakarta Mail wraps an error that it meets while it looks for its stream provider. */
+    @Test
+    void a_message_is_read_again_after_the_parser_has_run_out_of_memory() throws IOException {
+        Thread thread = Thread.currentThread();
+        ClassLoader original = thread.getContextClassLoader();
+        ClassLoader exhausted = new ClassLoader(original) {
+            @Override
+            public Enumeration<URL> getResources(String name) {
+                throw new OutOfMemoryError("Java heap space");
+            }
+        };
+        Consumer<BounceReport> exhaustsTheHeap = report -> {
+            handle(report);
+            thread.setContextClassLoader(exhausted);
+        };
+        Throwable failure = catchThrowable(() -> mailbox.read(exhaustsTheHeap));
+        thread.setContextClassLoader(original);
+        assertThat(recipients).containsExactly(ANN);
+
+        mailbox.read(this::handle);
+        assertThat(recipients).containsExactly(ANN, BOB);
+        assertThat(failure).isInstanceOf(IOException.class).hasMessageContaining("the parser failed");
     }
 
     @Test
