@@ -49,7 +49,6 @@ check_release_variables() {
 
 package_bundle() {
   local contents=$work/package/bundle file version
-  rm -f "$work"/dist/central-bundle-*.zip # or a failed run would leave an older bundle to be uploaded
   build_repository "$contents" "-Drelease.project=$RELEASE_PROJECT_URL" "-Drelease.source=$RELEASE_SOURCE_URL" \
     "-Drelease.developer=$RELEASE_DEVELOPER_NAME" "-Drelease.email=$RELEASE_DEVELOPER_EMAIL"
   say 'Signing'

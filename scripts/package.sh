@@ -103,7 +103,10 @@ package() {
   for format in "$@"; do
     [[ " $formats bundle " = *" $format "* ]] || fail "Cannot build \"$format\". This system can build: $formats bundle"
   done
-  [[ " $* " != *' bundle '* ]] || check_release_variables
+  if [[ " $* " = *' bundle '* ]]; then
+    rm -f "$dist"/central-bundle-*.zip # or a failed run would leave an older bundle to be uploaded
+    check_release_variables
+  fi
   require_build_tools
   umask 022
   rm -rf "$work/package"

@@ -184,6 +184,16 @@ class LauncherTest {
     }
 
     @Test
+    void a_bundle_that_cannot_be_built_leaves_no_older_one_to_upload() throws Exception {
+        environment.put("RELEASE_KEY", "");
+        shell("mkdir -p 'my checkout/target/dist' && touch 'my checkout/target/dist/central-bundle-1.zip'");
+
+        launch(1, "package", "bundle");
+
+        assertThat(shell("ls 'my checkout/target/dist'")).isEmpty();
+    }
+
+    @Test
     void windows_users_are_pointed_to_wsl() throws Exception {
         platform("MINGW64_NT-10.0", "x86_64");
         assertThat(launch(1, "demo")).contains("WSL");
