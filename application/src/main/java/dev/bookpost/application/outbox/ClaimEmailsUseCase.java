@@ -96,8 +96,8 @@ public final class ClaimEmailsUseCase {
     }
 
     /** Whether an empty claim may only mean that another process has locked the emails, and is failing on them too. */
-    boolean hasFailedRecently() {
-        return refused.hasFailedRecently();
+    boolean wasRefusedRecently() {
+        return refused.wasRefusedRecently();
     }
 
     /** Claims at most one email whose lease expired because its process crashed or froze. */

@@ -222,7 +222,7 @@ final class DispatchRounds {
         } finally {
             assignToLanes(claimed).forEach((lane, emails) -> lane.queue().add(Copies.combine(emails, lane.gateway())));
         }
-        if (queue.isEmpty() && !(lastBatchWasEmpty && claim.hasFailedRecently())) {
+        if (queue.isEmpty() && !(lastBatchWasEmpty && claim.wasRefusedRecently())) {
             schedule.onProgress(); // there is nothing to send
         }
         if (!lastBatchWasFull) {

@@ -25,7 +25,7 @@ final class RefusedClaims {
     private static final int MAX_SUSPECTS = 1_000;
 
     /** Much longer than another process holds a row's lock for a claim. */
-    private static final Duration FAILURE_IS_RECENT_FOR = Duration.ofSeconds(10);
+    private static final Duration REFUSAL_IS_RECENT_FOR = Duration.ofSeconds(10);
 
     /** The emails that failed alone, and how many claims had succeeded until then. */
     private final Map<UUID, Long> suspects = new HashMap<>();
@@ -33,7 +33,7 @@ final class RefusedClaims {
     private final Set<UUID> passedOver = new HashSet<>();
     private final RejectedRows postponed;
     private final LongSupplier clock;
-    private long failingUntil;
+    private long refusedUntil;
     private long successes;
     private int singleClaims;
 
@@ -41,7 +41,7 @@ final class RefusedClaims {
     RefusedClaims(LongSupplier clock) {
         this.clock = clock;
         postponed = new RejectedRows(clock);
-        failingUntil = clock.getAsLong();
+        refusedUntil = clock.getAsLong();
     }
 
     /** Returns how many emails the next claim may take. */
@@ -70,11 +70,11 @@ final class RefusedClaims {
 
     /** Notes that due emails were found, and none of them could be claimed. */
     synchronized void onAllRefused() {
-        failingUntil = clock.getAsLong() + FAILURE_IS_RECENT_FOR.toNanos();
+        refusedUntil = clock.getAsLong() + REFUSAL_IS_RECENT_FOR.toNanos();
     }
 
-    synchronized boolean hasFailedRecently() {
-        return clock.getAsLong() - failingUntil < 0;
+    synchronized boolean wasRefusedRecently() {
+        return clock.getAsLong() - refusedUntil < 0;
     }
 
     synchronized boolean isPassingOver() {
