@@ -8,6 +8,7 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.outbox.EmailFilter;
+import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.OutboxConsole;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
@@ -64,6 +65,21 @@ abstract class LargeConsoleContract extends StoreFixture {
                 database.url.split(":", 3)[1], few, many);
         assertThat(many).allSatisfy((page, read) -> assertThat(read).as(page).isLessThan(2 * few.get(page) + 100));
         checkThatBulkRetryBlocksNoEnqueue();
+    }
+
+    /** With hardly any groups, the statistics make the index of groups look useless. */
+    @Test
+    void a_bulk_retry_does_not_read_the_later_emails_when_none_has_a_group() {
+        IntStream.range(0, 5).forEach(number -> dead(welcome(ANN), Reason.REFUSED, "no"));
+        add(0, 3);
+        JdbcMailOutbox counted =
+                builderFor(counting((OperatorStore) database.store)).build();
+
+        BulkResult retry = counted.requeueAll(EmailFilter.all().recipient(ANN), Reason.REFUSED, false);
+
+        System.out.println("Reads for the retry of five emails among 30,000: " + reads);
+        assertThat(retry.done()).isEqualTo(5);
+        assertThat(reads.get()).isLessThan(2_000);
     }
 
     /** The application's connections fail instead of waiting for a lock. */

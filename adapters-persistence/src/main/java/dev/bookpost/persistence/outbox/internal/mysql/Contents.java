@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.jooq.DSLContext;
+import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -80,7 +81,7 @@ record Contents(DSLContext db) {
         List<UUID> unused = new ArrayList<>(Sql.lockAvailable(db, CONTENT.ID, ids, DSL.noCondition()));
         if (!unused.isEmpty()) {
             unused.removeAll(db.fetchValues(
-                    DSL.selectDistinct(EMAIL.CONTENT_ID).from(EMAIL).where(EMAIL.CONTENT_ID.in(unused))));
+                    DSL.selectDistinct(EMAIL.CONTENT_ID).from(byContent()).where(EMAIL.CONTENT_ID.in(unused))));
             Sql.delete(db, CONTENT.ID, unused);
         }
     }
@@ -89,8 +90,12 @@ record Contents(DSLContext db) {
     void deleteUnused() {
         Sql.batches(db.select(CONTENT.ID)
                         .from(CONTENT)
-                        .whereNotExists(DSL.selectOne().from(EMAIL).where(EMAIL.CONTENT_ID.eq(CONTENT.ID)))
+                        .whereNotExists(DSL.selectOne().from(byContent()).where(EMAIL.CONTENT_ID.eq(CONTENT.ID)))
                         .fetch(CONTENT.ID))
                 .forEach(this::deleteIfUnused);
+    }
+
+    private Table<?> byContent() {
+        return Sql.forceIndex(db, EMAIL, "by_content");
     }
 }

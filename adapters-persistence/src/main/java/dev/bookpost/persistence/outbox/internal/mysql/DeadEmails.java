@@ -51,7 +51,7 @@ record DeadEmails(DSLContext db) {
                         // The ids of 0.4 do not show it.
                         .or(later.CONTENT_ID.isNotNull().and(later.CONTENT_ID.isNotDistinctFrom(EMAIL.CONTENT_ID))));
         Condition hasLaterEmail = DSL.exists(DSL.selectOne()
-                .from(later)
+                .from(Sql.forceIndex(db, later, "by_group"))
                 .where(later.GROUP_KEY.eq(EMAIL.GROUP_KEY), later.SEQ.gt(EMAIL.SEQ), DSL.not(isCopy)));
         Condition isSuppressed = askedFor == Reason.NO_SUCH_ADDRESS
                 ? DSL.falseCondition()
