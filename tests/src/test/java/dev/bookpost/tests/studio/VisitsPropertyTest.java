@@ -318,6 +318,7 @@ class VisitsPropertyTest {
             ClassMoves moves =
                     new ClassMoves(STUDIO.transactions, useCases.approvals().lifecycle(), CLOCK);
             Map<WeeklyTime, WeeklyTime> suggested = moves.list(owner, group).stream()
+                    .filter(old -> old.suggested() != null) // a closed session is not suggested
                     .collect(Collectors.toMap(ClassMoves.OldTime::from, ClassMoves.OldTime::suggested));
             moves.move(owner, group, suggested);
             ledger.stream()
