@@ -1,5 +1,6 @@
 package dev.bookpost.tests.studio;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
@@ -11,7 +12,9 @@ import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.Program;
 import dev.bookpost.tests.database.Sql;
 import io.javalin.Javalin;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -25,12 +28,14 @@ import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.time.temporal.TemporalAdjusters;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.DeflaterOutputStream;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -99,6 +104,24 @@ class LargeStudioTest {
     private static final String WALK_INS_IN_FEED =
             "booking where member_id = md5('member1')::uuid and ends_at > now() - interval '30 days'";
 
+    private static final String CAPTURED = """
+            From: studio@mail.example
+            To: 1@mail.example
+            Subject: Receipt
+            Content-Type: multipart/mixed; boundary=part
+
+            --part
+            Content-Type: text/html
+
+            <p>Thank you.</p>
+            --part
+            Content-Type: text/plain
+            Content-Disposition: attachment; filename=receipt.txt
+
+            Paid
+            --part--
+            """;
+
     @TempDir
     Path directory;
 
@@ -110,6 +133,7 @@ class LargeStudioTest {
         List<String> routes = routes();
         assertThat(routes).contains("/calendar.ics", "/studio/bookings", "/api/bookings/export");
         database.execute(DATA);
+        addCapturedEmail();
         List<String> failures = new ArrayList<>();
         Process service = start();
         try {
@@ -128,6 +152,18 @@ class LargeStudioTest {
             service.destroyForcibly().waitFor();
         }
         assertThat(failures).isEmpty();
+    }
+
+    /** Gives the console's inbox an email to show, in the encoding of the capture gateway. */
+    private void addCapturedEmail() throws IOException {
+        ByteArrayOutputStream encoded = new ByteArrayOutputStream();
+        try (OutputStream out = new DeflaterOutputStream(Base64.getEncoder().wrap(encoded))) {
+            out.write(CAPTURED.getBytes(UTF_8));
+        }
+        database.execute("""
+                insert into email_capture (email_id, recipient, addresses, captured_at, bytes, subject, message)
+                select md5('booking199990')::uuid, '1@mail.example', '', now(), 1, text, text
+                from (values ('{"token":"%s"}')) encoded (text)""".formatted(encoded.toString(UTF_8)));
     }
 
     /** A streamed response has its status before anything can go wrong. */
