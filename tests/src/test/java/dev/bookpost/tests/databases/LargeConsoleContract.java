@@ -22,16 +22,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /** What the console reads does not grow with the outbox. */
 @Tag("full")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class LargeConsoleContract extends StoreFixture {
 
     private final AtomicLong reads = new AtomicLong();
 
     @Test
+    @Order(Integer.MAX_VALUE) // a later test would first have to delete the million
     void no_page_reads_much_more_among_a_million_emails_than_among_a_fifth() throws SQLException {
         UUID id = dead(welcome(ANN).kind("code").reference("order:1"), Reason.REFUSED, "no");
         List<String> pages = List.of(
