@@ -8,7 +8,6 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.outbox.EmailFilter;
-import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.OutboxConsole;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
@@ -77,14 +76,30 @@ abstract class LargeConsoleContract extends StoreFixture {
     void a_bulk_retry_does_not_read_the_later_emails_when_none_has_a_group() {
         IntStream.range(0, 5).forEach(number -> dead(welcome(ANN), Reason.REFUSED, "no"));
         add(0, 3);
-        JdbcMailOutbox counted =
-                builderFor(counting((OperatorStore) database.store)).build();
 
-        BulkResult retry = counted.requeueAll(EmailFilter.all().recipient(ANN), Reason.REFUSED, false);
+        BulkResult retry = countedRetry(EmailFilter.all().recipient(ANN), Reason.REFUSED);
 
-        System.out.println("Reads for the retry of five emails among 30,000: " + reads);
         assertThat(retry.done()).isEqualTo(5);
-        assertThat(reads.get()).isLessThan(2_000);
+        assertThat(reads.get()).isBetween(1L, 2_000L);
+    }
+
+    @Test
+    void a_bulk_retry_does_not_read_a_long_group_for_each_of_its_emails() {
+        int size = 2_000;
+        database.addGroup("newsletter", size);
+        database.giveUpAll();
+        database.vacuum();
+
+        BulkResult retry = countedRetry(EmailFilter.all(), Reason.GIVEN_UP);
+
+        assertThat(retry.matched()).isEqualTo(size);
+        assertThat(retry.done()).as("all but the last are superseded").isEqualTo(1);
+        assertThat(reads.get()).isBetween(1L, 50L * size);
+    }
+
+    private BulkResult countedRetry(EmailFilter filter, Reason reason) {
+        reads.set(0);
+        return builderFor(counting((OperatorStore) database.store)).build().requeueAll(filter, reason, false);
     }
 
     /** The application's connections fail instead of waiting for a lock. */

@@ -99,9 +99,15 @@ final class StoreUnderTest implements AutoCloseable {
         Jdbc.query(pool, insert.formatted(numbers, group) + "from numbers where n <= " + count + " order by n");
     }
 
+    /** Makes every email dead. */
+    void giveUpAll() {
+        String update = isPostgres ? "bookpost.email_outbox set dead = true" : "bookpost_email set state = 'DEAD'";
+        Jdbc.query(pool, "update " + update + ", reason = 'GIVEN_UP'");
+    }
+
     /**
      * Returns a counter of what this transaction's connection has read. PostgreSQL counts pages, because its count of rows
-     * omits the index entries that a scan rejects.
+     * omits the index entries that a scan rejects. MariaDB counts those separately, and MySQL not at all.
      */
     long reads(Object transaction) {
         DSLContext db = (DSLContext) ReflectionTestUtils.getField(transaction, "db");
@@ -109,7 +115,7 @@ final class StoreUnderTest implements AutoCloseable {
                 .fetch(
                         isPostgres
                                 ? "select relname, pg_stat_get_xact_blocks_fetched(oid) from pg_class where relname like 'email%'"
-                                : "show session status like 'Handler_read%'")
+                                : "show session status where variable_name rlike '^Handler_(read|icp_attempts)'")
                 .stream()
                 .mapToLong(row -> row.get(1, Long.class))
                 .sum();

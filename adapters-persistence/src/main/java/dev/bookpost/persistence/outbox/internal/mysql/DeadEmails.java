@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
+import org.jooq.Field;
 import org.jooq.Records;
 import org.jooq.SortOrder;
 import org.jooq.impl.DSL;
@@ -44,15 +45,8 @@ record DeadEmails(DSLContext db) {
     }
 
     private List<DeadMail> judge(Condition byKey, @Nullable Reason askedFor) {
-        Email later = EMAIL.as("later");
-        Condition isCopy = later.RECIPIENT
-                .ne(EMAIL.RECIPIENT)
-                .and(RowIds.areOfOneMessage(later.ID, EMAIL.ID)
-                        // The ids of 0.4 do not show it.
-                        .or(later.CONTENT_ID.isNotNull().and(later.CONTENT_ID.isNotDistinctFrom(EMAIL.CONTENT_ID))));
-        Condition hasLaterEmail = DSL.exists(DSL.selectOne()
-                .from(Sql.forceIndex(db, later, "by_group"))
-                .where(later.GROUP_KEY.eq(EMAIL.GROUP_KEY), later.SEQ.gt(EMAIL.SEQ), DSL.not(isCopy)));
+        Condition hasLaterEmail =
+                lastSeqInGroup(true).gt(EMAIL.SEQ).or(lastSeqInGroup(false).gt(EMAIL.SEQ));
         Condition isSuppressed = askedFor == Reason.NO_SUCH_ADDRESS
                 ? DSL.falseCondition()
                 : DSL.exists(DSL.selectOne().from(SUPPRESSION).where(SUPPRESSION.RECIPIENT.eq(EMAIL.RECIPIENT)));
@@ -67,6 +61,28 @@ record DeadEmails(DSLContext db) {
                 .where(byKey)
                 .fetch(Records.mapping((id, seq, expiresAt, now, superseded, suppressed) ->
                         new DeadMail(id, seq, RequeueRule.objection(expiresAt, now, superseded, suppressed))));
+    }
+
+    /**
+     * Returns the last sequence number in the email's group, apart from its copies, or 0. The index keeps the emails that
+     * hold the group apart from the rest, so each part is read from its own end.
+     */
+    private Field<Long> lastSeqInGroup(boolean holdsGroup) {
+        Email other = EMAIL.as("other");
+        Condition isCopy = other.RECIPIENT
+                .ne(EMAIL.RECIPIENT)
+                .and(RowIds.areOfOneMessage(other.ID, EMAIL.ID)
+                        // The ids of 0.4 do not show it.
+                        .or(other.CONTENT_ID.isNotNull().and(other.CONTENT_ID.isNotDistinctFrom(EMAIL.CONTENT_ID))));
+        Field<Long> last = DSL.field(DSL.select(other.SEQ)
+                .from(Sql.forceIndex(db, other, "by_group"))
+                .where(
+                        other.GROUP_KEY.eq(EMAIL.GROUP_KEY),
+                        other.HOLDS_GROUP.eq(DSL.inline(holdsGroup)),
+                        DSL.not(isCopy))
+                .orderBy(other.GROUP_KEY.desc(), other.HOLDS_GROUP.desc(), other.SEQ.desc())
+                .limit(DSL.inline(1)));
+        return DSL.coalesce(last, DSL.inline(0L));
     }
 
     /** Also lifts their recipients' suppressions, and returns how many were still dead. */
