@@ -318,7 +318,7 @@ class VisitsPropertyTest {
             ClassMoves moves =
                     new ClassMoves(STUDIO.transactions, useCases.approvals().lifecycle(), CLOCK);
             Map<WeeklyTime, WeeklyTime> suggested = moves.list(owner, group).stream()
-                    .filter(old -> old.suggested() != null) // a closed session is not suggested
+                    .filter(old -> old.choices().contains(shifted(old.from(), shift))) // else it is closed or past
                     .collect(Collectors.toMap(ClassMoves.OldTime::from, ClassMoves.OldTime::suggested));
             moves.move(owner, group, suggested);
             ledger.stream()
@@ -327,6 +327,10 @@ class VisitsPropertyTest {
                             entry,
                             useCases.bookings().visit(owner, entry.id).booking().slot()));
         }
+    }
+
+    private static WeeklyTime shifted(WeeklyTime old, Duration shift) {
+        return new WeeklyTime(old.day(), old.time().plus(shift));
     }
 
     private void passTime() {
