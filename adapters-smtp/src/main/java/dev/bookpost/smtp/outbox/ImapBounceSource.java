@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * Reads bounces from an IMAP folder. The folder is opened read-only, so no message is deleted, moved or marked, and
  * people and other processes can use the same mailbox. After a start, it reads the last seven days again.
  *
- * <p>A message that cannot be fetched, parsed or handled is tried again on later reads, after the new messages.
+ * <p>If fetching, the parser or the handler fails, the message is tried again on later reads, after the new messages.
  */
 @NullMarked
 public final class ImapBounceSource implements BounceSource {
@@ -42,7 +42,7 @@ public final class ImapBounceSource implements BounceSource {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final Duration LOOK_BACK = Duration.ofDays(7);
     private static final int MAX_PER_READ = 500;
-    private static final int MAX_FAILED_FETCHES = 10;
+    private static final int MAX_FAILURES = 10;
 
     private final Relay server;
     private final String folderName;
@@ -51,7 +51,7 @@ public final class ImapBounceSource implements BounceSource {
     private final Session session;
     private final Set<Long> unread = new LinkedHashSet<>();
 
-    /** The UIDs to try again, in order, each with its number of failed fetches. */
+    /** The UIDs to try again, in order, each with its number of failures. */
     private final Map<Long, Integer> retries = new LinkedHashMap<>();
 
     private long uidValidity;
@@ -123,12 +123,12 @@ public final class ImapBounceSource implements BounceSource {
             if (Thread.currentThread().isInterrupted()) {
                 return; // shutting down
             }
-            int failedFetches = moveBehindOthers(uid); // first, so that it holds whatever is thrown below
+            int failures = moveBehindOthers(uid); // first, so that it holds whatever is thrown below
             try {
                 fetchReports(imap, uid).forEach(handler);
                 retries.remove(uid);
             } catch (MessagingException e) {
-                countFailedFetch(uid, failedFetches + 1);
+                countFailure(uid, failures + 1);
                 failure = new MessagingException("message " + uid + ": " + e.getMessage());
                 if (e instanceof FolderClosedException) {
                     break;
@@ -140,21 +140,21 @@ public final class ImapBounceSource implements BounceSource {
         }
     }
 
-    /** Returns how often fetching the message has failed. */
+    /** Returns how often fetching or parsing the message has failed. */
     private int moveBehindOthers(long uid) {
-        int failedFetches = retries.getOrDefault(uid, 0);
+        int failures = retries.getOrDefault(uid, 0);
         unread.remove(uid);
         retries.remove(uid);
-        retries.put(uid, failedFetches);
-        return failedFetches;
+        retries.put(uid, failures);
+        return failures;
     }
 
-    private void countFailedFetch(long uid, int failedFetches) {
-        if (failedFetches < MAX_FAILED_FETCHES) {
-            retries.put(uid, failedFetches);
+    private void countFailure(long uid, int failures) {
+        if (failures < MAX_FAILURES) {
+            retries.put(uid, failures);
         } else {
             retries.remove(uid);
-            log.warn("Skipped message {} in the bounce mailbox: fetching it failed {} times", uid, failedFetches);
+            log.warn("Skipped message {} in the bounce mailbox: fetching or parsing it failed {} times", uid, failures);
         }
     }
 

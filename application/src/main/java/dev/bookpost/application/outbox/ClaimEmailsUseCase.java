@@ -95,7 +95,7 @@ public final class ClaimEmailsUseCase {
         }
     }
 
-    /** Whether an empty claim may only mean that another process has locked the emails, and is failing on them too. */
+    /** Whether an empty claim may only mean that another process has locked the emails, and is refused too. */
     boolean wasRefusedRecently() {
         return refused.wasRefusedRecently();
     }
