@@ -90,7 +90,7 @@ class ManyProcessesTest {
                 workers.awaitStart();
                 open(url);
                 long start = System.nanoTime();
-                threads.execute(this::applyRetention);
+                Future<?> retention = threads.submit(this::applyRetention);
                 List<Future<?>> application = IntStream.range(0, THREADS)
                         .<Future<?>>mapToObj(thread -> threads.submit(() -> enqueue(thread)))
                         .toList();
@@ -99,6 +99,8 @@ class ManyProcessesTest {
                     thread.get();
                 }
                 Eventually.within(LONGEST, this::isDrained);
+                finished = true;
+                retention.get(); // the last cleanup would skip the rows that this thread has locked
                 List<String> sent = workers.sent().stream()
                         .filter(line -> !line.startsWith("started"))
                         .toList();
