@@ -51,7 +51,7 @@ public final class ImapBounceSource implements BounceSource {
     private final Session session;
     private final Set<Long> unread = new LinkedHashSet<>();
 
-    /** The UIDs to try again, in order, each with its number of failures. */
+    /** The UIDs to try again, in order, each with how often fetching or parsing it has failed. */
     private final Map<Long, Integer> retries = new LinkedHashMap<>();
 
     private long uidValidity;
@@ -118,7 +118,7 @@ public final class ImapBounceSource implements BounceSource {
         List<Long> uids = Stream.concat(unread.stream(), retries.keySet().stream())
                 .limit(MAX_PER_READ)
                 .toList();
-        MessagingException failure = null;
+        MessagingException lastError = null;
         for (long uid : uids) {
             if (Thread.currentThread().isInterrupted()) {
                 return; // shutting down
@@ -129,14 +129,14 @@ public final class ImapBounceSource implements BounceSource {
                 retries.remove(uid);
             } catch (MessagingException e) {
                 countFailure(uid, failures + 1);
-                failure = new MessagingException("message " + uid + ": " + e.getMessage());
+                lastError = new MessagingException("message " + uid + ": " + e.getMessage());
                 if (e instanceof FolderClosedException) {
                     break;
                 }
             }
         }
-        if (failure != null) {
-            throw failure;
+        if (lastError != null) {
+            throw lastError;
         }
     }
 
