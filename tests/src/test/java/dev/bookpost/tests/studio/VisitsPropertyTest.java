@@ -317,9 +317,12 @@ class VisitsPropertyTest {
         if (random.nextInt(3) > 0) {
             ClassMoves moves =
                     new ClassMoves(STUDIO.transactions, useCases.approvals().lifecycle(), CLOCK);
-            Map<WeeklyTime, WeeklyTime> suggested = moves.list(owner, group).stream()
+            List<ClassMoves.OldTime> movable = moves.list(owner, group).stream()
                     .filter(old -> old.choices().contains(shifted(old.from(), shift))) // else it is closed or past
-                    .collect(Collectors.toMap(ClassMoves.OldTime::from, ClassMoves.OldTime::suggested));
+                    .toList();
+            assertThat(movable).allMatch(old -> old.suggested() != null, "has a suggested time");
+            Map<WeeklyTime, WeeklyTime> suggested =
+                    movable.stream().collect(Collectors.toMap(ClassMoves.OldTime::from, ClassMoves.OldTime::suggested));
             moves.move(owner, group, suggested);
             ledger.stream()
                     .filter(this::isAhead)
