@@ -16,10 +16,13 @@ security:
 paths:
   /api/members:
     post:
+      operationId: signUp
       tags: [Members]
       summary: Sign up
       description: Sends a confirmation email. Operators can omit the password to invite someone, who then chooses
         a password through the emailed link. They can also omit the address, which responses then show as an empty string.
+      parameters:
+        - { name: Idempotency-Key, in: header, description: 'Without an address, the same key and body return the same member.', schema: { type: string } }
       security: [{}, { bearer: [] }]
       requestBody:
         content:
@@ -31,6 +34,7 @@ paths:
         '409': { $ref: '#/components/responses/Conflict' }
         default: { $ref: '#/components/responses/Refused' }
     get:
+      operationId: listMembers
       tags: [Members]
       summary: Find members (operators, viewers)
       parameters:
@@ -42,6 +46,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/members/{id}:
     patch:
+      operationId: updateMember
       tags: [Running a studio]
       summary: Edit a member (operators, front desk)
       description: An empty email removes the address. The address of staff, or of an account with a password, cannot be changed.
@@ -56,6 +61,7 @@ paths:
         '409': { $ref: '#/components/responses/Conflict' }
         default: { $ref: '#/components/responses/Refused' }
     get:
+      operationId: getMember
       tags: [Compatibility]
       summary: Get a member (staff, or that member)
       parameters: [{ $ref: '#/components/parameters/Id' }]
@@ -63,6 +69,7 @@ paths:
         '200': { $ref: '#/components/responses/Member' }
         default: { $ref: '#/components/responses/Refused' }
     delete:
+      operationId: eraseMember
       tags: [Members]
       summary: Erase a member (operators)
       parameters: [{ $ref: '#/components/parameters/Id' }]
@@ -72,6 +79,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/members/confirm:
     post:
+      operationId: confirmEmail
       tags: [Members]
       summary: Confirm an email address
       description: Ends all other sessions. Confirming an address change requires the member's session or
@@ -85,6 +93,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/members/forgot:
     post:
+      operationId: requestPasswordReset
       tags: [Members]
       summary: Request a password reset
       security: []
@@ -94,6 +103,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/members/reset:
     post:
+      operationId: resetPassword
       tags: [Members]
       summary: Choose a new password
       description: Ends all sessions.
@@ -104,6 +114,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/sessions:
     post:
+      operationId: signIn
       tags: [Members]
       summary: Sign in
       security: []
@@ -119,6 +130,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/sessions/current:
     delete:
+      operationId: signOut
       tags: [Members]
       summary: Sign out
       responses:
@@ -127,12 +139,14 @@ paths:
 
   /api/members/me:
     get:
+      operationId: getMe
       tags: [Me]
       summary: Get my account
       responses:
         '200': { $ref: '#/components/responses/Member' }
         default: { $ref: '#/components/responses/Refused' }
     patch:
+      operationId: updateMe
       tags: [Me]
       summary: Change my name, language, time zone or reminders
       requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/Profile' } } } }
@@ -140,6 +154,7 @@ paths:
         '200': { $ref: '#/components/responses/Member' }
         default: { $ref: '#/components/responses/Refused' }
     delete:
+      operationId: eraseMe
       tags: [Me]
       summary: Delete my account
       description: Cancels upcoming bookings without sending emails and erases the member's personal data. The last
@@ -151,6 +166,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/members/me/email:
     put:
+      operationId: changeEmail
       tags: [Me]
       summary: Change my email address
       requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/Credentials' } } } }
@@ -160,6 +176,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/members/me/password:
     put:
+      operationId: changePassword
       tags: [Me]
       summary: Change my password
       description: Ends my other sessions.
@@ -169,6 +186,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/members/me/mails:
     get:
+      operationId: listMyEmails
       tags: [Me]
       summary: List my emails
       description: Returns the latest emails, oldest first. `next` leads to the ones before them.
@@ -182,6 +200,7 @@ paths:
 
   /api/studio:
     get:
+      operationId: getStudio
       tags: [Studio]
       summary: Get the studio
       security: []
@@ -189,15 +208,17 @@ paths:
         '200': { $ref: '#/components/responses/Studio' }
         default: { $ref: '#/components/responses/Refused' }
     patch:
+      operationId: updateStudio
       tags: [Studio]
       summary: Update the studio (operators)
       description: Null resets a field to its default.
-      requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/Studio' } } } }
+      requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/StudioChange' } } } }
       responses:
         '200': { $ref: '#/components/responses/Studio' }
         default: { $ref: '#/components/responses/Refused' }
   /api/resources:
     get:
+      operationId: listResources
       tags: [Studio]
       summary: List resources
       security: [{}, { bearer: [] }]
@@ -209,10 +230,11 @@ paths:
         '200': { $ref: '#/components/responses/Resources' }
         default: { $ref: '#/components/responses/Refused' }
     post:
+      operationId: createResource
       tags: [Studio]
       summary: Add a resource (operators)
       parameters:
-        - { name: Idempotency-Key, in: header, description: Makes the request safe to repeat, schema: { type: string } }
+        - { $ref: '#/components/parameters/IdempotencyKey' }
       requestBody:
         content:
           application/json:
@@ -225,6 +247,7 @@ paths:
   /api/resources/{id}:
     parameters: [{ $ref: '#/components/parameters/ResourceId' }]
     get:
+      operationId: getResource
       tags: [Studio]
       summary: Get a resource
       security: []
@@ -232,14 +255,17 @@ paths:
         '200': { $ref: '#/components/responses/Resource' }
         default: { $ref: '#/components/responses/Refused' }
     patch:
+      operationId: updateResource
       tags: [Studio]
       summary: Update a resource (operators)
-      description: Null resets a field to its default. Existing bookings are not affected.
-      requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/ResourceForm' } } } }
+      description: Null resets a field to its default. No booking is moved or cancelled. When a class's hours change, its
+        cancelled dates follow, and its new sessions hold seats for the bookings at the old times.
+      requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/ResourceChange' } } } }
       responses:
         '200': { $ref: '#/components/responses/Resource' }
         default: { $ref: '#/components/responses/Refused' }
     delete:
+      operationId: archiveResource
       tags: [Studio]
       summary: Archive a resource (operators)
       description: Prevents new bookings. Existing bookings are not affected.
@@ -248,6 +274,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/resources/{id}/slots:
     get:
+      operationId: listSlots
       tags: [Studio]
       summary: List available times
       security: []
@@ -262,14 +289,15 @@ paths:
 
   /api/bookings:
     post:
+      operationId: createBooking
       tags: [Bookings]
       summary: Book a time
       parameters:
-        - { name: Idempotency-Key, in: header, description: Repeating a request with the same key returns the same booking., schema: { type: string } }
+        - { $ref: '#/components/parameters/IdempotencyKey' }
       requestBody:
         content:
           application/json:
-            schema: { $ref: '#/components/schemas/Booking' }
+            schema: { $ref: '#/components/schemas/BookingForm' }
             example: { resourceId: 00000000-0000-4000-8000-000000000001,
               start: '2027-01-04T10:00:00Z', end: '2027-01-04T11:00:00Z', note: I bring my own mat. }
       responses:
@@ -277,6 +305,7 @@ paths:
         '409': { $ref: '#/components/responses/Conflict' }
         default: { $ref: '#/components/responses/Refused' }
     get:
+      operationId: listBookings
       tags: [Bookings]
       summary: List bookings; members see their own
       parameters:
@@ -292,6 +321,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/bookings/{id}:
     get:
+      operationId: getBooking
       tags: [Bookings]
       summary: Get a booking
       parameters: [{ $ref: '#/components/parameters/Id' }, { $ref: '#/components/parameters/IfMatch' }]
@@ -301,6 +331,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/bookings/{id}/reschedule:
     post:
+      operationId: rescheduleBooking
       tags: [Bookings]
       summary: Reschedule a booking
       description: >-
@@ -314,6 +345,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/bookings/{id}/cancel:
     post:
+      operationId: cancelBooking
       tags: [Bookings]
       summary: Cancel a booking
       description: Refused with `wrong-state` if the member was marked present.
@@ -325,6 +357,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/bookings/{id}/approve:
     post:
+      operationId: approveBooking
       tags: [Bookings]
       summary: Approve a booking (operators)
       description: A date of a weekly request decides all its dates.
@@ -335,6 +368,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/bookings/{id}/reject:
     post:
+      operationId: rejectBooking
       tags: [Bookings]
       summary: Reject a booking (operators)
       description: A date of a weekly request decides all its dates.
@@ -346,6 +380,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/bookings/{id}/mails:
     get:
+      operationId: listBookingEmails
       tags: [Bookings]
       summary: List a booking's emails
       parameters: [{ $ref: '#/components/parameters/Id' }]
@@ -355,6 +390,7 @@ paths:
 
   /api/outbox:
     get:
+      operationId: listEmails
       tags: [Outbox]
       summary: List emails, newest first (operators, viewers)
       parameters:
@@ -371,6 +407,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/outbox/stats:
     get:
+      operationId: getOutboxStats
       tags: [Outbox]
       summary: Get queue counts and mail server status (operators, viewers)
       responses:
@@ -378,6 +415,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/outbox/pause:
     post:
+      operationId: pauseOutbox
       tags: [Outbox]
       summary: Pause all sending (operators)
       responses:
@@ -385,6 +423,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/outbox/resume:
     post:
+      operationId: resumeOutbox
       tags: [Outbox]
       summary: Resume sending and retry an unreachable mail server now (operators)
       responses:
@@ -392,6 +431,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/outbox/requeue:
     post:
+      operationId: requeueEmails
       tags: [Outbox]
       summary: Requeue dead emails (operators)
       requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/DeadMails' } } } }
@@ -402,6 +442,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/outbox/{id}:
     get:
+      operationId: getEmail
       tags: [Outbox]
       summary: Get an email and its delivery attempts (operators, viewers)
       parameters: [{ $ref: '#/components/parameters/Id' }]
@@ -410,6 +451,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/outbox/{id}/preview:
     get:
+      operationId: previewEmail
       tags: [Outbox]
       summary: Preview a queued email (operators, viewers)
       description: Only operators can preview an email that an application enqueued, because its links cannot be masked.
@@ -423,6 +465,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/outbox/{id}/requeue:
     post:
+      operationId: requeueEmail
       tags: [Outbox]
       summary: Requeue a dead email (operators)
       parameters: [{ $ref: '#/components/parameters/Id' }]
@@ -432,6 +475,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/outbox/{id}/discard:
     post:
+      operationId: discardEmail
       tags: [Outbox]
       summary: Discard an email that is not being sent (operators)
       parameters: [{ $ref: '#/components/parameters/Id' }]
@@ -441,6 +485,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/suppressions:
     get:
+      operationId: listSuppressions
       tags: [Outbox]
       summary: List suppressed addresses (operators, viewers)
       parameters: [{ $ref: '#/components/parameters/Cursor' }, { $ref: '#/components/parameters/Limit' }]
@@ -449,6 +494,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/suppressions/{address}:
     delete:
+      operationId: liftSuppression
       tags: [Outbox]
       summary: Remove an address from the suppression list (operators)
       parameters: [{ name: address, in: path, required: true, schema: { type: string } }]
@@ -458,6 +504,7 @@ paths:
 
   /webhooks/{provider}:
     post:
+      operationId: receiveWebhook
       tags: [Outbox]
       summary: Receive a provider's delivery events
       description: The provider signs the request, or sends the webhook secret as a Basic password. The limit is 1 MiB.
@@ -469,6 +516,7 @@ paths:
 
   /api/members/me/confirmation:
     post:
+      operationId: resendConfirmation
       tags: [Compatibility]
       summary: Resend my confirmation email
       responses:
@@ -476,6 +524,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/resources/{id}/availability:
     get:
+      operationId: getAvailability
       tags: [Compatibility]
       summary: List the booked times of a resource
       security: []
@@ -488,6 +537,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/outbox/discard:
     post:
+      operationId: discardEmails
       tags: [Compatibility]
       summary: Discard dead emails (operators)
       requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/DeadMails' } } } }
@@ -496,6 +546,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/outbox/suppressions:
     get:
+      operationId: listOutboxSuppressions
       tags: [Compatibility]
       summary: Alias of `GET /api/suppressions`
       parameters: [{ $ref: '#/components/parameters/Cursor' }, { $ref: '#/components/parameters/Limit' }]
@@ -504,6 +555,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/outbox/suppressions/{address}:
     delete:
+      operationId: liftOutboxSuppression
       tags: [Compatibility]
       summary: Alias of `DELETE /api/suppressions/{address}`
       parameters: [{ name: address, in: path, required: true, schema: { type: string } }]
@@ -512,6 +564,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/members/{id}/invite:
     post:
+      operationId: inviteMember
       tags: [Running a studio]
       summary: Invite a member who has no password (operators, front desk)
       parameters:
@@ -523,9 +576,11 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/members/import:
     post:
+      operationId: importMembers
       tags: [Running a studio]
       summary: Import members (operators, front desk)
-      description: All or nothing, up to 50,000 rows and 10 MB. Errors name the line and column.
+      description: All or nothing, up to 50,000 rows and 10 MB. Errors name the line and column. A file with visits is
+        refused if an unknown column could be their expiry date.
       parameters:
         - { name: dateOrder, in: query, description: For dates such as 03/04/2027, schema: { type: string, enum: [DAY_FIRST, MONTH_FIRST, YEAR_FIRST] } }
         - { name: dryRun, in: query, schema: { type: boolean } }
@@ -540,8 +595,10 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/members/export:
     get:
+      operationId: exportMembers
       tags: [Running a studio]
       summary: Export members (staff)
+      description: One row for each member, with their remaining visits. The import reads it.
       responses:
         '200':
           description: OK
@@ -549,6 +606,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/bookings/export:
     get:
+      operationId: exportBookings
       tags: [Running a studio]
       summary: Export bookings (staff)
       parameters:
@@ -561,6 +619,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/staff:
     get:
+      operationId: listStaff
       tags: [Running a studio]
       summary: List staff (operators)
       responses:
@@ -570,6 +629,7 @@ paths:
             items: { type: array, items: { $ref: '#/components/schemas/Member' } } } } } }
         default: { $ref: '#/components/responses/Refused' }
     post:
+      operationId: assignRole
       tags: [Running a studio]
       summary: Grant or remove a role (operators)
       description: A new or unconfirmed address gets an invitation to choose a password.
@@ -583,6 +643,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/waitlist:
     post:
+      operationId: joinWaitlist
       tags: [Running a studio]
       summary: Join the waitlist of a full time
       description: Joining again returns the same entry.
@@ -595,6 +656,7 @@ paths:
         '409': { $ref: '#/components/responses/Conflict' }
         default: { $ref: '#/components/responses/Refused' }
     get:
+      operationId: listWaitlist
       tags: [Running a studio]
       summary: List waitlist entries (members see their own)
       parameters:
@@ -611,6 +673,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/waitlist/{id}:
     delete:
+      operationId: leaveWaitlist
       tags: [Running a studio]
       summary: Leave a waitlist
       parameters:
@@ -621,6 +684,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/bookings/{id}/accept:
     post:
+      operationId: acceptOffer
       tags: [Running a studio]
       summary: Accept a seat offered from the waitlist
       description: Cancel the booking to decline.
@@ -634,6 +698,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/series:
     post:
+      operationId: createSeries
       tags: [Running a studio]
       summary: Book the same time for 1 to 52 weeks
       description: Answers 409 with `conflicts` if a date is unavailable and not skipped, or if all are.
@@ -647,6 +712,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/bookings/{id}/cancel-following:
     post:
+      operationId: cancelFollowing
       tags: [Running a studio]
       summary: Cancel this date of a series and all later ones
       parameters:
@@ -662,6 +728,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/bookings/{id}/attendance:
     put:
+      operationId: markAttendance
       tags: [Running a studio]
       summary: Record attendance (operators, front desk)
       description: An empty object clears it.
@@ -677,6 +744,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/bookings/{id}/waive:
     post:
+      operationId: excuseBooking
       tags: [Running a studio]
       summary: Excuse a no-show or late cancellation (operators, front desk)
       description: Returns the visit to its pass. This cannot be undone.
@@ -690,6 +758,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/members/{id}/passes:
     get:
+      operationId: listPasses
       tags: [Running a studio]
       summary: List passes (staff, or that member)
       parameters:
@@ -701,10 +770,12 @@ paths:
             items: { type: array, items: { $ref: '#/components/schemas/Pass' } } } } } }
         default: { $ref: '#/components/responses/Refused' }
     post:
+      operationId: issuePass
       tags: [Running a studio]
       summary: Issue a pass (operators, front desk)
-      description: Both dates are inclusive. Without resourceIds it covers all resources. Supports Idempotency-Key.
+      description: Both dates are inclusive. Without resourceIds it covers all resources.
       parameters:
+        - { $ref: '#/components/parameters/IdempotencyKey' }
         - { $ref: '#/components/parameters/Id' }
       requestBody:
         content: { application/json: { schema: { $ref: '#/components/schemas/NewPass' } } }
@@ -712,9 +783,11 @@ paths:
         '201':
           description: Created
           content: { application/json: { schema: { $ref: '#/components/schemas/Pass' } } }
+        '409': { $ref: '#/components/responses/Conflict' }
         default: { $ref: '#/components/responses/Refused' }
   /api/members/{id}/passes/{passId}:
     patch:
+      operationId: updatePass
       tags: [Running a studio]
       summary: Edit or extend a pass (operators, front desk)
       description: >-
@@ -732,6 +805,7 @@ paths:
         '409': { $ref: '#/components/responses/Conflict' }
         default: { $ref: '#/components/responses/Refused' }
     delete:
+      operationId: revokePass
       tags: [Running a studio]
       summary: Revoke a pass (operators, front desk)
       parameters:
@@ -743,6 +817,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/timetable:
     get:
+      operationId: getTimetable
       tags: [Running a studio]
       summary: List seven days of classes
       security: []
@@ -756,6 +831,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/resources/{id}/substitute:
     put:
+      operationId: setSubstitute
       tags: [Running a studio]
       summary: Set the teacher of one date (operators, front desk)
       description: Omit the teacher to restore the regular one.
@@ -770,6 +846,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/notifications:
     get:
+      operationId: getNotifications
       tags: [Running a studio]
       summary: Get your notification topics (staff)
       responses:
@@ -778,6 +855,7 @@ paths:
           content: { application/json: { schema: { $ref: '#/components/schemas/Topics' } } }
         default: { $ref: '#/components/responses/Refused' }
     put:
+      operationId: setNotifications
       tags: [Running a studio]
       summary: Set your notification topics (staff)
       requestBody:
@@ -788,6 +866,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/feeds:
     get:
+      operationId: listFeeds
       tags: [Running a studio]
       summary: List your calendar feeds
       responses:
@@ -797,6 +876,7 @@ paths:
             items: { type: array, items: { $ref: '#/components/schemas/Feed' } } } } } }
         default: { $ref: '#/components/responses/Refused' }
     post:
+      operationId: createFeed
       tags: [Running a studio]
       summary: Create a calendar feed
       description: The URL is returned only once and replaces your previous one. Teacher and studio feeds are for staff.
@@ -809,6 +889,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/feeds/{id}:
     delete:
+      operationId: revokeFeed
       tags: [Running a studio]
       summary: Revoke a calendar feed
       parameters:
@@ -819,6 +900,7 @@ paths:
         default: { $ref: '#/components/responses/Refused' }
   /api/reports/{month}:
     get:
+      operationId: getMonthlyReport
       tags: [Running a studio]
       summary: Get the figures of a month, such as 2027-03 (staff)
       description: Occupancy is a percentage.
@@ -839,6 +921,11 @@ components:
     ResourceId:
       { name: id, in: path, required: true, schema: { type: string }, example: 00000000-0000-4000-8000-000000000001 }
     IfMatch: { name: If-Match, in: header, description: The `ETag` that the booking must still have, schema: { type: string } }
+    IdempotencyKey:
+      name: Idempotency-Key
+      in: header
+      description: Repeating a request with the same key returns the same result. With another body, the status is 409.
+      schema: { type: string }
     Cursor: { name: cursor, in: query, description: The `next` value from the previous page, schema: { type: string } }
     Limit: { name: limit, in: query, schema: { type: integer, minimum: 1, maximum: 200, default: 50 } }
 
@@ -959,7 +1046,7 @@ components:
     Override:
       type: boolean
       writeOnly: true
-      description: Operators only. Ignores the notice period and horizon, and allows a time that has already started.
+      description: Operators and the front desk only. Ignores the notice period and horizon, and allows a time that has already started.
     MailedToken:
       type: object
       required: [token]
@@ -1001,6 +1088,17 @@ components:
         privacyUrl: { type: string }
         timeZone: { $ref: '#/components/schemas/TimeZone' }
         closures: { $ref: '#/components/schemas/Closures' }
+    StudioChange:
+      type: object
+      description: A missing field stays as it is, and null resets it.
+      properties:
+        names: { anyOf: [{ $ref: '#/components/schemas/Studio/properties/names' }, { type: 'null' }] }
+        intro: { anyOf: [{ $ref: '#/components/schemas/Studio/properties/intro' }, { type: 'null' }] }
+        address: { anyOf: [{ $ref: '#/components/schemas/Studio/properties/address' }, { type: 'null' }] }
+        phone: { anyOf: [{ $ref: '#/components/schemas/Studio/properties/phone' }, { type: 'null' }] }
+        privacyUrl: { anyOf: [{ $ref: '#/components/schemas/Studio/properties/privacyUrl' }, { type: 'null' }] }
+        timeZone: { anyOf: [{ $ref: '#/components/schemas/Studio/properties/timeZone' }, { type: 'null' }] }
+        closures: { anyOf: [{ $ref: '#/components/schemas/Studio/properties/closures' }, { type: 'null' }] }
     Closures:
       type: array
       description: Closed dates or date-times in local time. Beyond 100 entries, those that have ended are dropped.
@@ -1041,7 +1139,37 @@ components:
         requiresPass: { type: boolean }
         teacher: { type: string }
         room: { type: string }
-    Resource: { $ref: '#/components/schemas/ResourceForm', required: [id, name, timeZone, capacity, approval, lengths] }
+    Resource:
+      allOf: [{ $ref: '#/components/schemas/ResourceForm' }]
+      required: [id, name, timeZone, capacity, approval, lengths]
+    ResourceChange:
+      type: object
+      description: A missing field stays as it is, and null resets it.
+      properties:
+        id: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/id' }, { type: 'null' }] }
+        name: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/name' }, { type: 'null' }] }
+        names: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/names' }, { type: 'null' }] }
+        section: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/section' }, { type: 'null' }] }
+        descriptions: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/descriptions' }, { type: 'null' }] }
+        locations: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/locations' }, { type: 'null' }] }
+        timeZone: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/timeZone' }, { type: 'null' }] }
+        capacity: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/capacity' }, { type: 'null' }] }
+        approval: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/approval' }, { type: 'null' }] }
+        holdTime: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/holdTime' }, { type: 'null' }] }
+        reminderLead: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/reminderLead' }, { type: 'null' }] }
+        archived: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/archived' }, { type: 'null' }] }
+        hours: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/hours' }, { type: 'null' }] }
+        closures: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/closures' }, { type: 'null' }] }
+        lengths: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/lengths' }, { type: 'null' }] }
+        everyMinutes: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/everyMinutes' }, { type: 'null' }] }
+        breakMinutes: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/breakMinutes' }, { type: 'null' }] }
+        noticeHours: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/noticeHours' }, { type: 'null' }] }
+        horizonDays: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/horizonDays' }, { type: 'null' }] }
+        freeCancelHours: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/freeCancelHours' }, { type: 'null' }] }
+        maxPerMember: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/maxPerMember' }, { type: 'null' }] }
+        requiresPass: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/requiresPass' }, { type: 'null' }] }
+        teacher: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/teacher' }, { type: 'null' }] }
+        room: { anyOf: [{ $ref: '#/components/schemas/ResourceForm/properties/room' }, { type: 'null' }] }
     Slot:
       type: object
       required: [start, end]
@@ -1052,6 +1180,9 @@ components:
         free: { type: integer, readOnly: true, description: Remaining capacity }
     BookingStatus: { type: string, enum: [PENDING, CONFIRMED, FAILED, CANCELLED] }
     Booking:
+      allOf: [{ $ref: '#/components/schemas/BookingForm' }]
+      required: [id, memberId, note, status, revision, statusFixedAt, createdAt]
+    BookingForm:
       type: object
       required: [resourceId, start, end]
       properties:
@@ -1149,7 +1280,7 @@ components:
           items:
             type: object
             properties:
-              unit: { type: integer }
+              unit: { type: integer, description: Negative for a seat that is held for a booking at the class's old time }
               start: { $ref: '#/components/schemas/Time' }
               end: { $ref: '#/components/schemas/Time' }
     Requeued:
@@ -1157,6 +1288,7 @@ components:
       properties: { matched: { type: integer }, requeued: { type: integer }, skipped: { type: integer } }
     Stats:
       type: object
+      required: [pending, due, sending, published, dead, oldestDueSeconds, paused, relay]
       properties:
         pending: { type: integer }
         due: { type: integer, description: 'Pending and ready to send' }
@@ -1189,6 +1321,7 @@ components:
               lastError: { type: string }
     Suppression:
       type: object
+      required: [address]
       properties:
         address: { type: string }
         reply: { type: string, description: The reply from the mail server }
@@ -1266,7 +1399,7 @@ components:
     AttendanceMark:
       type: object
       properties:
-        attendance: { type: string, enum: [PRESENT, NO_SHOW] }
+        attendance: { type: [string, 'null'], enum: [PRESENT, NO_SHOW, null], description: Null clears it. }
     NewPass:
       type: object
       required: [visits]
@@ -1283,7 +1416,7 @@ components:
         validUntil: { type: [string, 'null'], format: date }
     Pass:
       type: object
-      required: [id, memberId, remaining, visits]
+      required: [id, memberId, remaining, visits, resourceIds, revoked]
       properties:
         id: { $ref: '#/components/schemas/Id' }
         memberId: { $ref: '#/components/schemas/Id' }
@@ -1338,6 +1471,7 @@ components:
         lateCancellations: { type: integer }
     ResourceFigures:
       type: object
+      required: [resourceId, name, figures]
       properties:
         resourceId: { $ref: '#/components/schemas/Id' }
         name: { type: string }
@@ -1350,6 +1484,7 @@ components:
         noShows: { type: integer }
     MonthlyReport:
       type: object
+      required: [total, resources, days]
       properties:
         total: { $ref: '#/components/schemas/Figures' }
         resources: { type: array, items: { $ref: '#/components/schemas/ResourceFigures' } }

@@ -1,5 +1,8 @@
 package dev.bookpost.tests.compatibility;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.bootstrap.Main;
 import dev.bookpost.bootstrap.Settings;
 import dev.bookpost.tests.install.Shell;
@@ -71,6 +74,20 @@ class CommandsTest {
                                         .map(line -> line.replace(" (credentials and parameters hidden)", "")),
                                 secrets.stream().map(name -> name + "=" + environment.get(name)))
                         .toList());
+    }
+
+    /** They cannot be in {@code settings.txt}, because they exclude the operator's account there. */
+    @Test
+    void the_consoles_settings_are_still_read_from_the_environment() {
+        Map<String, String> environment = Map.of(
+                "BOOKPOST_CONSOLE_PASSWORD", "correct horse battery",
+                "BOOKPOST_CONSOLE_READ_ONLY", "true",
+                "BOOKPOST_CONSOLE_SHOW_CONTENTS", "true",
+                "BOOKPOST_CONSOLE_TIME_ZONE", "Asia/Seoul",
+                "BOOKPOST_CONSOLE_USER", "support");
+        String printed = Cli.run(environment, "config", "--embedded").out();
+        environment.forEach((name, value) ->
+                assertThat(printed).contains(name + "=" + (name.endsWith("PASSWORD") ? "***" : value)));
     }
 
     private static byte[] anyCertificate() throws GeneralSecurityException {

@@ -4,6 +4,7 @@ import java.lang.reflect.Executable;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,6 +61,19 @@ final class JavaApi {
         features.add(type.isInterface() ? "interface" : "class");
         if (isExtensible(type)) {
             features.add("extensible");
+        }
+        // Each list is one entry, because an addition breaks other people's exhaustive switches and record patterns.
+        if (type.isEnum()) {
+            features.add("constants "
+                    + Stream.of(type.getEnumConstants())
+                            .map(constant -> ((Enum<?>) constant).name())
+                            .toList());
+        }
+        if (type.isRecord()) {
+            features.add("components "
+                    + Stream.of(type.getRecordComponents())
+                            .map(RecordComponent::getName)
+                            .toList());
         }
         supertypes(type)
                 .filter(parent -> parent != Object.class)

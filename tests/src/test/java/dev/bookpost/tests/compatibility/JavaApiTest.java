@@ -3,6 +3,7 @@ package dev.bookpost.tests.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
+import dev.bookpost.smtp.outbox.Relay;
 import dev.bookpost.tests.architecture.ProductionClasses;
 import dev.bookpost.tests.compatibility.internal.Hidden;
 import java.io.IOException;
@@ -44,6 +45,14 @@ public class JavaApiTest {
     @Test
     void internal_types_are_not_api() {
         assertThat(new JavaApi(Stream.of(Hidden.class)).entries()).isEmpty();
+    }
+
+    @Test
+    void all_constants_of_an_enum_and_all_components_of_a_record_form_one_entry() {
+        assertThat(new JavaApi(Stream.of(Relay.class, Relay.Security.class)).entries())
+                .contains(
+                        "smtp.outbox.Relay$Security constants [NONE, STARTTLS, TLS]",
+                        "smtp.outbox.Relay components [host, port, security, user, password]");
     }
 
     @Test

@@ -1,22 +1,27 @@
 package dev.bookpost.tests.compatibility;
 
 import java.io.IOException;
+import java.lang.module.ModuleFinder;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /** A class can exist in its module and still be missing from the jar that applications get. It needs the package phase. */
 @Tag("slow")
 class PackagedApiTest {
 
+    private static final List<String> MODULES = List.of("outbox", "spring-boot-starter", "testkit");
+
     @ParameterizedTest
-    @ValueSource(strings = {"outbox", "spring-boot-starter", "testkit"})
+    @FieldSource("MODULES")
     void released_signatures_are_still_in_the_jar(String module) throws IOException {
         try (ZipFile jar = new ZipFile(PackagedJars.of(module).toFile());
                 PackagedClasses loader = new PackagedClasses(PackagedJars.of(module), PackagedJars.of("outbox"))) {
@@ -30,6 +35,18 @@ class PackagedApiTest {
                     .toList();
             Released.assertKept("packaged-" + module + ".txt", entries);
         }
+    }
+
+    @Test
+    void the_jars_keep_their_module_names() throws IOException {
+        List<String> names = new ArrayList<>();
+        for (String module : MODULES) {
+            ModuleFinder.of(PackagedJars.of(module))
+                    .findAll()
+                    .forEach(
+                            found -> names.add(module + " " + found.descriptor().name()));
+        }
+        Released.assertKept("module-names.txt", names);
     }
 
     /** Takes Bookpost's classes only from the jars, and everybody else's from the class path. */

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.bookpost.tests.install.Shell;
 import java.io.IOException;
-import java.lang.module.ModuleFinder;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +24,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares what the library's jars say about themselves with what they contain. It needs the package phase. */
 @Tag("slow")
@@ -41,10 +40,9 @@ class PackagedContentsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"outbox, outbox", "spring-boot-starter, spring", "testkit, testkit"})
-    void a_jar_has_its_version_its_module_name_and_our_license(String module, String name) throws IOException {
+    @ValueSource(strings = {"outbox", "spring-boot-starter", "testkit"})
+    void a_jar_has_its_version_and_our_license(String module) throws IOException {
         Path file = PackagedJars.of(module);
-        assertThat(ModuleFinder.of(file).find("dev.bookpost." + name)).isPresent();
         try (JarFile jar = new JarFile(file.toFile())) {
             assertThat(file.toString()).endsWith("-" + version(jar) + ".jar");
             assertThat(read(jar, "META-INF/LICENSE")).isEqualTo(Files.readString(Shell.PROJECT.resolve("LICENSE")));
