@@ -14,12 +14,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Calls a console at {@code /outbox} as a browser would, without a server. */
-record ConsoleClient(Supplier<OutboxConsole.Builder> builder, Map<String, String> headers) {
+public record ConsoleClient(Supplier<OutboxConsole.Builder> builder, Map<String, String> headers) {
 
     static final String PASSWORD = "correct horse battery";
     private static final Pattern HIDDEN_FIELD = Pattern.compile("type=\"hidden\" name=\"(\\w+)\" value=\"([^\"]*)");
 
-    ConsoleClient(Supplier<OutboxConsole.Builder> builder) {
+    public ConsoleClient(Supplier<OutboxConsole.Builder> builder) {
         this(builder, Map.of("Authorization", basic("operator:" + PASSWORD), "Host", "shop.example"));
     }
 
@@ -56,7 +56,7 @@ record ConsoleClient(Supplier<OutboxConsole.Builder> builder, Map<String, String
         return send("POST", url, form);
     }
 
-    String page(String url) {
+    public String page(String url) {
         OutboxConsole.Response response = get(url);
         assertThat(response.status()).as(url).isEqualTo(200);
         return textOf(response);

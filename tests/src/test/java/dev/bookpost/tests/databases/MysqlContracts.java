@@ -10,6 +10,7 @@ import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.tests.upgrade.ReleasedLibraryContract;
+import dev.bookpost.tests.upgrade.ReleasedTables;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -194,13 +195,13 @@ abstract class MysqlContracts {
     @Nested
     class Upgrade extends ReleasedLibraryContract {
         @Override
-        protected String load() throws SQLException {
-            return loadMariaDbDump(server().createDatabase());
+        protected String load(int format) throws SQLException {
+            return ReleasedTables.loadMariaDbDump(format, server().createDatabase());
         }
 
         @Override
-        protected JsonNode emails() throws IOException {
-            return fixture("format-4-library").path("mariadb");
+        protected JsonNode emails(int format) throws IOException {
+            return fixture("format-" + format + "-library").path("mariadb");
         }
     }
 

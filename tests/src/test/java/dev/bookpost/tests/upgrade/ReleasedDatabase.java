@@ -10,26 +10,32 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.regex.Pattern;
 
-/** A database written by a released version, with all dates shifted so that it was written two days ago. */
+/**
+ * A database written by a released version. Its dates are shifted so that it was written two days ago, and nothing in it
+ * ever expires. Dates more than two months ahead move by whole weeks, so that bookings still match their timetable.
+ */
 public enum ReleasedDatabase {
-    FORMAT_1("format-1"),
-    FORMAT_2("format-2"),
-    FORMAT_3("format-3"),
-    FORMAT_4("format-4"),
+    FORMAT_1("format-1", "2026-12-25"),
+    FORMAT_2("format-2", "2026-12-25"),
+    FORMAT_3("format-3", "2026-12-25"),
+    FORMAT_4("format-4", "2026-12-26"),
+    FORMAT_5("format-5", "2026-12-28"),
     /** The {@code bookpost} schema of an application that uses the library of 0.3. */
-    LIBRARY_3("library-3"),
-    LIBRARY_4("format-4-library-postgresql");
+    LIBRARY_3("library-3", "2026-12-25"),
+    LIBRARY_4("format-4-library-postgresql", "2026-12-26"),
+    LIBRARY_5("format-5-library-postgresql", "2026-12-28");
 
     private static final Pattern DATE = Pattern.compile("20\\d\\d-\\d\\d-\\d\\d(?=[ T]\\d\\d:|['\"])");
 
     @SuppressWarnings("TimeInStaticInitializer") // The dump and its expectations need the same shift.
-    private static final long SHIFT_DAYS =
-            ChronoUnit.DAYS.between(LocalDate.of(2026, 12, 27), LocalDate.now(ZoneOffset.UTC));
+    private static final LocalDate TWO_DAYS_AGO = LocalDate.now(ZoneOffset.UTC).minusDays(2);
 
     private final String file;
+    private final LocalDate writtenOn;
 
-    ReleasedDatabase(String file) {
+    ReleasedDatabase(String file, String writtenOn) {
         this.file = file;
+        this.writtenOn = LocalDate.parse(writtenOn);
     }
 
     public Sql load() {
@@ -52,7 +58,11 @@ public enum ReleasedDatabase {
 
     private String read(String extension) {
         return DATE.matcher(Scripts.read("formats/" + file + extension))
-                .replaceAll(date ->
-                        LocalDate.parse(date.group()).plusDays(SHIFT_DAYS).toString());
+                .replaceAll(date -> shift(LocalDate.parse(date.group())).toString());
+    }
+
+    private LocalDate shift(LocalDate date) {
+        ChronoUnit unit = date.isAfter(writtenOn.plusMonths(2)) ? ChronoUnit.WEEKS : ChronoUnit.DAYS;
+        return date.plus(unit.between(writtenOn, TWO_DAYS_AGO), unit);
     }
 }

@@ -7,31 +7,34 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.db.schema.Scripts;
+import dev.bookpost.domain.outbox.CapturedMessage;
+import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailServer;
+import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.databases.ConsoleClient;
 import dev.bookpost.tests.delivery.MockProvider;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.simplejavamail.api.email.AttachmentResource;
 import org.simplejavamail.api.email.Email;
 import org.simplejavamail.converter.EmailConverter;
 
-/** The tables that the library of version 0.4 wrote open on each database, and their emails are sent. */
+/** The tables that a released library wrote open on each database, and their emails are sent. */
 public abstract class ReleasedLibraryContract {
 
     @AutoClose
@@ -41,37 +44,21 @@ public abstract class ReleasedLibraryContract {
     private final HikariDataSource pool = new HikariDataSource();
 
     /** Returns the URL of a database with the released tables. */
-    protected abstract String load() throws IOException, SQLException;
+    protected abstract String load(int format) throws IOException, SQLException;
 
     /** Returns what is expected of each email in it. */
-    protected abstract JsonNode emails() throws IOException;
+    protected abstract JsonNode emails(int format) throws IOException;
 
     protected static JsonNode fixture(String name) throws IOException {
         return new JsonMapper().readTree(Scripts.read("formats/" + name + ".json"));
     }
 
-    /** Loads the MariaDB dump into an empty database of MariaDB or MySQL, and returns its URL. */
-    protected static String loadMariaDbDump(String url) throws SQLException {
-        String dump = Scripts.read("formats/format-4-library-mariadb.sql");
-        try (Connection connection = DriverManager.getConnection(url);
-                Statement statement = connection.createStatement()) {
-            if (connection.getMetaData().getDatabaseProductName().equals("MySQL")) {
-                // MySQL refuses the values that MariaDB dumps for the two generated columns.
-                dump = dump.replaceAll(
-                        "(?m)^(INSERT INTO `bookpost_email` .*),'\\w+',\\d\\);$", "$1,DEFAULT,DEFAULT);");
-            }
-            for (String sql : dump.strip().split(";\n")) {
-                statement.execute(sql);
-            }
-        }
-        return url;
-    }
-
-    @Test
-    void emails_stored_by_the_library_of_version_0_4_are_intact_and_are_sent() throws IOException, SQLException {
-        JsonNode settings = fixture("format-4-library");
-        List<JsonNode> emails = emails().valueStream().toList();
-        pool.setJdbcUrl(load());
+    @ParameterizedTest
+    @ValueSource(ints = {4, 5})
+    void emails_stored_by_a_released_library_are_intact_and_are_sent(int format) throws IOException, SQLException {
+        JsonNode settings = fixture("format-" + format + "-library");
+        List<JsonNode> emails = emails(format).valueStream().toList();
+        pool.setJdbcUrl(load(format));
         pool.setMaximumPoolSize(4);
         try (JdbcMailOutbox outbox = MailOutbox.builder(pool)
                 .smtp(MailServer.unencrypted("127.0.0.1", provider.relay().port()))
@@ -80,6 +67,27 @@ public abstract class ReleasedLibraryContract {
                 .retention(Duration.parse(settings.path("retention").asText()))
                 .build()) {
             assertThat(emails).hasSizeGreaterThan(15).allSatisfy(email -> assertStored(outbox, email));
+            if (format >= 5) {
+                assertThat(outbox.suppressions(null, 10).items())
+                        .extracting(MailDesk.Suppression::address)
+                        .containsExactlyInAnyOrderElementsOf(settings.path("suppressed")
+                                .valueStream()
+                                .map(JsonNode::asText)
+                                .toList());
+                assertThat(emails)
+                        .filteredOn(email -> email.has("captured"))
+                        .hasSize(2)
+                        .allSatisfy(email -> assertCaptured(outbox, email));
+                assertThat(emails)
+                        .filteredOn(email -> email.has("discardedBy"))
+                        .singleElement()
+                        .satisfies(email -> assertThat(consolePage(outbox, email))
+                                .contains(email.path("discardedBy").asText()));
+                assertThat(outbox.findByReference("combined"))
+                        .hasSize(3)
+                        .filteredOn(copy -> copy.bounce() != null)
+                        .hasSize(1);
+            }
 
             outbox.start();
             Eventually.until(() -> emails.stream().allMatch(email -> isIn(outbox, email, "stateAfter")));
@@ -111,6 +119,21 @@ public abstract class ReleasedLibraryContract {
                 .contains(stored.id());
     }
 
+    private static void assertCaptured(JdbcMailOutbox outbox, JsonNode email) {
+        CapturedMessage captured =
+                outbox.readCaptured(status(outbox, email).id()).orElseThrow();
+        assertThat(captured.email().subject()).isEqualTo(email.path("subject").asText());
+        assertThat(captured.text()).contains(email.path("text").asText());
+        assertThat(captured.attachments())
+                .extracting(CapturedMessage.Attachment::name)
+                .containsExactly(email.path("attachment").asText());
+    }
+
+    private static String consolePage(JdbcMailOutbox outbox, JsonNode email) {
+        return new ConsoleClient(() -> OutboxConsole.builder(outbox))
+                .page("/mails/" + email.path("id").asText());
+    }
+
     private void assertKeyAndRequeue(MailOutbox outbox, JsonNode email) throws SQLException {
         UUID id = status(outbox, email).id();
         if (email.has("dedupKey")) {
@@ -124,8 +147,10 @@ public abstract class ReleasedLibraryContract {
                 connection.commit();
             }
         }
+        boolean isDead = status(outbox, email).state() == MailState.DEAD;
+        boolean mayBeRequeued = email.path("requeue").asBoolean(isDead);
         boolean isRequeued = outbox.requeue(id);
-        assertThat(isRequeued).as("%s", email).isEqualTo(email.path("requeue").asBoolean());
+        assertThat(isRequeued).as("%s", email).isEqualTo(mayBeRequeued);
         if (isRequeued) {
             outbox.wakeUp();
             Eventually.until(() -> status(outbox, email).state() == MailState.SENT);

@@ -2,10 +2,7 @@ package dev.bookpost.tests.upgrade;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,13 +14,13 @@ class ReleasedLibraryTest {
     @Nested
     class OnPostgres extends ReleasedLibraryContract {
         @Override
-        protected String load() {
-            return ReleasedDatabase.LIBRARY_4.load().url();
+        protected String load(int format) {
+            return ReleasedDatabase.valueOf("LIBRARY_" + format).load().url();
         }
 
         @Override
-        protected JsonNode emails() throws IOException {
-            return fixture("format-4-library").path("postgresql");
+        protected JsonNode emails(int format) throws IOException {
+            return fixture("format-" + format + "-library").path("postgresql");
         }
     }
 
@@ -34,17 +31,13 @@ class ReleasedLibraryTest {
         Path folder;
 
         @Override
-        protected String load() throws IOException {
-            try (InputStream file =
-                    new GZIPInputStream(getClass().getResourceAsStream("/formats/format-4-library-h2.mv.db.gz"))) {
-                Files.copy(file, folder.resolve("shop.mv.db"));
-            }
-            return "jdbc:h2:file:" + folder.resolve("shop") + ";USER=sa";
+        protected String load(int format) throws IOException {
+            return ReleasedTables.loadH2File(format, folder);
         }
 
         @Override
-        protected JsonNode emails() throws IOException {
-            return fixture("format-4-library-h2");
+        protected JsonNode emails(int format) throws IOException {
+            return fixture("format-" + format + "-library-h2");
         }
     }
 }

@@ -9,12 +9,14 @@ import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.bootstrap.Inbox;
 import dev.bookpost.db.Migrations;
 import dev.bookpost.db.schema.Scripts;
+import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.database.Sql;
 import dev.bookpost.tests.database.TestService;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,21 +66,21 @@ class UpgradeTest {
                     .isEqualTo("김민수");
             assertThat(service.invite("new@example.test")).isEqualTo(201);
             assertThat(database.column("select seq from email")).doesNotHaveDuplicates();
-            assertSameAnswers(operator, expected);
+            assertSameAnswers(operator, expected.path("answers"));
             assertStudioFeaturesWork(operator, database);
         }
     }
 
     @ParameterizedTest
-    @CsvSource({"FORMAT_3, 15, 9", "FORMAT_4, 28, 10"})
+    @CsvSource({"FORMAT_3, 15, 9, 0", "FORMAT_4, 28, 10, 0", "FORMAT_5, 39, 15, 2"})
     void a_database_with_studio_features_opens_with_everything_intact(
-            ReleasedDatabase release, int waiting, int reminders) throws IOException {
+            ReleasedDatabase release, int waiting, int reminders, int suppressedReminders) throws IOException {
         Sql database = release.load();
         int emails = database.count("email");
         JsonNode expected = release.expectations();
         String key = expected.path("secretKey").asText();
         try (TestService service = new TestService(database.url(), 4, settings -> settings.secretKey = key)) {
-            assertSameAnswers(service.operator(), expected);
+            assertSameAnswers(service.operator(), expected.path("answers"));
             assertThat(expected.path("feeds"))
                     .hasSize(3)
                     .allSatisfy(feed -> assertThat(service.anonymous()
@@ -92,18 +94,74 @@ class UpgradeTest {
             assertThat(await(service, database.value("select email_id from email_dedup where key = 'receipt-42'")))
                     .contains("Thank you.");
             database.execute("update email_outbox set next_attempt_at = now() where kind = 'booking-reminder'");
+            Eventually.until(() -> database.count("email_outbox where kind = 'booking-reminder'") == 0);
+            List<String> suppressed = database.column("select id from email where reason = 'SUPPRESSED'");
             assertThat(expected.path("reminders"))
                     .hasSize(reminders)
+                    .filteredOn(id -> !suppressed.contains(id.asText()))
+                    .hasSize(reminders - suppressedReminders)
                     .allSatisfy(id -> assertThat(await(service, id.asText())).contains("/unsubscribe"));
             database.execute("select outbox_enqueue('shop@example.test', 'Again', 'Again', dedup_key => 'receipt-41')");
             assertThat(database.count("email")).isEqualTo(emails);
-            if (release == ReleasedDatabase.FORMAT_4) {
+            if (release != ReleasedDatabase.FORMAT_3) {
                 assertGroupOrderAndImport(service, expected);
             }
 
             assertLinksWork(service, database);
             assertThat(service.invite("new@example.test")).isEqualTo(201);
             assertThat(database.column("select seq from email")).doesNotHaveDuplicates();
+        }
+    }
+
+    @Test
+    void what_version_0_5_added_is_intact() throws IOException {
+        Sql database = ReleasedDatabase.FORMAT_5.load();
+        JsonNode expected = ReleasedDatabase.FORMAT_5.expectations();
+        try (TestService service = new TestService(database.url(), 4, settings -> {
+            settings.secretKey = expected.path("secretKey").asText();
+            settings.historyRetention =
+                    Duration.parse(expected.path("retention").asText());
+        })) {
+            Client operator = service.operator();
+            Browser pages = new Browser(operator);
+            assertSameAnswers(operator, expected.path("history"));
+            assertThat(pages.open(
+                            "/console/inbox/" + expected.at("/captured/id").asText()))
+                    .contains(
+                            expected.at("/captured/subject").asText(),
+                            expected.at("/captured/text").asText());
+
+            String day = pages.open("/studio/day");
+            assertThat(expected.path("toCall")).hasSize(2).allMatch(member -> day.contains("call-" + member.asText()));
+            String unannounced =
+                    "/studio/resources/" + expected.path("unannounced").asText();
+            assertThat(pages.open(unannounced)).contains(unannounced + "/details");
+
+            JsonNode pass = expected.path("issuedPass");
+            Client.Answer again = Client.send(operator.request(pass.path("path").asText())
+                    .header("Content-Type", "application/json")
+                    .header("Idempotency-Key", pass.path("key").asText())
+                    .POST(BodyPublishers.ofString(pass.path("body").toString())));
+            assertThat(again.text("id")).isEqualTo(pass.path("id").asText());
+
+            service.anonymous()
+                    .post(
+                            "/api/members",
+                            "{'email': 'new@example.test', 'name': 'New', 'password': '" + PASSWORD + "'}")
+                    .expect(201);
+            Client newcomer = service.signIn("new@example.test", PASSWORD);
+            assertThat(newcomer.post(
+                                    "/api/bookings",
+                                    expected.path("heldSession").toString())
+                            .problem())
+                    .endsWith("slot-taken");
+            assertThat(newcomer.post(
+                                    "/api/bookings",
+                                    expected.path("cancelledSession").toString())
+                            .problem())
+                    .endsWith("outside-hours");
+            newcomer.post("/api/bookings", expected.path("freeSession").toString())
+                    .expect(201);
         }
     }
 
@@ -121,11 +179,10 @@ class UpgradeTest {
         assertThat(List.of(again.text("unchanged"), again.text("passes"))).containsExactly("2", "0");
     }
 
-    private static void assertSameAnswers(Client operator, JsonNode expected) {
-        assertThat(expected.path("answers")).isNotEmpty();
-        expected.path("answers")
-                .forEachEntry((path, answer) ->
-                        assertContains(path, operator.get(path).expect(200).json(), answer));
+    private static void assertSameAnswers(Client operator, JsonNode answers) {
+        assertThat(answers).isNotEmpty();
+        answers.forEachEntry((path, answer) ->
+                assertContains(path, operator.get(path).expect(200).json(), answer));
     }
 
     /** Objects may have gained fields. */

@@ -1,0 +1,69 @@
+package dev.bookpost.tests.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bookpost.db.schema.Scripts;
+import dev.bookpost.tests.database.Sql;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.zip.GZIPInputStream;
+
+/**
+ * Loads the tables that a released library wrote on MariaDB or H2. As in {@link ReleasedDatabase}, their times are shifted so
+ * that they were written two days ago.
+ */
+public final class ReleasedTables {
+
+    private ReleasedTables() {}
+
+    /** Loads the dump into an empty database of MariaDB or MySQL, and returns its URL. */
+    public static String loadMariaDbDump(int format, String url) throws SQLException {
+        String dump = Scripts.read("formats/format-" + format + "-library-mariadb.sql");
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement()) {
+            if (connection.getMetaData().getDatabaseProductName().equals("MySQL")) {
+                // MySQL refuses the values that MariaDB dumps for the two generated columns.
+                dump = dump.replaceAll(
+                        "(?m)^(INSERT INTO `bookpost_email` .*),'\\w+',\\d((,\\w+)?\\);)$", "$1,DEFAULT,DEFAULT$2");
+            }
+            for (String sql : dump.strip().split(";\n")) {
+                statement.execute(sql);
+            }
+        }
+        shiftTimes(new Sql(url));
+        return url;
+    }
+
+    /** Returns the URL of a copy in this folder. */
+    static String loadH2File(int format, Path folder) throws IOException {
+        String name = "/formats/format-" + format + "-library-h2.mv.db.gz";
+        try (InputStream file = new GZIPInputStream(ReleasedTables.class.getResourceAsStream(name))) {
+            Files.copy(file, folder.resolve("shop.mv.db"));
+        }
+        String url = "jdbc:h2:file:" + folder.resolve("shop") + ";USER=sa";
+        shiftTimes(new Sql(url));
+        return url;
+    }
+
+    /** These tables store a time as microseconds since 1970. */
+    private static void shiftTimes(Sql database) {
+        long writtenAt = Long.parseLong(database.value("select max(enqueued_at) from bookpost_email"));
+        long shift = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now().minus(2, ChronoUnit.DAYS)) - writtenAt;
+        List<String> updates = database.column("""
+                select concat('update ', table_name, ' set ', column_name, ' = ', column_name, ' + %d')
+                from information_schema.columns
+                where table_schema = schema() and lower(data_type) = 'bigint'
+                    and lower(column_name) regexp '_(at|since|until)$'""".formatted(shift));
+        assertThat(updates).hasSizeGreaterThan(10);
+        updates.forEach(database::execute);
+    }
+}
