@@ -3,11 +3,15 @@ package dev.bookpost.http;
 import dev.bookpost.application.outbox.internal.BodyBudget;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.thread.Invocable;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +35,7 @@ final class Uploads extends Handler.Wrapper {
 
     @Override
     public boolean handle(Request request, Response response, Callback callback) throws Exception {
-        return super.handle(new Upload(request), response, callback);
+        return super.handle(new Upload(request, response), response, callback);
     }
 
     /** The request should be repeated later. */
@@ -43,17 +47,29 @@ final class Uploads extends Handler.Wrapper {
         }
     }
 
+    /**
+     * Only the thread that reads a body may fail it. Jetty's {@code fail} parses what has arrived, and acts on whichever
+     * request has the connection at that moment. A drop therefore only wakes the reader, whose next read fails.
+     */
     private final class Upload extends Request.Wrapper {
+        private final Response response;
+        private final Lock lock = new ReentrantLock();
+        private @Nullable Runnable waitingReader; // guarded by the lock
+        private volatile boolean isDropped;
         private BodyBudget.@Nullable Share share;
         private long length;
         private long cost;
 
-        Upload(Request request) {
+        Upload(Request request, Response response) {
             super(request);
+            this.response = response;
         }
 
         @Override
         public Content.@Nullable Chunk read() {
+            if (isDropped) {
+                return failRead();
+            }
             BodyBudget.Share held = share();
             Content.Chunk chunk = super.read();
             if (chunk == null || Content.Chunk.isFailure(chunk)) {
@@ -64,9 +80,30 @@ final class Uploads extends Handler.Wrapper {
                 return chunk;
             }
             chunk.release();
+            return failRead();
+        }
+
+        private Content.Chunk failRead() {
+            if (!response.isCommitted()) { // or the client might send its next request on a connection that is closing
+                response.getHeaders().put(HttpFields.CONNECTION_CLOSE);
+            }
             DroppedException dropped = new DroppedException();
             fail(dropped);
             return Content.Chunk.from(dropped);
+        }
+
+        @Override
+        public void demand(Runnable reader) {
+            lock.lock(); // Jetty's demand parses too, so a woken reader must wait until it returns
+            try {
+                waitingReader = reader;
+                super.demand(Invocable.from(Invocable.getInvocationType(reader), this::wakeReader));
+            } finally {
+                lock.unlock();
+            }
+            if (isDropped) { // since its last read
+                Thread.startVirtualThread(this::wakeReader);
+            }
         }
 
         private BodyBudget.Share share() {
@@ -79,11 +116,23 @@ final class Uploads extends Handler.Wrapper {
             return opened;
         }
 
+        /** Another request's thread calls this, and must neither wait for this request nor run its code. */
         private void drop() {
+            isDropped = true;
+            Thread.startVirtualThread(this::wakeReader);
+        }
+
+        private void wakeReader() {
+            Runnable reader;
+            lock.lock();
             try {
-                fail(new DroppedException());
-            } catch (IllegalStateException alreadyAnswered) {
-                // It ended just now, which has freed its memory too.
+                reader = waitingReader;
+                waitingReader = null;
+            } finally {
+                lock.unlock();
+            }
+            if (reader != null) {
+                reader.run();
             }
         }
 
