@@ -18,6 +18,7 @@ import java.io.OutputStream;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import org.eclipse.angus.mail.smtp.SMTPTransport;
@@ -45,6 +46,7 @@ final class SmtpConnection extends SMTPTransport {
     private String returnPath;
     private EmailAddress sender;
     private final SmtpSocket socket; // under any encryption
+    private final LongSupplier nanoTime;
     private MessageStream messageStream;
     private CommandGroup group; // null unless this email is pipelined
     private CombinedRecipients combined; // null unless this email has several recipients
@@ -61,8 +63,9 @@ final class SmtpConnection extends SMTPTransport {
     private int code; // of the last answer at this stage; 0: there was none
     private String reply = "";
 
-    SmtpConnection(Session session, Relay relay, EmailAddress sender, SmtpSocket socket) {
+    SmtpConnection(Session session, Relay relay, EmailAddress sender, SmtpSocket socket, LongSupplier nanoTime) {
         super(session, null);
+        this.nanoTime = nanoTime;
         this.relay = relay;
         this.sender = sender;
         configuredSender = sender;
@@ -178,7 +181,7 @@ final class SmtpConnection extends SMTPTransport {
 
     /** @param failure null: there was none */
     private SendOutcome outcome(EmailAddress recipient, Exception failure) {
-        lastUsed = System.nanoTime();
+        lastUsed = nanoTime.getAsLong();
         proved |= stage.compareTo(Stage.RCPT) >= 0;
         if (stage == Stage.DOT && code / 100 == 2) {
             boolean local = relay.user() == null && recipient.domain().equals(sender.domain());
@@ -263,11 +266,11 @@ final class SmtpConnection extends SMTPTransport {
 
     /** Whether the whole message was handed over less than this long ago. May be called from another thread. */
     boolean awaitsFinalReplyWithin(Duration timeout) {
-        return stage == Stage.DOT && awaitsReply && System.nanoTime() - stageStart < timeout.toNanos();
+        return stage == Stage.DOT && awaitsReply && nanoTime.getAsLong() - stageStart < timeout.toNanos();
     }
 
     boolean isUnusedFor(Duration time) {
-        return System.nanoTime() - lastUsed > time.toNanos();
+        return nanoTime.getAsLong() - lastUsed > time.toNanos();
     }
 
     @Override
@@ -281,7 +284,7 @@ final class SmtpConnection extends SMTPTransport {
         answersStage = next != stage;
         encrypts |= next == Stage.STARTTLS;
         if (answersStage) {
-            stageStart = System.nanoTime();
+            stageStart = nanoTime.getAsLong();
         }
         stage = next;
         if (answersStage) {

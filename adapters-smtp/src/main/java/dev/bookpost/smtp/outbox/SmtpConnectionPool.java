@@ -25,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,6 +45,7 @@ final class SmtpConnectionPool implements AutoCloseable {
     private final Duration timeout;
     private final SmtpOptions options;
     private final Pipelining pipelining;
+    private final LongSupplier nanoTime;
     private final Session session;
     private final Deque<SmtpConnection> idle = new ConcurrentLinkedDeque<>();
     private final Map<SmtpConnection, Send> busy = new ConcurrentHashMap<>();
@@ -51,7 +53,13 @@ final class SmtpConnectionPool implements AutoCloseable {
     private volatile boolean closed;
 
     SmtpConnectionPool(
-            Relay relay, @Nullable EmailAddress sender, Duration timeout, SmtpOptions options, Pipelining pipelining) {
+            Relay relay,
+            @Nullable EmailAddress sender,
+            Duration timeout,
+            SmtpOptions options,
+            Pipelining pipelining,
+            LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
         this.pipelining = pipelining;
         this.relay = relay;
         this.sender = options.envelopeFrom() == null ? sender : options.envelopeFrom();
@@ -82,7 +90,8 @@ final class SmtpConnectionPool implements AutoCloseable {
             if (closed) {
                 return new NotStarted();
             }
-            Send send = new Send(request.mail().id(), System.nanoTime() + timeout.toNanos(), request.mayKeepWaiting());
+            Send send =
+                    new Send(request.mail().id(), nanoTime.getAsLong() + timeout.toNanos(), request.mayKeepWaiting());
             SmtpConnection kept = idle.pollFirst();
             SendOutcome outcome = kept == null ? null : sendOn(kept, message, send);
             if (outcome == null || isTokenRejected(outcome)) {
@@ -112,18 +121,19 @@ final class SmtpConnectionPool implements AutoCloseable {
     }
 
     private SendOutcome sendOnNewConnection(AddressedMessage message, Send send) {
+        // Token requests and connects block, so they need the deadline on the system's clock.
+        long deadline = System.nanoTime() + (send.deadline() - nanoTime.getAsLong());
         Relay account = relay;
         OAuthTokens oauth = options.oauth();
         if (oauth != null) {
             try {
-                account = new Relay(
-                        relay.host(), relay.port(), relay.security(), relay.user(), oauth.get(send.deadline()));
+                account = new Relay(relay.host(), relay.port(), relay.security(), relay.user(), oauth.get(deadline));
             } catch (IOException e) {
                 return OAuthTokens.outcomeOf(e);
             }
         }
         try {
-            SmtpConnection connection = new SmtpConnection(session, account, sender, relay.connect(send.deadline()));
+            SmtpConnection connection = new SmtpConnection(session, account, sender, relay.connect(deadline), nanoTime);
             SendOutcome outcome = sendOn(connection, message, send);
             return outcome == null ? sendOnNewConnection(message, send) : outcome; // only once, without pipelining
         } catch (IOException e) {
@@ -145,7 +155,7 @@ final class SmtpConnectionPool implements AutoCloseable {
             throw e;
         }
         SendOutcome outcome = connection.finish(message, failure);
-        long timeLeft = send.deadline() - System.nanoTime();
+        long timeLeft = send.deadline() - nanoTime.getAsLong();
         boolean isWornOut = outcome instanceof Unreachable && connection.isWornOut() && timeLeft > 0;
         boolean isUnclear = connection.hasUnclearFailure();
         release(connection, send, !isUnclear && !isTokenRejected(outcome));
@@ -188,7 +198,7 @@ final class SmtpConnectionPool implements AutoCloseable {
     }
 
     private boolean isOverdue(SmtpConnection connection, Send send) {
-        if (System.nanoTime() - send.deadline() < 0) {
+        if (nanoTime.getAsLong() - send.deadline() < 0) {
             return false;
         }
         return !connection.awaitsFinalReplyWithin(options.finalReplyTimeout())

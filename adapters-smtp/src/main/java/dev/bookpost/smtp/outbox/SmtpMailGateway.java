@@ -11,6 +11,7 @@ import dev.bookpost.domain.outbox.SendRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.simplejavamail.api.mailer.Mailer;
 
 /**
@@ -48,11 +49,17 @@ public final class SmtpMailGateway implements MailGateway, AutoCloseable {
     public SmtpMailGateway(
             Relay relay, EmailAddress sender, Composer composer, Duration deadline, SmtpOptions options,
             SmtpProvider provider, SmtpFeatures features) {
+        this(relay, sender, composer, deadline, options, provider, features, System::nanoTime);
+    }
+
+    SmtpMailGateway(
+            Relay relay, EmailAddress sender, Composer composer, Duration deadline, SmtpOptions options,
+            SmtpProvider provider, SmtpFeatures features, LongSupplier nanoTime) {
         this.provider = provider;
         this.relay = relay;
         messages = new MessagePipeline(composer, sender, options, provider.needsRepeatableMessages());
         connections = new SmtpConnectionPool(
-                relay, sender, deadline, options, new Pipelining(features.pipelining(), System::nanoTime));
+                relay, sender, deadline, options, new Pipelining(features.pipelining(), nanoTime), nanoTime);
         combines = features.combinedRecipients() && provider.takesCombinedRecipients();
         combined = new CombinedSends(messages, connections);
     }

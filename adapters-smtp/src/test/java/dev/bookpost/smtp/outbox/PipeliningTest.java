@@ -18,27 +18,28 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class PipeliningTest {
 
     private static final String ANN = "ann@mail.example";
-    private static final Duration LONG = Duration.ofSeconds(30);
     private static final List<String> STEPS = List.of("MAIL", "RCPT", "DATA", "DOT");
 
     @ParameterizedTest
     @EnumSource
     void commands_are_sent_together_only_if_the_server_offers_it(Offer offer) throws IOException {
         try (ScriptedRelay relay = offering(offer, (step, connection, mail) -> null);
-                SmtpMailGateway gateway = gateway(relay, LONG, true)) {
+                SmtpMailGateway gateway = gateway(relay, true)) {
             assertThat(List.of(gateway.send(mail(ANN)), gateway.send(mail(ANN))))
                     .allMatch(Delivered.class::isInstance);
 
@@ -51,7 +52,7 @@ class PipeliningTest {
     @Test
     void it_can_be_turned_off() throws IOException {
         try (ScriptedRelay relay = offering(Offer.PIPELINING, (step, connection, mail) -> null);
-                SmtpMailGateway gateway = gateway(relay, LONG, false)) {
+                SmtpMailGateway gateway = gateway(relay, false)) {
             assertThat(gateway.send(mail(ANN))).isInstanceOf(Delivered.class);
             assertThat(relay.pipelined).isEmpty();
         }
@@ -100,30 +101,20 @@ class PipeliningTest {
     @ParameterizedTest
     @MethodSource("failures")
     void a_failure_has_the_same_outcome_either_way(String step, String answer) {
-        assertThat(Stream.of(Offer.PIPELINING, Offer.HELD_REPLIES).map(offer -> ending(offer, step, answer, LONG)))
-                .containsOnly(ending(Offer.NONE, step, answer, LONG));
+        assertThat(Stream.of(Offer.PIPELINING, Offer.HELD_REPLIES).map(offer -> ending(offer, step, answer)))
+                .containsOnly(ending(Offer.NONE, step, answer));
     }
 
-    @Test
-    void silence_has_the_same_outcome_either_way() {
-        Duration deadline = Duration.ofSeconds(2);
-        List<List<CompletableFuture<List<Object>>>> endings = STEPS.stream()
-                .map(step -> Stream.of(Offer.values())
-                        .map(offer -> CompletableFuture.supplyAsync(
-                                () -> ending(offer, step, ScriptedRelay.SILENCE, deadline), Thread.ofPlatform()::start))
-                        .toList())
-                .toList();
-
-        assertThat(endings)
-                .allSatisfy(ofStep -> assertThat(
-                                ofStep.stream().map(CompletableFuture::join).distinct())
-                        .hasSize(1));
+    @ParameterizedTest
+    @FieldSource("STEPS")
+    void silence_has_the_same_outcome_either_way(String step) {
+        a_failure_has_the_same_outcome_either_way(step, ScriptedRelay.SILENCE);
     }
 
     /** Returns the first outcome that says anything, and how many messages the server received. */
-    private static List<Object> ending(Offer offer, String step, String answer, Duration deadline) {
+    private static List<Object> ending(Offer offer, String step, String answer) {
         try (ScriptedRelay relay = offering(offer, ScriptedRelay.script(step, answer));
-                SmtpMailGateway gateway = gateway(relay, deadline, true)) {
+                SmtpMailGateway gateway = gateway(relay, true)) {
             Mail email = mail(ANN);
             SendOutcome first = gateway.send(email);
             return List.of(first instanceof NotStarted ? gateway.send(email) : first, relay.messages.get());
@@ -142,7 +133,7 @@ class PipeliningTest {
             default -> null;
         };
         try (ScriptedRelay relay = offering(Offer.HELD_REPLIES, script);
-                SmtpMailGateway gateway = gateway(relay, LONG, true)) {
+                SmtpMailGateway gateway = gateway(relay, true)) {
             assertThat(gateway.send(mail(ANN))).isInstanceOf(Rejected.class);
             assertThat(gateway.send(mail(ANN))).isInstanceOf(Delivered.class);
 
@@ -158,7 +149,7 @@ class PipeliningTest {
         ScriptedRelay.Script script =
                 (step, connection, mail) -> connection == 1 && step.equals("RCPT") ? answer : null;
         try (ScriptedRelay relay = offering(Offer.PIPELINING, script);
-                SmtpMailGateway gateway = gateway(relay, LONG, true)) {
+                SmtpMailGateway gateway = gateway(relay, true)) {
             assertThat(List.of(gateway.send(mail(ANN)), gateway.send(mail(ANN))))
                     .allMatch(Delivered.class::isInstance);
 
@@ -170,7 +161,7 @@ class PipeliningTest {
     @Test
     void a_connection_that_the_server_closed_while_idle_does_not_stop_it() throws IOException {
         try (ScriptedRelay relay = offering(Offer.PIPELINING, ScriptedRelay.script("IDLE", ScriptedRelay.DROP));
-                SmtpMailGateway gateway = gateway(relay, LONG, true)) {
+                SmtpMailGateway gateway = gateway(relay, true)) {
             assertThat(List.of(gateway.send(mail(ANN)), gateway.send(mail(ANN))))
                     .allMatch(Delivered.class::isInstance);
             assertThat(relay.pipelined).hasSize(4);
@@ -197,15 +188,16 @@ class PipeliningTest {
         return relay;
     }
 
-    private static SmtpMailGateway gateway(ScriptedRelay server, Duration deadline, boolean pipelines) {
+    private static SmtpMailGateway gateway(ScriptedRelay server, boolean pipelines) {
         Relay relay = new Relay("127.0.0.1", server.port(), Security.NONE, null, null);
         return new SmtpMailGateway(
                 relay,
                 new EmailAddress("hello@shop.example"),
                 SmtpMailGatewayTest.PLAIN_TEXT,
-                deadline,
+                ScriptedRelay.STALL,
                 SmtpOptions.DEFAULT.withFinalReplyTimeout(Duration.ZERO),
                 SmtpProvider.of(relay),
-                new SmtpFeatures(pipelines, false));
+                new SmtpFeatures(pipelines, false),
+                server.clock::get);
     }
 }

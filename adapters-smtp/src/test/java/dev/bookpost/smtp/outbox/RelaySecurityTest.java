@@ -34,18 +34,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Mails and the password reach the relay, and nobody else. */
-@Timeout(20)
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("slow")
 class RelaySecurityTest {
 
+    private static final Duration AMPLE = Duration.ofMinutes(1);
     private static final String PASSWORD = "pässword 1+1%";
     private static final String LOGIN = "AUTH PLAIN " + base64("studio\0studio\0" + PASSWORD);
 
     private static Path certificate;
     private static SSLContext javasOwn;
     private static SSLContext withRelay; // has the relay's key, and trusts it
-
-    private Duration deadline = Duration.ofSeconds(10);
 
     @BeforeAll
     static void makeCertificate(@TempDir Path folder) throws Exception {
@@ -94,10 +93,10 @@ class RelaySecurityTest {
     void a_private_authority_is_trusted_and_the_name_is_still_checked(Security security, String host, boolean works)
             throws IOException {
         SSLContext.setDefault(javasOwn);
-        SmtpOptions options = new SmtpOptions(deadline, null, null, TrustedCertificates.read(certificate), null, List.of());
+        SmtpOptions options = new SmtpOptions(AMPLE, null, null, TrustedCertificates.read(certificate), null, List.of());
         EmailAddress studio = new EmailAddress("studio@hangang.example");
         try (ScriptedRelay relay = relay(security, null, null)) {
-            new SmtpRelayCheck(address(relay, security, host), studio, deadline, options).run(studio);
+            new SmtpRelayCheck(address(relay, security, host), studio, AMPLE, options).run(studio);
             assertThat(relay.messages).hasValue(works ? 1 : 0);
         }
     }
@@ -108,7 +107,7 @@ class RelaySecurityTest {
         SmtpOptions options = SmtpOptions.DEFAULT.withTls(TrustedCertificates.readBesideDefaults(certificate));
         EmailAddress studio = new EmailAddress("studio@hangang.example");
         try (ScriptedRelay relay = relay(Security.TLS, null, null)) {
-            new SmtpRelayCheck(address(relay, Security.TLS, "relay.example"), studio, deadline, options).run(studio);
+            new SmtpRelayCheck(address(relay, Security.TLS, "relay.example"), studio, AMPLE, options).run(studio);
             assertThat(relay.messages).hasValue(1);
         }
     }
@@ -117,7 +116,7 @@ class RelaySecurityTest {
     @Test
     void a_relay_that_knows_the_sender_is_proved_by_mail_to_its_own_domain_too() throws IOException {
         try (ScriptedRelay relay = relay(Security.TLS, null, null);
-                SmtpMailGateway gateway = gateway(address(relay, Security.TLS, "relay.example"), deadline)) {
+                SmtpMailGateway gateway = gateway(address(relay, Security.TLS, "relay.example"), AMPLE)) {
             assertThat(gateway.send(mail("minji@hangang.example")))
                     .isInstanceOfSatisfying(Delivered.class, delivered -> assertThat(delivered.local()).isFalse());
         }
@@ -127,7 +126,7 @@ class RelaySecurityTest {
     @EnumSource(names = {"STARTTLS", "TLS"})
     void an_encrypted_connection_that_the_relay_gave_up_is_replaced_at_once(Security security) throws IOException {
         try (ScriptedRelay relay = relay(security, "IDLE", ScriptedRelay.DROP);
-                SmtpMailGateway gateway = gateway(address(relay, security, "relay.example"), deadline)) {
+                SmtpMailGateway gateway = gateway(address(relay, security, "relay.example"), AMPLE)) {
             assertThat(gateway.send(mail("minji@mail.example"))).isInstanceOf(Delivered.class);
             assertThat(gateway.send(mail("minji@mail.example"))).isInstanceOf(Delivered.class);
         }
@@ -188,7 +187,6 @@ class RelaySecurityTest {
         "TLS,      never answer", "TLS,      send one byte after the other"
     })
     void a_handshake_ends_at_the_deadline(Security security, String answer) throws IOException {
-        deadline = Duration.ofMillis(500);
         assertThat(whyNotEncrypted(security, "relay.example", answer)).isEqualTo("timed out");
     }
 
@@ -211,7 +209,8 @@ class RelaySecurityTest {
     void a_test_mail_names_what_is_wrong(
             Security relays, Security ours, String host, String step, String answer, Finding finding) throws IOException {
         try (ScriptedRelay relay = relay(relays, step, answer)) {
-            assertThat(check(address(relay, ours, host))).isEqualTo(finding);
+            Duration deadline = finding == Finding.PORT_WANTS_TLS ? Duration.ofMillis(200) : AMPLE; // that port is silent
+            assertThat(check(address(relay, ours, host), deadline)).isEqualTo(finding);
         }
     }
 
@@ -219,11 +218,11 @@ class RelaySecurityTest {
     void a_test_mail_tells_that_nothing_listens() throws IOException {
         ScriptedRelay closed = ScriptedRelay.acceptingAll();
         closed.close();
-        assertThat(check(address(closed, Security.TLS, "relay.example"))).isEqualTo(Finding.PORT_CLOSED);
+        assertThat(check(address(closed, Security.TLS, "relay.example"), AMPLE)).isEqualTo(Finding.PORT_CLOSED);
     }
 
-    private static Finding check(Relay relay) {
-        return new SmtpRelayCheck(relay, new EmailAddress("studio@hangang.example"), Duration.ofSeconds(1))
+    private static Finding check(Relay relay, Duration deadline) {
+        return new SmtpRelayCheck(relay, new EmailAddress("studio@hangang.example"), deadline)
                 .run(new EmailAddress("minji@mail.example"))
                 .finding();
     }
@@ -246,7 +245,7 @@ class RelaySecurityTest {
     }
 
     private SendOutcome send(ScriptedRelay relay, Security security, String host) {
-        try (SmtpMailGateway gateway = gateway(address(relay, security, host), deadline)) {
+        try (SmtpMailGateway gateway = gateway(relay, address(relay, security, host), SmtpFeatures.DEFAULT)) {
             return gateway.send(mail("minji@mail.example"));
         }
     }

@@ -11,11 +11,13 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLContext;
 
 /** An SMTP server that answers as a test wants. */
@@ -24,6 +26,12 @@ final class ScriptedRelay implements AutoCloseable {
     static final String DROP = "drop the connection";
     static final String SILENCE = "never answer";
     static final String DRIP = "send one byte after the other";
+
+    /** How much time passes on the {@link #clock} during SILENCE or DRIP. */
+    static final Duration STALL = Duration.ofSeconds(30);
+
+    /** Simulated nanoseconds. All other answers take no time. */
+    final AtomicLong clock = new AtomicLong();
 
     /**
      * Is asked at each step (GREETING, EHLO, STARTTLS, TLS, AUTH, MAIL, RCPT, DATA, BODY, DOT, IDLE); null: the usual
@@ -186,10 +194,14 @@ final class ScriptedRelay implements AutoCloseable {
             OutputStream out = client.getOutputStream();
             switch (answer) {
                 case DROP -> throw new IOException(DROP);
-                case SILENCE -> Thread.sleep(Long.MAX_VALUE);
+                case SILENCE -> {
+                    clock.addAndGet(STALL.toNanos());
+                    Thread.sleep(Long.MAX_VALUE);
+                }
                 case DRIP -> {
-                    while (true) {
+                    for (int sent = 0; ; sent++) {
                         out.write('2');
+                        clock.addAndGet(sent < 3 ? STALL.toNanos() / 3 : 0);
                         Thread.sleep(20);
                     }
                 }

@@ -24,7 +24,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -38,9 +37,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class SmtpMailGatewayTest {
 
-    private static final Duration SHORT = Duration.ofSeconds(1);
+    private static final Duration SHORT = Duration.ofMillis(100);
+    private static final Duration DEADLINE = ScriptedRelay.STALL;
 
     static final Composer PLAIN_TEXT = mail -> {
         try {
@@ -51,8 +52,6 @@ class SmtpMailGatewayTest {
             throw new IOException(e);
         }
     };
-
-    private Duration deadline = Duration.ofSeconds(30);
 
     @Test
     void an_accepted_mail_is_delivered() throws IOException {
@@ -121,51 +120,19 @@ class SmtpMailGatewayTest {
         });
     }
 
-    /** Sends one email, which must reach the step on its first connection, and end soon after its deadline at most. */
-    private SendOutcome failAt(String step, String answer) throws Exception {
-        return withShortDeadline(() -> {
-            CompletableFuture<Void> reached = new CompletableFuture<>();
-            try (ScriptedRelay relay = answering(step, answer, reached)) {
-                long start = System.nanoTime();
-                SendOutcome outcome = send(relay, 1).getFirst();
-                if (!reached.isDone() || System.nanoTime() - start > deadline.plus(SHORT.multipliedBy(2)).toNanos()) {
-                    return null;
-                }
-                assertThat(relay.connections).hasValue(1);
-                return outcome;
-            }
-        });
-    }
-
-    private static ScriptedRelay answering(String step, String answer, CompletableFuture<Void> reached)
-            throws IOException {
-        return new ScriptedRelay((asked, connection, mail) -> {
-            if (!asked.equals(step)) {
-                return null;
-            }
-            reached.complete(null);
-            return answer;
-        });
-    }
-
-    /**
-     * Sockets time out in real time, so a busy machine can miss a short deadline in the steps that should succeed. The
-     * attempt then returns null, and is repeated with a longer one. A failed assertion is never repeated.
-     */
-    private <T> T withShortDeadline(Callable<T> attempt) throws Exception {
-        for (deadline = SHORT; deadline.toSeconds() <= 4; deadline = deadline.multipliedBy(2)) {
-            T result = attempt.call();
-            if (result != null) {
-                return result;
-            }
+    /** The clock stops at the deadline, so a send that outlasted it would never end. */
+    private SendOutcome failAt(String step, String answer) throws IOException {
+        try (ScriptedRelay relay = ScriptedRelay.answering(step, answer)) {
+            SendOutcome outcome = send(relay, 1).getFirst();
+            assertThat(relay.connections).hasValue(1);
+            return outcome;
         }
-        throw new AssertionError("The send did not get far enough, or outlasted its deadline, with every deadline");
     }
 
     @Test
     void a_connection_that_breaks_within_the_message_leaves_no_doubt() throws IOException {
         try (ScriptedRelay relay = ScriptedRelay.answering("BODY", ScriptedRelay.DROP);
-                SmtpMailGateway gateway = gateway(relay.port())) {
+                SmtpMailGateway gateway = gateway(relay)) {
             assertThat(gateway.send(mail("minji@mail.example", "line\r\n".repeat(3_000_000))))
                     .isInstanceOfSatisfying(Rejected.class, rejected -> assertThat(rejected.uncertain()).isFalse());
         }
@@ -184,16 +151,8 @@ class SmtpMailGatewayTest {
     })
     void before_the_recipient_any_failure_is_the_relays(String step, String answer) throws Exception {
         int code = answer.matches("\\d.*") ? Integer.parseInt(answer.substring(0, 3)) : 0;
-        if (code == 0) {
-            assertThat(failAt(step, answer)).isInstanceOfSatisfying(
-                    Unreachable.class, outcome -> assertThat(outcome.reply().code()).isZero());
-            return;
-        }
-        try (ScriptedRelay relay = ScriptedRelay.answering(step, answer)) {
-            assertThat(send(relay, 1)).singleElement().isInstanceOfSatisfying(
-                    Unreachable.class, outcome -> assertThat(outcome.reply().code()).isEqualTo(code));
-            assertThat(relay.connections).hasValue(1);
-        }
+        assertThat(failAt(step, answer)).isInstanceOfSatisfying(
+                Unreachable.class, outcome -> assertThat(outcome.reply().code()).isEqualTo(code));
     }
 
     @ParameterizedTest
@@ -208,7 +167,7 @@ class SmtpMailGatewayTest {
             port = socket.getLocalPort();
         }
         Relay nobody = new Relay(host, port, Security.NONE, null, null);
-        try (SmtpMailGateway gateway = gateway(nobody, host.equals("slow.example") ? SHORT : deadline)) {
+        try (SmtpMailGateway gateway = gateway(nobody, host.equals("slow.example") ? SHORT : DEADLINE)) {
             assertThat(gateway.send(mail("minji@mail.example")))
                     .isEqualTo(new Unreachable(new Reply(0, "Cannot connect to " + nobody + ": " + why)));
         }
@@ -222,36 +181,26 @@ class SmtpMailGatewayTest {
                 Socket second = new Socket(full.getInetAddress(), full.getLocalPort())) {
             assertThat(first.isConnected() && second.isConnected()).isTrue(); // and there is no room for a third
             Relay twofold = new Relay("twofold.example", relay.port(), Security.NONE, null, null);
-            withShortDeadline(() -> {
-                try (SmtpMailGateway gateway = gateway(twofold, deadline)) {
-                    return gateway.send(mail("minji@mail.example")) instanceof Delivered delivered ? delivered : null;
-                }
-            });
+            try (SmtpMailGateway gateway = gateway(twofold, Duration.ofSeconds(9))) { // connecting takes real time
+                assertThat(gateway.send(mail("minji@mail.example"))).isInstanceOf(Delivered.class);
+            }
         }
     }
 
     @Test
-    @Timeout(25)
     void a_connection_that_nobody_needs_ends_with_a_word() throws Exception {
-        withShortDeadline(() -> {
-            try (ScriptedRelay relay = ScriptedRelay.acceptingAll()) {
-                try (SmtpMailGateway gateway = gateway(relay.port())) {
-                    if (!(gateway.send(mail("minji@mail.example")) instanceof Delivered)) {
-                        return null;
-                    }
-                    relay.await("QUIT");
-                    if (!(gateway.send(mail("minji@mail.example")) instanceof Delivered)) {
-                        return null;
-                    }
-                }
+        try (ScriptedRelay relay = ScriptedRelay.acceptingAll()) {
+            try (SmtpMailGateway gateway = gateway(relay)) {
+                assertThat(gateway.send(mail("minji@mail.example"))).isInstanceOf(Delivered.class);
+                relay.clock.addAndGet(DEADLINE.toNanos() + 1);
                 relay.await("QUIT");
-                return true;
+                assertThat(gateway.send(mail("minji@mail.example"))).isInstanceOf(Delivered.class);
             }
-        });
+            relay.await("QUIT");
+        }
     }
 
     @Test
-    @Timeout(25)
     void a_mail_that_is_being_sent_ends_well_after_closing() throws Exception {
         CompletableFuture<String> answer = new CompletableFuture<>();
         ScriptedRelay.Script script = (step, connection, mail) -> step.equals("DOT") ? answer.join() : null;
@@ -264,24 +213,18 @@ class SmtpMailGatewayTest {
     }
 
     @Test
-    @Timeout(25)
     void a_mail_that_is_being_sent_ends_at_its_deadline_also_after_closing() throws Exception {
-        SendOutcome outcome = withShortDeadline(() -> {
-            CompletableFuture<Void> reached = new CompletableFuture<>();
-            try (ScriptedRelay relay = answering("DOT", ScriptedRelay.SILENCE, reached)) {
-                CompletableFuture<SendOutcome> sending = new CompletableFuture<>();
-                try (SmtpMailGateway gateway = gateway(relay.port())) {
-                    sending.completeAsync(() -> gateway.send(mail("minji@mail.example")), Thread::startVirtualThread);
-                    CompletableFuture.anyOf(reached, sending).join();
-                }
-                return reached.isDone() ? sending.get() : null;
-            }
-        });
-        assertThat(outcome).isInstanceOf(Rejected.class);
+        CompletableFuture<String> answer = new CompletableFuture<>();
+        ScriptedRelay.Script script = (step, connection, mail) -> step.equals("DOT") ? answer.join() : null;
+        try (ScriptedRelay relay = new ScriptedRelay(script)) {
+            Future<SendOutcome> outcome = sendWhileClosing(relay);
+            answer.complete(ScriptedRelay.SILENCE);
+            assertThat(outcome.get()).isInstanceOf(Rejected.class);
+        }
     }
 
     private Future<SendOutcome> sendWhileClosing(ScriptedRelay relay) throws InterruptedException {
-        try (SmtpMailGateway gateway = gateway(relay.port())) {
+        try (SmtpMailGateway gateway = gateway(relay)) {
             FutureTask<SendOutcome> sending = new FutureTask<>(() -> gateway.send(mail("minji@mail.example")));
             Thread.ofPlatform().daemon().start(sending);
             relay.await("DATA");
@@ -327,7 +270,7 @@ class SmtpMailGatewayTest {
 
     private void sendAtTheSameTime(int mails) throws IOException {
         try (ScriptedRelay relay = ScriptedRelay.acceptingAll();
-                SmtpMailGateway gateway = gateway(relay.port())) {
+                SmtpMailGateway gateway = gateway(relay)) {
             try (ExecutorService senders = Executors.newFixedThreadPool(50)) {
                 for (int i = 0; i < mails; i++) {
                     senders.execute(() -> gateway.send(mail("minji@mail.example")));
@@ -349,22 +292,19 @@ class SmtpMailGatewayTest {
 
     @Test
     void a_relay_that_falls_silent_is_not_asked_again_when_time_is_up() throws Exception {
-        SendOutcome second = withShortDeadline(() -> {
-            CompletableFuture<Void> reached = new CompletableFuture<>();
-            ScriptedRelay.Script script = (step, connection, mail) ->
-                    step.equals("MAIL") && mail == 2 && reached.complete(null) ? ScriptedRelay.SILENCE : null;
-            try (ScriptedRelay relay = new ScriptedRelay(script)) {
-                List<SendOutcome> outcomes = send(relay, 2);
-                return outcomes.getFirst() instanceof Delivered && reached.isDone() ? outcomes.getLast() : null;
-            }
-        });
-        assertThat(second).isEqualTo(new Unreachable(new Reply(0, "MAIL FROM studio@hangang.example: timed out")));
+        ScriptedRelay.Script script =
+                (step, connection, mail) -> step.equals("MAIL") && mail == 2 ? ScriptedRelay.SILENCE : null;
+        try (ScriptedRelay relay = new ScriptedRelay(script)) {
+            assertThat(send(relay, 2))
+                    .hasExactlyElementsOfTypes(Delivered.class, Unreachable.class)
+                    .endsWith(new Unreachable(new Reply(0, "MAIL FROM studio@hangang.example: timed out")));
+        }
     }
 
     @Test
     void mail_to_the_senders_own_domain_is_local() throws IOException {
         try (ScriptedRelay relay = ScriptedRelay.acceptingAll();
-                SmtpMailGateway gateway = gateway(relay.port())) {
+                SmtpMailGateway gateway = gateway(relay)) {
             assertThat(gateway.send(mail("owner@hangang.example")))
                     .isInstanceOfSatisfying(Delivered.class, delivered -> assertThat(delivered.local()).isTrue());
         }
@@ -373,7 +313,7 @@ class SmtpMailGatewayTest {
     @Test
     void what_cannot_be_addressed_never_reaches_the_relay() throws IOException {
         try (ScriptedRelay relay = ScriptedRelay.acceptingAll();
-                SmtpMailGateway gateway = gateway(relay.port())) {
+                SmtpMailGateway gateway = gateway(relay)) {
             for (String damaged : List.of("", "minji", "a@mail.example,b@mail.example", "a@mail.example> SIZE=1")) {
                 assertThat(gateway.send(mail(damaged))).isInstanceOf(Unsendable.class);
             }
@@ -382,13 +322,21 @@ class SmtpMailGatewayTest {
     }
 
     private List<SendOutcome> send(ScriptedRelay relay, int mails) {
-        try (SmtpMailGateway gateway = gateway(relay.port())) {
+        try (SmtpMailGateway gateway = gateway(relay)) {
             return Stream.generate(() -> gateway.send(mail("minji@mail.example"))).limit(mails).toList();
         }
     }
 
-    private SmtpMailGateway gateway(int port) {
-        return gateway(new Relay("127.0.0.1", port, Security.NONE, null, null), deadline);
+    private static SmtpMailGateway gateway(ScriptedRelay server) {
+        return gateway(server, new Relay("127.0.0.1", server.port(), Security.NONE, null, null), SmtpFeatures.DEFAULT);
+    }
+
+    /** Runs on the server's simulated clock. */
+    static SmtpMailGateway gateway(ScriptedRelay server, Relay address, SmtpFeatures features) {
+        return new SmtpMailGateway(
+                address, new EmailAddress("studio@hangang.example"), PLAIN_TEXT, DEADLINE,
+                SmtpOptions.DEFAULT.withFinalReplyTimeout(Duration.ZERO), SmtpProvider.of(address), features,
+                server.clock::get);
     }
 
     static SmtpMailGateway gateway(Relay relay, Duration deadline) {
