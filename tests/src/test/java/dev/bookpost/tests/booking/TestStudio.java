@@ -46,7 +46,10 @@ import org.jooq.impl.DSL;
 public final class TestStudio implements AutoCloseable {
     public static final String PASSWORD = "long enough";
 
-    /** Monday 1 March 2027, one minute past ten. The studio is in UTC. */
+    /**
+     * Monday 1 March 2027, one minute past ten. The studio is in UTC. The outbox uses the database's real clock, so a test
+     * that needs an email to be due or unexpired must set its times from {@code now()}.
+     */
     public static final Instant NOW = Instant.parse("2027-03-01T10:01:00Z");
 
     public final DSLContext db;

@@ -70,6 +70,7 @@ class CallsTest extends StudioFixture {
     void a_requeued_email_or_a_complaint_needs_no_call() {
         UUID email = cancelAdult();
         STUDIO.db.execute("update email_outbox set dead = true, reason = 'REFUSED' where id = ?", email);
+        STUDIO.db.execute("update email_outbox set expires_at = now() + interval '1 day' where id = ?", email);
         calls.cleanUp();
         STUDIO.useCases.mails().requeue(STUDIO.operator.member(), email, false);
         STUDIO.db.execute("insert into email_bounce (email_id, type) values (?, 'COMPLAINT')", email);
