@@ -28,7 +28,15 @@ class RefusalsTest {
 
     private static final Javalin SERVER = Javalin.create(config -> {
                 Jetty.configure(config);
-                config.jetty.modifyHttpConfiguration(http -> http.setIdleTimeout(200));
+                config.jetty.modifyHttpConfiguration(http -> http.addCustomizer((request, headers) -> {
+                    if (request.getLength() > 3) { // the body will be late
+                        request.getConnectionMetaData()
+                                .getConnection()
+                                .getEndPoint()
+                                .setIdleTimeout(200);
+                    }
+                    return request;
+                }));
                 new Refusals(null).addTo(config.routes);
                 config.routes.get("/api/fail/{index}", ctx -> {
                     throw OUR_FAILURES.get(Integer.parseInt(ctx.pathParam("index")));

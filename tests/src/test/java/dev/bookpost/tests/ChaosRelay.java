@@ -8,11 +8,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -64,13 +64,15 @@ final class ChaosRelay implements AutoCloseable {
     /** By recipient, because the id is not known yet. Only recipients of a single email are refused. */
     private final Map<String, List<Answer>> atRecipient = new ConcurrentHashMap<>();
 
+    private final Random random;
     private volatile Mood mood = Mood.ACCEPTS;
     private final SMTPServer server = SMTPServer.port(0)
             .bindAddress(InetAddress.getLoopbackAddress())
             .messageHandlerFactory(context -> new Conversation())
             .build();
 
-    ChaosRelay() {
+    ChaosRelay(long seed) {
+        random = new Random(seed);
         server.start();
     }
 
@@ -111,8 +113,8 @@ final class ChaosRelay implements AutoCloseable {
         public void done() {}
     }
 
-    private static Answer choose(Kind kind, List<Answer> earlier, Mood mood) {
-        boolean overLimit = ThreadLocalRandom.current().nextBoolean();
+    private Answer choose(Kind kind, List<Answer> earlier, Mood mood) {
+        boolean overLimit = random.nextBoolean();
         Answer byMood = switch (mood) {
             case REFUSES -> Answer.TRY_AGAIN;
             case THROTTLES -> overLimit ? Answer.THROTTLED : Answer.ACCEPTED;

@@ -1,6 +1,6 @@
 package dev.bookpost.tests;
 
-import dev.bookpost.bootstrap.Main;
+import dev.bookpost.bootstrap.Cli;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -16,13 +16,9 @@ final class ChaosServices implements AutoCloseable {
 
     ChaosServices(String roles, String databaseUrl, int relayPort, String kafka) throws IOException {
         for (int i = 0; i < processes.length; i++) {
-            String port = String.valueOf(Program.freePort());
+            String port = String.valueOf(Ports.next());
             urls[i] = "http://127.0.0.1:" + port;
-            commands[i] = new ProcessBuilder(
-                            ProcessHandle.current().info().command().orElseThrow(), "-Xmx256m",
-                            "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Main.class.getName(), "serve")
-                    .redirectOutput(Path.of("target", "chaos-" + port + ".log").toFile())
-                    .redirectErrorStream(true);
+            commands[i] = Cli.process("256m", "serve").redirectOutput(Path.of("target", "chaos-" + port + ".log").toFile());
             commands[i].environment().putAll(Map.ofEntries(
                     Map.entry("BOOKPOST_ROLES", roles), Map.entry("BOOKPOST_HTTP_PORT", port),
                     Map.entry("BOOKPOST_PUBLIC_URL", urls[i]), Map.entry("BOOKPOST_DB_URL", databaseUrl),

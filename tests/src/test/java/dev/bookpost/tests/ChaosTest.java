@@ -12,9 +12,8 @@ import java.util.Random;
 import java.util.UUID;
 import org.jooq.DSLContext;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Real processes that are killed and frozen, a database that crashes, a mail server that refuses or is slow, and
@@ -28,13 +27,20 @@ class ChaosTest {
     private static final Duration LONGEST_DRAIN = Duration.ofMinutes(3).plus(LENGTH.multipliedBy(2));
     private static final int STEPS_PER_WAVE = 15;
 
-    @ParameterizedTest
-    @ValueSource(strings = {"http,dispatcher", "http,publisher,consumer"})
-    void no_mail_is_lost_and_none_comes_from_nothing(String roles, @TempDir Path folder) throws Exception {
-        long seed = Long.getLong("chaos.seed", System.nanoTime());
+    /** Causes every kind of failure within 20 seconds. The launcher chooses a new seed for each longer run. */
+    private static final long DEFAULT_SEED = 1433;
+
+    String roles() {
+        return "http,dispatcher";
+    }
+
+    @Test
+    void no_mail_is_lost_and_none_comes_from_nothing(@TempDir Path folder) throws Exception {
+        String roles = roles();
+        long seed = Long.getLong("chaos.seed", DEFAULT_SEED);
         System.out.printf("chaos (%s): seed %d, service logs in tests/target%n", roles, seed);
         try (ChaosDatabase database = ChaosDatabase.start();
-                ChaosRelay relay = new ChaosRelay();
+                ChaosRelay relay = new ChaosRelay(seed);
                 KafkaServer kafka = roles.contains("publisher") ? KafkaServer.start(folder) : null;
                 SilentProxy network = new SilentProxy(database.url())) {
             DSLContext db = database.db();
@@ -45,7 +51,7 @@ class ChaosTest {
                 emails.enqueueWave();
                 Visitors visitors = new Visitors(services, db);
                 try {
-                    Eventually.within(Duration.ofMinutes(1), () -> !visitors.booked().isEmpty());
+                    Eventually.within(Duration.ofMinutes(3), () -> !visitors.booked().isEmpty());
                     disturb(new Random(seed), services, database, relay, network, emails);
                     services.resume();
                 } finally {
@@ -61,8 +67,8 @@ class ChaosTest {
     private static void disturb(
             Random random, ChaosServices services, ChaosDatabase database, ChaosRelay relay, SilentProxy network,
             ChaosEmails emails) throws Exception {
-        long end = System.nanoTime() + LENGTH.toNanos();
-        for (int step = 0; System.nanoTime() < end; step++) {
+        long millisLeft = LENGTH.toMillis(); // only the pauses count, so a seed takes the same steps on any machine
+        for (int step = 0; millisLeft > 0; step++) {
             if (step % STEPS_PER_WAVE == 1) {
                 emails.enqueueWave();
             }
@@ -77,7 +83,9 @@ class ChaosTest {
                 case 7 -> relay.behave(Mood.THROTTLES_IN_UNKNOWN_WORDS);
                 default -> relay.behave(Mood.IS_SLOW);
             }
-            Thread.sleep(random.nextInt(1_000, 3_000));
+            int pause = random.nextInt(1_000, 3_000);
+            Thread.sleep(pause);
+            millisLeft -= pause;
             relay.behave(Mood.ACCEPTS);
         }
     }

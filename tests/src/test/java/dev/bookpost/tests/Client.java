@@ -22,7 +22,7 @@ import java.time.Duration;
 public record Client(String url, String token) {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
-    static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
+    static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(25); // under the server's 30-second timeouts
     private static final JsonMapper JSON = new JsonMapper();
 
     /** @param json missing if there was none */

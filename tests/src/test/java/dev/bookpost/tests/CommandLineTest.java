@@ -3,16 +3,13 @@ package dev.bookpost.tests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.bootstrap.Cli;
-import dev.bookpost.bootstrap.Main;
 import dev.bookpost.domain.text.Texts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -114,14 +111,8 @@ class CommandLineTest {
     /** A password is on its input. */
     private static Output runProcess(Map<String, String> environment, String... arguments)
             throws IOException, InterruptedException {
-        List<String> command = Stream.concat(
-                        Stream.of(
-                                ProcessHandle.current().info().command().orElseThrow(), "-Djdk.console=java.base",
-                                "-XX:TieredStopAtLevel=1",
-                                "-cp", System.getProperty("java.class.path"), Main.class.getName()),
-                        Stream.of(arguments))
-                .toList();
-        ProcessBuilder builder = new ProcessBuilder(command);
+        ProcessBuilder builder = Cli.process("256m", arguments).redirectErrorStream(false);
+        builder.command().add(1, "-Djdk.console=java.base");
         builder.environment().putAll(environment);
         Process process = builder.start();
         process.getOutputStream().write("long enough\n".getBytes(StandardCharsets.UTF_8));

@@ -8,7 +8,6 @@ import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.http.outbox.internal.Console;
 import dev.bookpost.tests.Client.Answer;
-import java.time.Duration;
 import java.util.List;
 import org.jooq.DSLContext;
 import org.jooq.SQLDialect;
@@ -55,8 +54,9 @@ class ConsoleTest {
         operator.send("/inbox", "fault=WRONG_PASSWORD");
         String guest = Program.newEmail();
         NOBODY.post("/api/members", Program.signUpAs(guest)).expect(201);
-        Eventually.within(Duration.ofSeconds(5), () -> operator.open("/console").contains("rejecting the password since"));
-        assertThat(operator.open("/console")).contains("535 ", "1 email is queued", "BOOKPOST_SMTP_PASSWORD");
+        Eventually.until(() -> operator.open("/console").contains("rejecting the password since"));
+        assertThat(operator.open("/console")).contains("535 ", "1 email is queued", "BOOKPOST_SMTP_PASSWORD")
+                .contains("hx-trigger=\"every 3s\"");
 
         operator.send("/inbox", "fault=NONE");
         assertThat(operator.send("/console", "do=resume")).contains("Retry requested by owner@studio.example");

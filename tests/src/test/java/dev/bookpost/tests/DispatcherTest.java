@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -84,16 +85,16 @@ class DispatcherTest {
 
     @Test
     void an_unreachable_relay_costs_no_attempt_and_is_asked_again_with_one_mail() {
-        gateway.answerWith(mail -> new Unreachable(new Reply(0, "Connection refused")));
         List<UUID> mails = add(50, null);
+        List<Long> leasedAtEachAttempt = new CopyOnWriteArrayList<>();
+        gateway.answerWith(mail -> {
+            leasedAtEachAttempt.add(progress(mails).stream().filter(progress -> progress.lease() != null).count());
+            return new Unreachable(new Reply(0, "Connection refused"));
+        });
         dispatcher.start();
-        Eventually.until(() -> !gateway.given().isEmpty());
+        Eventually.until(() -> leasedAtEachAttempt.contains(1L));
         untilWaiting(mails);
-        int asked = gateway.given().size();
-        assertThat(asked).isLessThanOrEqualTo(4); // as many as there are senders
-        Eventually.until(() -> gateway.given().size() > asked);
-        untilWaiting(mails);
-        assertThat(gateway.given()).hasSize(asked + 1);
+        assertThat(leasedAtEachAttempt).filteredOn(leased -> leased > 1).hasSizeLessThanOrEqualTo(4); // one for each thread
 
         gateway.answerWith(new FakeGateway()::send);
         untilSent(mails);
@@ -104,7 +105,7 @@ class DispatcherTest {
         gateway.answerWith(mail -> new Unreachable(new Reply(0, "Connection refused")));
         add(1, null);
         dispatcher.start();
-        for (int attempt = 1; attempt <= 6; attempt++) { // by itself it would wait for 31 seconds between them
+        for (int attempt = 1; attempt <= 8; attempt++) { // by itself it would wait a minute before the last
             int attempts = attempt;
             Eventually.until(() -> gateway.given().size() >= attempts);
             Eventually.until(() -> outbox.relay() == RelayState.UNREACHABLE);

@@ -14,7 +14,13 @@ import java.util.stream.IntStream;
 /** For what happens on other threads. */
 public final class Eventually {
 
-    private static final Duration LONGEST = Duration.ofSeconds(15);
+    /**
+     * Only a hang should reach this. It is under a minute, so that a default lease or retry cannot hide a bug. A test
+     * that must not wait for a shorter timer needs its own limit.
+     */
+    public static final Duration LONGEST = Duration.ofSeconds(50);
+
+    private static final Duration SHORTEST_PAUSE = Duration.ofMillis(5);
 
     private Eventually() {}
 
@@ -31,13 +37,24 @@ public final class Eventually {
         within(LONGEST, condition);
     }
 
+    /** Looks less and less often, because a query of a database or a browser takes the processor from the awaited work. */
     public static void within(Duration longest, BooleanSupplier condition) {
-        long end = System.nanoTime() + longest.toNanos();
+        poll(longest, Duration.ofMillis(200), condition);
+    }
+
+    /** Repeats a step that generates load at a steady pace, until it returns true. */
+    public static void repeat(Duration longest, BooleanSupplier step) {
+        poll(longest, SHORTEST_PAUSE, step);
+    }
+
+    private static void poll(Duration longest, Duration longestPause, BooleanSupplier condition) {
+        long start = System.nanoTime();
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - end > 0) {
+            long waited = System.nanoTime() - start;
+            if (waited > longest.toNanos()) {
                 throw new AssertionError("Did not happen within " + longest.toSeconds() + " s");
             }
-            LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
+            LockSupport.parkNanos(Math.clamp(waited / 10, SHORTEST_PAUSE.toNanos(), longestPause.toNanos()));
         }
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bookpost.application.booking.Reminders;
 import dev.bookpost.application.desk.Mails;
 import dev.bookpost.application.member.Accounts;
+import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Token.Purpose;
@@ -60,7 +61,7 @@ class ForgettingTest {
             tx.members().erase(member);
             return waiting;
         });
-        assertThat(unsubscribed).failsWithin(Duration.ofSeconds(5));
+        assertThat(unsubscribed).failsWithin(Eventually.LONGEST).withThrowableThat().withCauseInstanceOf(Refusal.class);
         assertThat(TestDatabase.<String>get("select name from member")).containsExactly("");
     }
 

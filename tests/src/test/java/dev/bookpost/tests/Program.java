@@ -7,9 +7,6 @@ import dev.bookpost.bootstrap.Settings;
 import dev.bookpost.bootstrap.TestService;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.smtp.outbox.Relay.Security;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.ServerSocket;
 import java.time.Clock;
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -36,7 +33,7 @@ public final class Program {
     public static final Bookpost BOOKPOST = start(DATABASE, INBOX, settings -> {
         settings.requireConfirmedEmail = false;
         settings.throttleFactor = 100;
-        managementPort = settings.managementPort = freePort();
+        managementPort = settings.managementPort = Ports.next();
     });
 
     public static final DSLContext DB = DSL.using(TestDatabase.pool(DATABASE), SQLDialect.POSTGRES);
@@ -53,14 +50,6 @@ public final class Program {
             LocalDate.now(SEOUL).plusDays(2).with(TemporalAdjusters.next(DayOfWeek.MONDAY));
 
     private Program() {}
-
-    public static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
 
     /** Another one, for a test that needs other settings. */
     public static Bookpost start(String databaseUrl, Inbox inbox, Consumer<Settings> change) {

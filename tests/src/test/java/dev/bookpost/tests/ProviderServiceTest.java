@@ -29,7 +29,7 @@ class ProviderServiceTest {
     private static final StandIn RESEND = StandIn.of("resend");
     private static final StandIn SES = StandIn.of("ses");
     private static final String DATABASE = TestDatabase.create("provider_service");
-    private static final int MANAGEMENT_PORT = Program.freePort();
+    private static final int MANAGEMENT_PORT = Ports.next();
     private static final Bookpost SERVICE = start();
     private static final Client NOBODY = new Client("http://127.0.0.1:" + SERVICE.httpPort(), null);
     private static final Client OPERATOR = signIn("owner@studio.example");

@@ -8,7 +8,6 @@ import dev.bookpost.tests.databases.MysqlServer;
 import dev.bookpost.tests.delivery.MockProvider;
 import java.io.File;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -39,10 +38,7 @@ class ReservationConsoleTest {
 
     @BeforeEach
     void start() throws IOException {
-        int port;
-        try (ServerSocket free = new ServerSocket(0)) {
-            port = free.getLocalPort();
-        }
+        int port = Ports.next();
         site = "127.0.0.1:" + port;
         File log = folder.resolve("log").toFile();
         ProcessBuilder builder = new ProcessBuilder(

@@ -102,7 +102,7 @@ class StrangersTest {
         signUp("stranger", STRANGERS);
         start();
 
-        Eventually.within(Duration.ofMinutes(3), () -> {
+        Eventually.repeat(Duration.ofMinutes(3), () -> {
             signUp("guest", 1);
             return count("email_outbox where not dead and recipient like 'stranger%'") == 0;
         });

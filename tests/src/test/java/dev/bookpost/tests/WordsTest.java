@@ -10,6 +10,7 @@ import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayCheck;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.http.pages.InboxPages.Fault;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import java.util.ResourceBundle;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.commons.io.FileUtils;
 import org.junit.jupiter.api.Test;
 
 class WordsTest {
@@ -30,8 +32,11 @@ class WordsTest {
     @Test
     void whatever_a_page_or_mail_asks_for_is_in_the_catalogue() throws IOException {
         Set<String> keys;
-        try (Stream<Path> files = Files.walk(Path.of(".."))) {
-            keys = files.filter(file -> file.toString().matches("\\.\\./(adapters|domain).*/src/main/.*\\.(jte|java)"))
+        try (Stream<Path> modules = Files.list(Path.of(".."))) {
+            keys = modules.filter(module -> module.getFileName().toString().matches("adapters-.*|domain"))
+                    .flatMap(module -> FileUtils.listFiles(
+                            module.resolve("src/main").toFile(), new String[] {"jte", "java"}, true).stream())
+                    .map(File::toPath)
                     .flatMap(file -> KEY.matcher(read(file)).results().map(key -> key.group(1)))
                     .collect(toSet());
         }

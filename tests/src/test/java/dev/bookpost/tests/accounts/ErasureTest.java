@@ -16,7 +16,6 @@ import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.Program;
 import dev.bookpost.tests.booking.TestStudio;
 import dev.bookpost.tests.booking.TestStudio.Person;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
@@ -134,7 +133,7 @@ class ErasureTest {
             return added;
         });
 
-        assertThat(bounce).succeedsWithin(Duration.ofSeconds(10));
+        assertThat(bounce).succeedsWithin(Eventually.LONGEST);
         assertThat(dump()).doesNotContain(address);
     }
 

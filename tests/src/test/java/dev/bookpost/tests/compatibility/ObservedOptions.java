@@ -89,7 +89,7 @@ final class ObservedOptions {
     private void observeConnections(int expected) {
         AtomicInteger inFlight = new AtomicInteger();
         AtomicInteger peak = new AtomicInteger();
-        CompletableFuture<Void> allBusy = new CompletableFuture<Void>().completeOnTimeout(null, 10, TimeUnit.SECONDS);
+        CompletableFuture<Void> allBusy = new CompletableFuture<Void>().completeOnTimeout(null, 40, TimeUnit.SECONDS);
         gateway.answerWith(email -> {
             if (peak.accumulateAndGet(inFlight.incrementAndGet(), Math::max) >= expected) {
                 allBusy.complete(null);

@@ -6,6 +6,7 @@ import dev.bookpost.bootstrap.Bookpost;
 import dev.bookpost.bootstrap.Inbox;
 import dev.bookpost.http.pages.InboxPages.Fault;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.Ports;
 import dev.bookpost.tests.Program;
 import dev.bookpost.tests.TestDatabase;
 import io.javalin.Javalin;
@@ -23,7 +24,7 @@ class RoutesAndMetricsTest {
 
     private static final Pattern LABEL = Pattern.compile("(\\w+)=\"");
     private static final HttpClient HTTP = HttpClient.newHttpClient();
-    private static final int MANAGEMENT_PORT = Program.freePort();
+    private static final int MANAGEMENT_PORT = Ports.next();
 
     @AutoClose
     private static final Inbox INBOX = new Inbox();

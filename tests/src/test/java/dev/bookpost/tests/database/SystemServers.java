@@ -3,7 +3,7 @@ package dev.bookpost.tests.database;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.tests.Eventually;
-import dev.bookpost.tests.Program;
+import dev.bookpost.tests.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +53,7 @@ final class SystemServers implements AutoCloseable {
     }
 
     int startPrimary() throws IOException {
-        int port = Program.freePort();
+        int port = Ports.next();
         run("initdb", "-D", "data" + port, "-U", "postgres", "-A", "trust", "-E", "UTF8", "--no-locale", "--no-sync");
         start(port);
         superuser(port).execute("create role studio login");
@@ -62,7 +62,7 @@ final class SystemServers implements AutoCloseable {
     }
 
     int startStandbyOf(int primary) throws IOException {
-        int port = Program.freePort();
+        int port = Ports.next();
         run("pg_basebackup", "-D", "data" + port, "-d", connectionInfo(primary), "-R", "-c", "fast", "--no-sync");
         start(port);
         return port;
@@ -86,7 +86,7 @@ final class SystemServers implements AutoCloseable {
 
     int startPgBouncer(int server) throws IOException {
         assertThat(Path.of("/usr/sbin/pgbouncer")).as(MISSING).exists();
-        int port = Program.freePort();
+        int port = Ports.next();
         Path config = Files.writeString(directory.resolve("pgbouncer.ini"), """
                 [databases]
                 * = host=127.0.0.1 port=%d user=studio

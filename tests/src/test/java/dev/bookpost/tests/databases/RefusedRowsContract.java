@@ -33,6 +33,9 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 /** A write that the database refuses for one email affects no other, whatever the error's code is. */
 abstract class RefusedRowsContract extends StoreFixture {
 
+    /** The dispatcher gives up on a refused row after 30 seconds. Nothing here may wait for that. */
+    private static final Duration BEFORE_GIVING_UP = Duration.ofSeconds(25);
+
     private static final String BAD = "bad@mail.example";
 
     /** H2's triggers are Java classes. */
@@ -62,9 +65,9 @@ abstract class RefusedRowsContract extends StoreFixture {
         UUID bad = commit(welcome(BAD));
         refuse(BAD, true);
         outbox.start();
-        Eventually.until(() -> !gateway.given().isEmpty());
+        Eventually.within(BEFORE_GIVING_UP, () -> !gateway.given().isEmpty());
 
-        Eventually.until(() -> {
+        Eventually.within(BEFORE_GIVING_UP, () -> {
             sendAnother();
             return outbox.status(bad).isEmpty();
         });
@@ -126,7 +129,8 @@ abstract class RefusedRowsContract extends StoreFixture {
 
         outbox = builder().gateway(api).open();
 
-        Eventually.until(() -> good.stream().allMatch(id -> status(id).state() == MailState.SENT));
+        Eventually.within(
+                BEFORE_GIVING_UP, () -> good.stream().allMatch(id -> status(id).state() == MailState.SENT));
         assertThat(outbox.deliveries(good)).containsOnlyKeys(good);
     }
 
@@ -155,7 +159,9 @@ abstract class RefusedRowsContract extends StoreFixture {
                             return gateway.send(mail);
                         })
                         .open()) {
-            Eventually.until(() -> ids.stream().allMatch(id -> status(id).state() == MailState.SENT));
+            Eventually.within(
+                    BEFORE_GIVING_UP,
+                    () -> ids.stream().allMatch(id -> status(id).state() == MailState.SENT));
             assertThat(sending.isRunning()).isTrue();
         }
         assertThat(gateway.given()).hasSize(3);
@@ -164,7 +170,7 @@ abstract class RefusedRowsContract extends StoreFixture {
     private void sendAnother() {
         UUID id = commit(welcome(ANN));
         outbox.wakeUp();
-        Eventually.until(() -> status(id).state() == MailState.SENT);
+        Eventually.within(BEFORE_GIVING_UP, () -> status(id).state() == MailState.SENT);
     }
 
     /** Refuses updates of the emails whose recipients end like this, with a code that no list contains. */

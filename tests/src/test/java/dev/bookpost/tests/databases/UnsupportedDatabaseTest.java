@@ -9,7 +9,7 @@ import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.UnsupportedDatabaseException;
-import dev.bookpost.tests.Program;
+import dev.bookpost.tests.Ports;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.Optional;
@@ -80,8 +80,7 @@ class UnsupportedDatabaseTest {
     @ParameterizedTest
     @ValueSource(strings = {"postgresql", "mariadb", "mysql"})
     void without_migrations_an_outbox_is_built_while_its_database_refuses_connections(String driver) {
-        DataSource closed =
-                new DriverManagerDataSource("jdbc:" + driver + "://127.0.0.1:" + Program.freePort() + "/shop");
+        DataSource closed = new DriverManagerDataSource("jdbc:" + driver + "://127.0.0.1:" + Ports.next() + "/shop");
 
         try (JdbcMailOutbox outbox = MailOutbox.builder(closed).skipMigrations().build()) {
             assertThat(outbox.isRunning()).isFalse();

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.smtp.outbox.Relay;
-import dev.bookpost.tests.Program;
+import dev.bookpost.tests.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +38,7 @@ final class Dovecot implements AutoCloseable {
             """;
 
     private final Path folder;
-    private final int port = Program.freePort();
+    private final int port = Ports.next();
     private int messages;
 
     Dovecot(Path folder) throws IOException {

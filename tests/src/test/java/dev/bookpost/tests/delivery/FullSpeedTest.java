@@ -6,6 +6,8 @@ import dev.bookpost.application.outbox.Dispatcher;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.testkit.FakeGateway;
 import dev.bookpost.tests.Eventually;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -37,11 +39,16 @@ class FullSpeedTest extends OutboxFixture {
     }
 
     @Test
-    void shutdown_writes_every_result_and_leaves_no_lease() {
+    void shutdown_writes_every_result_and_leaves_no_lease() throws InterruptedException {
         FakeGateway gateway = new FakeGateway();
         enqueue(BACKLOG, "mail.example");
+        CountDownLatch underWay = new CountDownLatch(200);
+        gateway.answerWith(email -> {
+            underWay.countDown();
+            return new FakeGateway().send(email);
+        });
         Dispatcher dispatcher = start(gateway);
-        Eventually.until(() -> gateway.given().size() >= 200);
+        assertThat(underWay.await(1, TimeUnit.MINUTES)).isTrue();
 
         dispatcher.close();
 

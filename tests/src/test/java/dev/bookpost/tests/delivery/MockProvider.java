@@ -21,6 +21,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /** An SMTP server on loopback whose replies a test decides. It keeps the messages that it accepts. */
 public final class MockProvider implements AutoCloseable {
@@ -48,19 +49,15 @@ public final class MockProvider implements AutoCloseable {
         threads.execute(this::accept);
     }
 
-    /** Accepts this many emails in any one second, like Amazon SES. */
-    static Script rateLimit(int perSecond, String refusal) {
-        return rateLimit(perSecond, "DOT", refusal);
-    }
-
-    static Script rateLimit(int perSecond, String limitedStage, String refusal) {
+    /** Accepts this many emails in any one second of the given clock, like Amazon SES. */
+    static Script rateLimit(int perSecond, String limitedStage, String refusal, LongSupplier nanoTime) {
         Deque<Long> recent = new ArrayDeque<>();
         return (stage, argument) -> {
             if (!stage.equals(limitedStage)) {
                 return null;
             }
             synchronized (recent) {
-                long now = System.nanoTime();
+                long now = nanoTime.getAsLong();
                 recent.removeIf(time -> now - time >= TimeUnit.SECONDS.toNanos(1));
                 if (recent.size() >= perSecond) {
                     return refusal;

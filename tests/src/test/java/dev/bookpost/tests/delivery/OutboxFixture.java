@@ -82,7 +82,10 @@ abstract class OutboxFixture {
     }
 
     SmtpMailGateway gateway(Relay relay, SmtpOptions options) {
-        SmtpMailGateway gateway = new SmtpMailGateway(relay, SENDER, COMPOSER, settings.sendDeadline(), options);
+        return closeLater(new SmtpMailGateway(relay, SENDER, COMPOSER, settings.sendDeadline(), options));
+    }
+
+    SmtpMailGateway closeLater(SmtpMailGateway gateway) {
         running.push(gateway);
         return gateway;
     }

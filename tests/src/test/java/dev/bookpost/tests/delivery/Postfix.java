@@ -3,7 +3,7 @@ package dev.bookpost.tests.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
-import dev.bookpost.tests.Program;
+import dev.bookpost.tests.Ports;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,7 +55,7 @@ public final class Postfix implements AutoCloseable {
             postlog unix-dgram n - n - 1 postlogd
             """;
 
-    public final int port = Program.freePort();
+    public final int port = Ports.next();
     private final Path folder;
     private boolean isStopped;
 

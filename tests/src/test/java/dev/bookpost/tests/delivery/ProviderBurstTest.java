@@ -27,7 +27,7 @@ class ProviderBurstTest extends OutboxFixture {
     @ParameterizedTest
     @CsvSource({"14, 200", "1, 20"})
     void amazon_ses(int perSecond, int emails) {
-        provider.script = MockProvider.rateLimit(perSecond, ProviderLimitsTest.SES_RATE);
+        provider.script = MockProvider.rateLimit(perSecond, "DOT", ProviderLimitsTest.SES_RATE, System::nanoTime);
         drain("SES, " + perSecond + " per second", emails, Math.floorDiv(emails - 1, perSecond));
     }
 
@@ -67,7 +67,7 @@ class ProviderBurstTest extends OutboxFixture {
 
     @Test
     void a_password_reset_behind_2000_reminders() {
-        provider.script = MockProvider.rateLimit(14, ProviderLimitsTest.SES_RATE);
+        provider.script = MockProvider.rateLimit(14, "DOT", ProviderLimitsTest.SES_RATE, System::nanoTime);
         enqueue(2_000, "mail.example");
         db.execute("update email_outbox set bulk = true");
         start();
@@ -94,7 +94,7 @@ class ProviderBurstTest extends OutboxFixture {
     })
     void a_rate_limit_in_unknown_words(String stage, String reply) {
         AtomicInteger refusals = new AtomicInteger();
-        MockProvider.Script limit = MockProvider.rateLimit(10, stage, reply);
+        MockProvider.Script limit = MockProvider.rateLimit(10, stage, reply, System::nanoTime);
         provider.script = (asked, argument) -> {
             String answer = limit.reply(asked, argument);
             refusals.addAndGet(answer == null ? 0 : 1);

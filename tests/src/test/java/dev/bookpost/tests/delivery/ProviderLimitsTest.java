@@ -15,6 +15,8 @@ import dev.bookpost.smtp.outbox.SmtpRelayCheck;
 import dev.bookpost.tests.Eventually;
 import java.time.Duration;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,14 +30,17 @@ class ProviderLimitsTest extends OutboxFixture {
 
     @Test
     void a_rate_limit_costs_no_attempt_and_shows_as_throttled() {
-        provider.script = MockProvider.rateLimit(5, SES_RATE);
+        AtomicLong clock = new AtomicLong();
+        provider.script = MockProvider.rateLimit(7, "DOT", SES_RATE, clock::get);
         enqueue(14, "mail.example");
         start();
-        awaitSentOnce(14);
         Eventually.until(() -> overview().stats().relay().state() == RelayState.THROTTLED);
         assertThat(db.fetchValue("select relay_state from outbox_dispatcher"))
                 .as("what the previous release reads")
                 .isEqualTo("REACHABLE");
+
+        clock.addAndGet(TimeUnit.SECONDS.toNanos(1));
+        awaitSentOnce(14);
     }
 
     @ParameterizedTest

@@ -8,12 +8,14 @@ import dev.bookpost.domain.outbox.Backoff;
 import dev.bookpost.domain.outbox.MailFlow;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.RetryPolicy;
+import dev.bookpost.smtp.outbox.ClockedGateway;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.tests.Eventually;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -40,8 +42,11 @@ class SlowRepliesTest extends OutboxFixture {
         rules = new MailRules(Duration.ofSeconds(3), 3, MINUTE, policy, MINUTE);
         hold("DOT");
         enqueue(1, "slow.example");
-        Dispatcher dispatcher = start(gateway(provider.relay(), options));
-        assertThat(waiting.await(30, TimeUnit.SECONDS)).isTrue();
+        AtomicLong clock = new AtomicLong();
+        Dispatcher dispatcher =
+                start(closeLater(ClockedGateway.of(provider.relay(), SENDER, COMPOSER, options, clock::get)));
+        assertThat(waiting.await(1, TimeUnit.MINUTES)).isTrue();
+        clock.addAndGet(ClockedGateway.DEADLINE.toNanos());
         return dispatcher;
     }
 
@@ -82,6 +87,9 @@ class SlowRepliesTest extends OutboxFixture {
 
     @Test
     void one_slow_domain_does_not_take_every_connection() {
+        // No slow send may time out and free its connection before the test gives up.
+        settings = new DispatcherSettings(4, 20, MOMENT, MINUTE, Duration.ofSeconds(10));
+        rules = new MailRules(MINUTE.multipliedBy(3), 3, MOMENT);
         hold("RCPT");
         enqueue(100, "slow.example");
         enqueue(10, "fast.example");

@@ -7,12 +7,12 @@ import dev.bookpost.bootstrap.Inbox;
 import dev.bookpost.bootstrap.Settings;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.Ports;
 import dev.bookpost.tests.Program;
 import dev.bookpost.tests.database.SilentProxy;
 import dev.bookpost.tests.database.Sql;
 import dev.bookpost.tests.database.TestService;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -31,10 +31,7 @@ class StuckDispatcherTest {
         Sql database = Sql.sampleDatabase();
         database.execute("create function refuse() returns trigger language plpgsql as 'begin raise disk_full; end'");
         database.execute("create trigger refuse before update on email_outbox execute function refuse()");
-        int port;
-        try (ServerSocket free = new ServerSocket(0)) {
-            port = free.getLocalPort();
-        }
+        int port = Ports.next();
         Client worker = new Client("http://127.0.0.1:" + port, null);
         try (TestService service = new TestService(database.url(), 4);
                 MockEndpoint webhook = new MockEndpoint(number -> "ok");

@@ -2,6 +2,9 @@ package dev.bookpost.tests.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bookpost.tests.Eventually;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,10 +17,14 @@ class UnknownRepliesTest extends OutboxFixture {
     @ParameterizedTest
     @CsvSource({"DOT, 550 Steady on", "MAIL, 559 Easy there"})
     void a_rate_limit_kills_nothing_whatever_its_wording(String stage, String reply) {
-        provider.script = MockProvider.rateLimit(40, stage, reply);
+        AtomicLong clock = new AtomicLong();
+        provider.script = MockProvider.rateLimit(50, stage, reply, clock::get);
         enqueue(100, "mail.example");
         start();
+        await(50, "state = 'SENT'");
+        Eventually.until(() -> count("state = 'PENDING' and log <> '[]'") >= 5);
 
+        clock.addAndGet(TimeUnit.SECONDS.toNanos(1));
         await(100, "state in ('SENT', 'DEAD')");
         assertThat(count("state = 'SENT' and not uncertain")).isEqualTo(100);
         assertThat(provider.recipients()).hasSize(100).doesNotHaveDuplicates();

@@ -6,6 +6,8 @@ import dev.bookpost.application.outbox.Dispatcher;
 import dev.bookpost.application.outbox.DispatcherSettings;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.smtp.outbox.SmtpMailGateway;
+import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.tests.Eventually;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -112,11 +114,12 @@ class UnwritableEmailsTest extends OutboxFixture {
 
     @Test
     void while_the_history_is_unavailable_leases_are_renewed_and_the_dispatcher_still_reports() {
+        SmtpMailGateway withUsualDeadline = gateway(provider.relay(), SmtpOptions.DEFAULT);
         rules = new MailRules(Duration.ofSeconds(2), 3, MOMENT);
         settings = new DispatcherSettings(4, 20, MOMENT, Duration.ofSeconds(1), Duration.ofMillis(200));
         refuse("insert on email_history", "internal_error");
         enqueue(1, "mail.example");
-        start();
+        start(withUsualDeadline);
 
         Eventually.until(() -> db.fetchExists(db.selectOne()
                 .from("email_outbox")

@@ -4,9 +4,9 @@ import dev.bookpost.domain.outbox.CaptureMode;
 import dev.bookpost.http.Monitoring;
 import dev.bookpost.http.internal.DispatcherHealth;
 import dev.bookpost.tests.Client;
+import dev.bookpost.tests.Ports;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import java.net.ServerSocket;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
@@ -15,10 +15,7 @@ class LivenessTest {
     @Test
     void a_stalled_process_is_not_restarted_while_that_would_repeat_emails() throws Exception {
         AtomicBoolean hasUnwrittenResults = new AtomicBoolean(true);
-        int port;
-        try (ServerSocket free = new ServerSocket(0)) {
-            port = free.getLocalPort();
-        }
+        int port = Ports.next();
         AutoCloseable server = new Monitoring(
                         () -> true,
                         new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.contentOf;
 import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Eventually;
-import dev.bookpost.tests.Program;
+import dev.bookpost.tests.Ports;
 import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.providers.StandIn;
 import java.io.IOException;
@@ -35,7 +35,7 @@ class UploadHeapTest {
 
     @BeforeEach
     void start() throws IOException {
-        port = Program.freePort();
+        port = Ports.next();
         ProcessBuilder command = Cli.process("154m", "serve", "--db-url", TestDatabase.create("upload_heap_" + port));
         command.command().add(1, "-XX:+ExitOnOutOfMemoryError");
         command.environment()

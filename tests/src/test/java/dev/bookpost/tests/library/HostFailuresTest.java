@@ -11,6 +11,7 @@ import dev.bookpost.http.outbox.WebhookAlertChannel;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.OutboxStoreException;
+import dev.bookpost.smtp.outbox.ClockedGateway;
 import dev.bookpost.smtp.outbox.MessageComposer;
 import dev.bookpost.smtp.outbox.SmtpMailGateway;
 import dev.bookpost.smtp.outbox.SmtpOptions;
@@ -32,6 +33,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
@@ -78,8 +80,12 @@ class HostFailuresTest extends HostApplication {
 
     @Test
     void the_smtp_deadline_outlives_an_error() {
+        AtomicLong clock = new AtomicLong();
         provider.script = (stage, argument) -> {
-            new CountDownLatch(stage.equals("DOT") ? 1 : 0).await();
+            if (stage.equals("DOT")) {
+                clock.addAndGet(ClockedGateway.DEADLINE.toNanos());
+                new CountDownLatch(1).await();
+            }
             return null;
         };
         AtomicInteger questions = new AtomicInteger();
@@ -90,16 +96,13 @@ class HostFailuresTest extends HostApplication {
             return false;
         };
         EmailAddress sender = new EmailAddress("hello@shop.example");
-        try (SmtpMailGateway gateway = new SmtpMailGateway(
-                provider.relay(),
-                sender,
-                new MessageComposer(sender, null),
-                Duration.ofSeconds(1),
-                SmtpOptions.DEFAULT)) {
+        try (SmtpMailGateway gateway = ClockedGateway.of(
+                provider.relay(), sender, new MessageComposer(sender, null), SmtpOptions.DEFAULT, clock::get)) {
             assertThat(CompletableFuture.supplyAsync(() -> gateway.send(Emails.simple(), mayKeepWaiting)))
-                    .succeedsWithin(Duration.ofSeconds(20))
+                    .succeedsWithin(Eventually.LONGEST)
                     .isNotInstanceOf(SendOutcome.Delivered.class);
         }
+        assertThat(questions).hasValue(2);
     }
 
     @Test
@@ -159,7 +162,7 @@ class HostFailuresTest extends HostApplication {
             Eventually.until(blocked::hasQueuedThreads);
             assertThat(alerting.isRunning()).isTrue();
 
-            assertThat(CompletableFuture.runAsync(alerting::close)).succeedsWithin(Duration.ofSeconds(20));
+            assertThat(CompletableFuture.runAsync(alerting::close)).succeedsWithin(Eventually.LONGEST);
 
             assertThat(alerting.isRunning()).isFalse();
         } finally {

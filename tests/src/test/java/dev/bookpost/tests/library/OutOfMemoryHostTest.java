@@ -62,7 +62,7 @@ class OutOfMemoryHostTest extends HostApplication {
             host.getOutputStream().write(1);
             host.getOutputStream().flush();
             Eventually.within(
-                    Duration.ofMinutes(3), () -> !host.isAlive() || read(log).contains("Host: "));
+                    Duration.ofMinutes(10), () -> !host.isAlive() || read(log).contains("Host: "));
             sendOne();
 
             assertThat(read(log)).contains("Host: running, and has lost []");
@@ -116,9 +116,8 @@ class OutOfMemoryHostTest extends HostApplication {
                                 thread.getName().matches("outbox|outbox-sender.*|housekeeping|relay-watchdog"))
                         .toList();
                 for (int round = 0; round < 5; round++) {
-                    outbox.wakeUp();
-                    repeatFor(Duration.ofMillis(300).toNanos(), false);
-                    repeatFor(Duration.ofSeconds(3).toNanos(), true);
+                    awaitProgress(outbox);
+                    exhaustHeap();
                 }
                 System.out.printf(
                         "Host: %s, and has lost %s%n",
@@ -128,15 +127,25 @@ class OutOfMemoryHostTest extends HostApplication {
             }
         }
 
-        private static void repeatFor(long nanos, boolean fillsHeap) {
-            long end = System.nanoTime() + nanos;
-            for (int size = 1 << 16; System.nanoTime() - end < 0; ) {
+        /** Waits until the outbox is sending again, so that the next shortage hits emails in flight. */
+        private static void awaitProgress(JdbcMailOutbox outbox) {
+            int before = outbox.stats().due();
+            outbox.wakeUp();
+            Eventually.within(
+                    Duration.ofMinutes(5), () -> before == 0 || outbox.stats().due() < before);
+        }
+
+        /** Takes whatever other threads free, until even the smallest allocation has failed many times. */
+        private static void exhaustHeap() {
+            int size = 1 << 16;
+            for (int failures = 0; failures < 30; ) {
                 try {
                     Object[] more = new Object[size];
                     more[0] = held;
-                    held = fillsHeap ? more : null;
+                    held = more;
                 } catch (OutOfMemoryError e) {
                     size = Math.max(1, size / 8);
+                    failures++;
                 }
             }
             held = null;

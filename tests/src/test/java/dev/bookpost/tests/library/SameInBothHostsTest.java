@@ -18,6 +18,7 @@ import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.smtp.outbox.Relay;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.Ports;
 import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.database.Sql;
 import dev.bookpost.tests.delivery.MockEndpoint;
@@ -25,7 +26,6 @@ import dev.bookpost.tests.delivery.MockProvider;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -127,9 +127,7 @@ class SameInBothHostsTest {
         settings.smtpSecurity = Relay.Security.NONE;
         settings.mailFrom = new EmailAddress(SENDER);
         settings.delivery.alertWebhookUrl = webhook.toString();
-        try (ServerSocket free = new ServerSocket(0)) {
-            settings.managementPort = free.getLocalPort();
-        }
+        settings.managementPort = Ports.next();
         Bookpost service = new Bookpost(settings, null);
         Client monitor = new Client("http://127.0.0.1:" + settings.managementPort, null);
         return new Host(service::close, () -> monitor.get("/metrics").response().body());

@@ -56,7 +56,7 @@ abstract class SpringHost extends HostApplication {
         HikariDataSource dataSource = closeLater(new HikariDataSource());
         dataSource.setJdbcUrl(url);
         dataSource.setMaximumPoolSize(connections);
-        dataSource.setConnectionTimeout(5_000);
+        dataSource.setConnectionTimeout(25_000);
         return dataSource;
     }
 

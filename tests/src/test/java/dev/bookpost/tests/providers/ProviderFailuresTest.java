@@ -151,17 +151,17 @@ class ProviderFailuresTest {
         JdbcMailOutbox webhooks =
                 closeLater(MailOutbox.builder(pool).url(ses.url()).build());
         ScheduledExecutorService sns = closeLater(Executors.newScheduledThreadPool(4));
-        // An event is in time if it is stored within the retry delay. A busy machine can miss that, and excuses a
-        // repeat.
+        // An event is in time if it is stored before its email is claimed again.
+        recordClaims();
         Set<String> inTime = ConcurrentHashMap.newKeySet();
         Set<String> seen = ConcurrentHashMap.newKeySet();
         ses.onAccepted = email -> {
             boolean isFirst = seen.add(email.recipient());
-            long acceptedAt = System.nanoTime();
+            int claims = claimsOf(email);
             Runnable report = () -> {
                 Webhook event = ses.event(StandIn.Event.DELIVERED, email);
                 webhooks.receiveWebhook("ses", event::header, new ByteArrayInputStream(event.bytes()));
-                if (isFirst && System.nanoTime() - acceptedAt < TimeUnit.SECONDS.toNanos(4)) {
+                if (isFirst && claimsOf(email) == claims) {
                     inTime.add(email.recipient());
                 }
             };
@@ -171,6 +171,21 @@ class ProviderFailuresTest {
         Map<String, Long> acceptances = ses.acceptances();
         assertThat(inTime).hasSizeGreaterThan(EMAILS * 9 / 10).allMatch(recipient -> acceptances.get(recipient) == 1);
         assertThat(count("state = 'SENT'")).isEqualTo(EMAILS);
+    }
+
+    private void recordClaims() {
+        db.execute("""
+                create table public.claim (recipient text);
+                create index on public.claim (recipient);
+                create function record_claim() returns trigger language plpgsql
+                    as 'begin insert into public.claim values (new.recipient); return null; end';
+                create trigger record_claim after update on bookpost.email_outbox for each row
+                    when (new.lease is not null and new.lease is distinct from old.lease)
+                    execute function record_claim()""");
+    }
+
+    private int claimsOf(StandIn.Email email) {
+        return db.fetchCount(DSL.table("public.claim"), DSL.condition("recipient = ?", email.recipient()));
     }
 
     @Test

@@ -7,15 +7,18 @@ import dev.bookpost.domain.outbox.RelayCheck.Finding;
 import dev.bookpost.domain.outbox.SendReceipt;
 import dev.bookpost.domain.outbox.SendRequest;
 import dev.bookpost.domain.outbox.internal.ProviderUrl;
+import dev.bookpost.smtp.outbox.ClockedGateway;
 import dev.bookpost.smtp.outbox.Relay;
 import dev.bookpost.smtp.outbox.SmtpFeatures;
 import dev.bookpost.smtp.outbox.SmtpMailGateway;
 import dev.bookpost.smtp.outbox.SmtpOptions;
+import dev.bookpost.smtp.outbox.SmtpProvider;
 import dev.bookpost.smtp.outbox.provider.internal.SmtpProviders;
 import dev.bookpost.tests.delivery.MockProvider;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,17 +92,19 @@ class ProviderSmtpTest {
     @ParameterizedTest
     @CsvSource({"ses, 2587", "postmark, 2525"})
     void a_timeout_suggests_the_providers_other_port_and_its_api(String provider, int port) {
+        AtomicLong clock = new AtomicLong();
         server.script = (stage, argument) -> {
+            clock.addAndGet(ClockedGateway.DEADLINE.toNanos());
             new CountDownLatch(1).await(); // until the server is closed
             return null;
         };
-        try (SmtpMailGateway gateway = SmtpProviders.gateway(
-                url("provider=" + provider),
+        try (SmtpMailGateway gateway = ClockedGateway.of(
+                server.relay(),
                 Emails.SENDER,
                 Emails.COMPOSER,
-                Duration.ofMillis(300),
                 SmtpOptions.DEFAULT,
-                SmtpFeatures.DEFAULT)) {
+                SmtpProvider.named(provider, null),
+                clock::get)) {
             assertThat(gateway.send(mail).reply().text()).contains("timed out", "Try port " + port, provider + "://");
         }
     }

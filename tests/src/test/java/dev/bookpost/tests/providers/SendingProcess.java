@@ -1,6 +1,6 @@
 package dev.bookpost.tests.providers;
 
-import dev.bookpost.bootstrap.Main;
+import dev.bookpost.bootstrap.Cli;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -12,17 +12,9 @@ final class SendingProcess implements AutoCloseable {
 
     /** Takes settings without their prefix. Its log goes to {@code target/NAME.log}. */
     SendingProcess(String name, String databaseUrl, Map<String, String> settings) throws IOException {
-        command = new ProcessBuilder(
-                        ProcessHandle.current().info().command().orElseThrow(),
-                        "-Xmx256m",
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Main.class.getName(),
-                        "serve")
+        command = Cli.process("256m", "serve")
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
-                        Path.of("target", name + ".log").toFile()))
-                .redirectErrorStream(true);
+                        Path.of("target", name + ".log").toFile()));
         command.environment()
                 .putAll(Map.of(
                         "AWS_EC2_METADATA_DISABLED", "true",

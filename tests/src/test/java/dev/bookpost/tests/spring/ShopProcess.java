@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.Ports;
 import dev.bookpost.tests.spring.shop.Shop;
 import java.io.File;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -40,9 +40,7 @@ final class ShopProcess implements AutoCloseable {
         FileSystemUtils.copyRecursively(
                 Path.of(URI.create(Shop.class.getResource("").toString())), folder.resolve(classes));
         log = folder.resolve("log");
-        try (ServerSocket free = new ServerSocket(0)) {
-            port = free.getLocalPort();
-        }
+        port = Ports.next();
         List<String> command = new ArrayList<>(List.of(
                 System.getProperty("java.home") + "/bin/java",
                 "-Xmx256m",

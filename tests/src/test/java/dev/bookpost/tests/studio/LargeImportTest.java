@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.contentOf;
 import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Eventually;
-import dev.bookpost.tests.Program;
+import dev.bookpost.tests.Ports;
 import dev.bookpost.tests.database.Sql;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ class LargeImportTest {
 
     @Test
     void fifty_thousand_rows_fit_in_a_heap_of_256_megabytes() throws Exception {
-        int port = Program.freePort();
+        int port = Ports.next();
         Path log = directory.resolve("log");
         ProcessBuilder command = Cli.process(
                 "256m", "serve", "--embedded", "--db-url", Sql.sampleDatabase().url());

@@ -9,6 +9,7 @@ import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.bootstrap.Inbox;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.Ports;
 import dev.bookpost.tests.Program;
 import dev.bookpost.tests.database.Sql;
 import io.javalin.Javalin;
@@ -126,7 +127,7 @@ class LargeStudioTest {
     Path directory;
 
     private final Sql database = Sql.sampleDatabase();
-    private final int port = Program.freePort();
+    private final int port = Ports.next();
 
     @Test
     void every_get_route_answers_in_a_heap_of_154_megabytes() throws Exception {
