@@ -9,16 +9,25 @@ java_options=(
   # With less inlining, the JIT compiler finishes sooner. See docs/performance.md.
   -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6
 )
-# The serial collector costs least on a small heap. Java refuses to start if a second collector is selected.
-case "${JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in
-  *-XX:+Use*GC* | *@* | *-XX:Flags=* | *-XX:VMOptionsFile=*) ;;
-  *) java_options+=(-XX:+UseSerialGC) ;;
-esac
+
+# Succeeds if these options or Java's variables may select a garbage collector. Java refuses to start with two.
+selects_collector() {
+  case "$1 ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in
+    *-XX:+Use*GC* | *@* | *-XX:Flags=* | *-XX:VMOptionsFile=*) ;;
+    *) return 1 ;;
+  esac
+}
+
+# The serial collector costs least on a small heap.
+selects_collector "${JAVA_OPTS:-}" || java_options+=(-XX:+UseSerialGC)
 short_run=(-XX:TieredStopAtLevel=1)
 
 # maven DIRECTORY ARGUMENT...
 maven() {
-  local options=-XX:TieredStopAtLevel=1
+  # The quick compiler's default code cache is too small for the linters, so their code would be compiled again and again.
+  local options='-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=400m -XX:MetaspaceSize=512m'
+  selects_collector "${MAVEN_OPTS:-}" || options+=' -XX:+UseParallelGC'
+  [ ! -d /sys/kernel/mm/transparent_hugepage ] || options+=' -XX:+UseTransparentHugePages -Xlog:pagesize=off'
   # Maven's own libraries use features that newer JDKs warn about.
   [ "$java_version" -lt 24 ] || options+=' --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow'
   (cd "$1" && env -u BOOKPOST_YES -u BOOKPOST_JDK_URL -u BOOKPOST_JDK_DIR MAVEN_OPTS="$options ${MAVEN_OPTS:-}" \
@@ -37,9 +46,9 @@ find_sources() (
 )
 
 copy_sources() {
-  rm -rf "$1"
-  mkdir -p "$1"
-  find_sources -type f -print0 | (cd "$root" && tar -cf - --null -T -) | tar -xf - -C "$1" --no-same-owner
+  rm -rf "$1" || return # A caller that tests the result has turned off set -e.
+  mkdir -p "$1" || return
+  find_sources -type f -print0 | (cd "$root" && tar -cf - --null -T -) | tar -xf - -C "$1" --no-same-owner || return
   chmod -R u+w,a+rX "$1" # Jars record the permissions, which must not depend on the umask of the checkout.
 }
 

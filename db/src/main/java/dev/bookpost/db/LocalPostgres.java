@@ -71,7 +71,11 @@ public final class LocalPostgres implements AutoCloseable {
      * @param settings PostgreSQL settings such as {@code fsync=on}; by default, commits are not flushed to disk
      */
     public static LocalPostgres temporary(String... settings) throws IOException {
-        LocalPostgres server = new LocalPostgres(Files.createTempDirectory("bookpost-database"), null);
+        return temporaryIn(Path.of(System.getProperty("java.io.tmpdir")), settings);
+    }
+
+    static LocalPostgres temporaryIn(Path parent, String... settings) throws IOException {
+        LocalPostgres server = new LocalPostgres(Files.createTempDirectory(parent, "bookpost-database"), null);
         Runtime.getRuntime().addShutdownHook(new Thread(server::close));
         server.initialize("--no-sync");
         server.start(Stream.concat(Stream.of("fsync=off", "synchronous_commit=off"), Stream.of(settings))

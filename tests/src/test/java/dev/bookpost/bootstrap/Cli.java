@@ -44,6 +44,8 @@ public record Cli(int code, String out, String err) {
                 ProcessHandle.current().info().command().orElseThrow(),
                 "-Xmx" + maxHeap,
                 "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC", // as the launcher and the packages do
+                "-XX:MetaspaceSize=256m", // or loading classes causes several full collections
                 "-cp",
                 System.getProperty("java.class.path"),
                 Main.class.getName()));

@@ -29,6 +29,7 @@ public final class TestDatabase {
         HikariConfig config = new HikariConfig();
         config.setJdbcUrl(url);
         config.setMaximumPoolSize(20);
+        config.setMinimumIdle(0); // each connection is a server process
         return new HikariDataSource(config);
     }
 

@@ -2,7 +2,7 @@ package dev.bookpost.tests.database;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import dev.bookpost.db.LocalPostgres;
+import dev.bookpost.db.ScratchPostgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URL;
@@ -110,7 +110,7 @@ public record DatabaseServer(Kind kind, String url) {
 
     private static String startEmbedded() {
         try {
-            return LocalPostgres.temporary().url("postgres");
+            return ScratchPostgres.start().url("postgres");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

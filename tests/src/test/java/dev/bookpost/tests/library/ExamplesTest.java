@@ -176,7 +176,10 @@ class ExamplesTest {
 
     private ProcessBuilder java(String... arguments) {
         ProcessBuilder builder = new ProcessBuilder(
-                System.getProperty("java.home") + "/bin/java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
+                System.getProperty("java.home") + "/bin/java",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-XX:MetaspaceSize=256m");
         builder.command().addAll(List.of(arguments));
         builder.environment().put("DATABASE_URL", url);
         builder.environment().put("SMTP_PORT", String.valueOf(provider.relay().port()));

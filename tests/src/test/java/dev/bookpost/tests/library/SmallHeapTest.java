@@ -137,7 +137,7 @@ class SmallHeapTest {
                 "--dkim-key=" + writeKey(folder));
         serve.command().addAll(List.of(provider));
         serve.command().remove("-XX:TieredStopAtLevel=1"); // encoding and signing gigabytes needs the full JIT compiler
-        serve.command().addAll(1, List.of("-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError"));
+        serve.command().addAll(1, List.of("-XX:+ExitOnOutOfMemoryError"));
         Process service = serve.redirectOutput(folder.resolve("log").toFile()).start();
         try {
             Eventually.within(PATIENCE, () -> !service.isAlive() || isDrained(database, service));
