@@ -34,6 +34,7 @@ import org.slf4j.LoggerFactory;
 
 /** The whole service on a real broker that is not ready for it. */
 @Tag("full")
+@Tag("servers")
 class KafkaStartupTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * difficult emails; then {@link ChaosAudit} accounts for every email. Longer than usual: {@code -Dchaos=PT10M}.
  */
 @Tag("slow")
+@Tag("chaos")
 class ChaosTest {
 
     private static final Duration LENGTH = Duration.parse(System.getProperty("chaos", "PT20S"));

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** The desk in a real browser, with a real dispatcher and mail server. Every page on the way is checked with axe. */
 @Tag("full")
+@Tag("studio")
 class DeskBrowserTest {
     private final LocalDate day = LocalDate.now(ZoneOffset.UTC).plusDays(3);
     private final String dayPage = "/studio/day?day=" + day;

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Imports a list in a browser, checking each page with axe. With {@code -Dpictures=FOLDER} it also saves them. */
 @Tag("full")
+@Tag("studio")
 class ImportPagesTest {
     private static final String EXISTING = """
             Name,Email,Phone

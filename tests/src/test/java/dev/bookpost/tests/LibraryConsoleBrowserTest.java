@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The library's console in a real browser, which checks each page's width, accessibility and log. */
 @Tag("full")
+@Tag("studio")
 class LibraryConsoleBrowserTest {
 
     private static final String ANN = "ann@mail.example";

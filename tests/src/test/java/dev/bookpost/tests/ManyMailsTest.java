@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
  * {@code -Dmails=1000000}, which also prints how long each look takes.
  */
 @Tag("slow")
+@Tag("load")
 class ManyMailsTest {
 
     private static final int MAILS = Integer.getInteger("mails", 30_000);

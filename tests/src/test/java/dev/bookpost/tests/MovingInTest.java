@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * axe and for overflow. With {@code -Dpictures=FOLDER} the pages are also saved at both widths.
  */
 @Tag("full")
+@Tag("studio")
 class MovingInTest {
     private static final int CAPACITY = 3;
 

@@ -233,6 +233,7 @@ class ProviderServiceTest {
     /** With {@code -Dpictures=FOLDER}, it also saves each page. */
     @Test
     @Tag("full")
+    @Tag("studio")
     void the_pages_are_accessible_in_both_languages() throws Throwable {
         Booked booked = bookAndDeliver();
         String delivered = latestTo(booked.address()).path("id").asText();

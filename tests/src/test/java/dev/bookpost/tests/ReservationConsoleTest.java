@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An operator at the packaged reservation example's console, in a real browser and on MariaDB. */
 @Tag("full")
+@Tag("studio")
 class ReservationConsoleTest {
 
     private static final String PASSWORD = "correct-horse-battery";

@@ -31,6 +31,7 @@ import org.subethamail.smtp.server.SMTPServer;
 
 /** Many mails that no relay takes, beside those of everybody else. Usually 40; more by {@code -Dstrangers=1000}. */
 @Tag("slow")
+@Tag("load")
 class StrangersTest {
 
     private static final int STRANGERS = Integer.getInteger("strangers", 40);

@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * them.
  */
 @Tag("full")
+@Tag("studio")
 class StudioPagesTest {
     private static final List<String> EMAILS = List.of(
             Notice.WAITLIST_OFFER,

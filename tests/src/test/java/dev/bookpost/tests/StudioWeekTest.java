@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An owner's week in a real browser, from an empty installation. Every page on the way is checked with axe. */
 @Tag("full")
+@Tag("studio")
 class StudioWeekTest {
     @TempDir
     Path directory;

@@ -85,6 +85,7 @@ class DkimTest {
 
     @Test
     @Tag("full")
+    @Tag("servers")
     void dkimpy_verifies_both_signatures() throws Exception {
         List<Mail> emails = new ArrayList<>();
         BODIES.keySet().forEach(body -> emails.add(Wire.prebuilt(HEAD + body)));

@@ -264,6 +264,7 @@ class SmtpMailGatewayTest {
 
     @Test
     @Tag("full")
+    @Tag("providers")
     void many_emails_that_are_sent_at_the_same_time_arrive_once() throws IOException {
         sendAtTheSameTime(10_000);
     }

@@ -30,6 +30,7 @@ class GeneratedFailuresTest {
 
     @Test
     @Tag("full")
+    @Tag("simulation")
     void the_promises_hold_in_a_long_run() {
         check(LongStream.concat(LongStream.range(70, 140), LongStream.range(1_000_000, 1_005_000)));
     }

@@ -217,6 +217,7 @@ class BookingLifecycleTest {
 
     @Test
     @Tag("full")
+    @Tag("studio")
     void bookings_continue_while_two_processes_rewrite_500_reminders() throws InterruptedException {
         UUID hall = STUDIO.resource("'capacity': 1000");
         Member operator = STUDIO.operator.member();

@@ -60,6 +60,7 @@ class ConnectionsTest {
 
     @Test
     @Tag("full")
+    @Tag("crashes")
     void sending_resumes_by_itself_after_all_connections_went_silent() throws IOException {
         try (SilentProxy proxy = new SilentProxy(DATABASE.url());
                 TestService service = new TestService(proxy.url(), 10)) {

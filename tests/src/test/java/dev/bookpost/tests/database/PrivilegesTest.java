@@ -83,6 +83,7 @@ class PrivilegesTest {
 
     @Test
     @Tag("full")
+    @Tag("servers")
     void the_services_own_role_may_get_its_access_by_default() {
         grantByDefault("public");
         Cli.on(urlAsRole, "migrate", "--db-migrate-url", database.url()).succeeded();

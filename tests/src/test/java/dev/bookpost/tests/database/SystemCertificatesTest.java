@@ -33,6 +33,7 @@ class SystemCertificatesTest {
 
     @Test
     @Tag("full")
+    @Tag("servers")
     void only_a_trusted_certificate_for_the_right_host_is_accepted(@TempDir Path folder) throws Exception {
         Shell shell = new Shell(folder, Map.of("JAVA_HOME", System.getProperty("java.home")));
         shell.run("sh", "-ec", """

@@ -174,6 +174,7 @@ abstract class BusyApplicationContract extends StoreFixture {
     /** Uses the default settings, and runs the cleanup every second. {@code -Dtest.seconds} changes the duration. */
     @Test
     @Tag("full")
+    @Tag("databases")
     void minutes_of_overlapping_transactions_send_each_email_once() throws Exception {
         Map<String, Long> commits = new ConcurrentHashMap<>();
         Map<String, Long> lastSends = new ConcurrentHashMap<>();

@@ -135,6 +135,7 @@ abstract class CaptureContract extends StoreFixture {
 
     @Test
     @Tag("full")
+    @Tag("databases")
     void concurrent_senders_keep_exactly_a_thousand_emails_and_the_largest_email_fits() {
         Stream.generate(() -> welcome(ANN)).limit(1_020).forEach(this::commit);
         byte[] file = new byte[5 * 1024 * 1024];

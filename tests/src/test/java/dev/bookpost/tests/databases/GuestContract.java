@@ -284,6 +284,7 @@ abstract class GuestContract extends StoreFixture {
 
     @Test
     @Tag("full")
+    @Tag("databases")
     void the_largest_message_fits_in_the_default_packet() throws Exception {
         MimeMessage message = new MimeMessage((Session) null);
         message.setFrom("hello@shop.example");
@@ -303,6 +304,7 @@ abstract class GuestContract extends StoreFixture {
 
     @Test
     @Tag("full")
+    @Tag("databases")
     void a_claim_reads_none_of_a_million_other_emails() {
         assertClaimIsNoSlowerAmong(334_000);
     }

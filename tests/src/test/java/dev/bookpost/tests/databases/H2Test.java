@@ -21,6 +21,7 @@ class H2Test {
 
     @Test
     @Tag("full")
+    @Tag("databases")
     void the_packaged_library_migrates_and_sends_without_a_warning(@TempDir Path folder) throws IOException {
         Workers.assertRunsQuietly(inMemory(""), folder);
     }
@@ -161,6 +162,7 @@ class H2Test {
 
     @Nested
     @Tag("full")
+    @Tag("databases")
     class InMysqlMode extends LibraryContract {
         @Override
         String createDatabase() {
@@ -170,6 +172,7 @@ class H2Test {
 
     @Nested
     @Tag("full")
+    @Tag("databases")
     class WithoutCaseFolding extends LibraryContract {
         @Override
         String createDatabase() {

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The promises also hold when emails pass through Kafka. */
 @Tag("full")
+@Tag("databases")
 class KafkaOutageTest extends OutageContract {
 
     private KafkaServer broker;

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 /** What the console reads does not grow with the outbox. */
 @Tag("full")
+@Tag("databases")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class LargeConsoleContract extends StoreFixture {
 

@@ -30,6 +30,7 @@ abstract class LongGroupContract extends ParkingContract {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @Tag("full")
+    @Tag("databases")
     void claims_read_no_more_beside_a_group_of_fifty_thousand(boolean behindScheduled) {
         assertReadsDoNotGrow(behindScheduled, 50_000);
     }

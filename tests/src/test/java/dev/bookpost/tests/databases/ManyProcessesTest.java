@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Four processes send while eight threads enqueue and retention runs. The processes also migrate at the same time. */
 @Tag("full")
+@Tag("crashes")
 class ManyProcessesTest {
 
     private static final int EMAILS = 20_000;

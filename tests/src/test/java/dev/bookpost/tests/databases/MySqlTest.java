@@ -3,6 +3,7 @@ package dev.bookpost.tests.databases;
 import org.junit.jupiter.api.Tag;
 
 @Tag("full")
+@Tag("mysql")
 class MySqlTest extends MysqlContracts {
 
     @Override

@@ -150,6 +150,7 @@ abstract class MysqlContracts {
 
     @Nested
     @Tag("full")
+    @Tag("databases")
     class Kafka extends KafkaContract {
         @Override
         String createDatabase() {
@@ -165,6 +166,7 @@ abstract class MysqlContracts {
     /** Flyway tries for ten seconds to create its table. */
     @Test
     @Tag("full")
+    @Tag("databases")
     void a_user_who_may_not_create_tables_is_told_what_to_do() {
         String url = server().createDatabase().replaceFirst("\\?.*", "");
         String name = url.substring(url.lastIndexOf('/') + 1);
@@ -240,6 +242,7 @@ abstract class MysqlContracts {
     /** Either driver works with either server. These settings change how values are sent and rows are counted. */
     @Nested
     @Tag("full")
+    @Tag("databases")
     class WithUnusualDriverSettings extends LibraryContract {
         @Override
         String createDatabase() {

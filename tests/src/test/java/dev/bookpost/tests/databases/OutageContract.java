@@ -119,6 +119,7 @@ abstract class OutageContract extends StoreFixture {
     }
 
     @Tag("full")
+    @Tag("databases")
     @ParameterizedTest
     @CsvSource({"MAIL, 451 Glorp", "MAIL, 550 Glorp", "DOT, 450 Glorp", "DOT, 554 Glorp"})
     void a_refusal_of_every_email_by_smtp_moves_them_to_the_fallback(String stage, String reply) {
@@ -128,6 +129,7 @@ abstract class OutageContract extends StoreFixture {
     }
 
     @Tag("full")
+    @Tag("databases")
     @ParameterizedTest
     @ValueSource(strings = {"ses", "resend", "postmark"})
     void a_refusal_of_every_email_by_an_api_moves_them_to_the_fallback(String provider) {

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs the packaged reservation example on real servers. Its own tests run on H2. */
 @Tag("full")
+@Tag("crashes")
 class ReservationExampleTest {
 
     @TempDir

@@ -60,6 +60,7 @@ class BounceLimitsTest {
 
     @Test
     @Tag("full")
+    @Tag("load")
     void every_shape_of_the_largest_size_is_read_or_refused_in_a_small_heap(@TempDir Path folder) throws Exception {
         String report = "--b\nContent-Type: message/delivery-status\n\n" + "a:\n".repeat(36_000);
         Map<String, String> refused = Map.of(

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("full")
+@Tag("servers")
 class DovecotTest {
 
     private static final String READABLE = "rw-r--r--";

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Bursts with the default settings. The durations are printed, not asserted. */
 @Tag("full")
+@Tag("providers")
 class ProviderBurstTest extends OutboxFixture {
 
     @BeforeEach

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("full")
+@Tag("crashes")
 class StuckDispatcherTest {
 
     @Test

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Bodies that arrive before a login, in the heap that the packaged service gets on a machine with 512 MB. */
 @Tag("full")
+@Tag("load")
 class UploadHeapTest {
     private static final String JSON = "application/json";
 

@@ -24,14 +24,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** Runs a copy of the launcher on a simulated system: basic tools, scripts in place of the others, and no JDK. */
 class LauncherTest {
 
     private static final String BASIC_TOOLS =
-            "bash cat chmod cksum curl cut date dirname env find grep gzip mkdir mktemp "
+            "awk bash cat chmod cksum curl cut date dirname env find grep gzip mkdir mktemp "
                     + "mv readlink rm sed sha256sum shasum sort tail tar tee touch";
+
+    private static final String ONE_TEST_PASSES = "echo '[INFO] Tests run: 1, Failures: 0, Errors: 0, Skipped: 0'";
 
     @TempDir
     private Path home;
@@ -191,6 +194,69 @@ class LauncherTest {
         launch(1, "package", "bundle");
 
         assertThat(shell("ls 'my checkout/target/dist'")).isEmpty();
+    }
+
+    @Test
+    void verify_ends_with_each_failures_cause_and_log_and_the_totals() throws Exception {
+        mavenForVerify("""
+                reports=tests/target/surefire-reports
+                mkdir -p $reports
+                touch $reports/a.SumTest-output.txt
+                printf '%b\\n' 'a.SumTest.adds -- Time elapsed: 1 s <<< FAILURE!' 'java.lang.AssertionError: 1 is not 2' \\
+                    '\\tat a.Helper.check(Helper.java:3)' '\\tat a.SumTest.adds(SumTest.java:7)' >$reports/a.SumTest.txt
+                echo '[INFO] Building Bookpost domain 1.0    [2/9]'
+                echo '[INFO] Tests run: 4, Failures: 0, Errors: 0, Skipped: 0'
+                echo 'An expected error'
+                echo '[ERROR] Tests run: 3, Failures: 1, Errors: 0, Skipped: 1, Time elapsed: 1 s <<< FAILURE! -- in a.SumTest'
+                echo '[ERROR] Tests run: 3, Failures: 1, Errors: 0, Skipped: 1'
+                exit 1""");
+
+        assertThat(launch(1, "verify"))
+                .containsSubsequence(
+                        "[2/9] domain", "FAILED a.SumTest.adds", "1 is not 2", "SumTest.java:7", "SumTest-output.txt")
+                .endsWith("\n5 passed, 1 failed, 1 skipped\n")
+                .doesNotContain("An expected error");
+
+        script("bin/mvn", ONE_TEST_PASSES);
+        assertThat(launch(0, "verify")).doesNotContain("SumTest").endsWith("\n1 passed, 0 failed, 0 skipped\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "[WARNING] /src/A.java:[1,2] [NullAway] is null",
+                "[ERROR] Failed to execute goal check",
+                "No space left"
+            })
+    void verify_shows_why_the_build_failed(String reason) throws Exception {
+        mavenForVerify("echo '" + reason + "'; exit 1");
+        assertThat(launch(1, "verify")).contains(reason, "FAILED");
+    }
+
+    @Test
+    void verify_fails_if_the_chosen_tests_do_not_exist() throws Exception {
+        mavenForVerify("true");
+        assertThat(launch(1, "verify", "-Dtest=MisspeltTest")).contains("No test matched");
+        assertThat(launch(1, "verify", "--part", "load")).contains("No test matched");
+        assertThat(launch(1, "verify", "--part", "lode")).contains("--part needs one of: standard");
+    }
+
+    @Test
+    void a_failed_part_stops_no_other_and_can_be_repeated_alone() throws Exception {
+        mavenForVerify(ONE_TEST_PASSES + "; case $* in *-Dgroups=chaos*) exit 1; esac");
+
+        assertThat(launch(1, "verify", "--part", "chaos", "--part", "load"))
+                .containsPattern("--seed \\d+")
+                .containsPattern("chaos +FAILED .*\nload +passed")
+                .endsWith("verify --part chaos\n");
+    }
+
+    private void mavenForVerify(String body) throws IOException {
+        jdk("jdks/current", 21);
+        for (String tool : List.of("jq", "ps", "openssl", "chromedriver", "psql", "mariadbd")) {
+            script("bin/" + tool, "true");
+        }
+        script("bin/mvn", body);
     }
 
     @Test

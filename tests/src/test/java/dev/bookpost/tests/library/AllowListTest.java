@@ -123,6 +123,7 @@ class AllowListTest extends HostApplication {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @Tag("full")
+    @Tag("servers")
     void through_kafka_either_the_publisher_or_the_consumer_may_have_the_list(
             boolean isOnPublisher, @TempDir Path folder) throws IOException, SQLException {
         queueProductionEmails();

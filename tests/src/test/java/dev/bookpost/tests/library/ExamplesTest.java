@@ -58,6 +58,7 @@ class ExamplesTest {
 
     @Test
     @Tag("full")
+    @Tag("crashes")
     void an_application_killed_in_the_middle_of_a_send_loses_nothing() throws IOException {
         CountDownLatch received = new CountDownLatch(1);
         provider.script = (stage, argument) -> {
@@ -88,6 +89,7 @@ class ExamplesTest {
 
     @Test
     @Tag("full")
+    @Tag("crashes")
     void spring_boot_4() throws IOException {
         check(java("-jar", "spring/target/spring-example-1.jar"), this::type);
     }

@@ -184,6 +184,7 @@ class MailOutboxTest extends HostApplication {
 
     @Test
     @Tag("full")
+    @Tag("servers")
     void emails_can_pass_through_kafka(@TempDir Path folder) throws IOException {
         try (KafkaServer broker = KafkaServer.start(folder)) {
             Map<String, String> client = Map.of("bootstrap.servers", broker.address(), "group.id", "shop");

@@ -21,6 +21,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /** An application fills its small heap again and again while its outbox is sending. */
 @Tag("full")
+@Tag("crashes")
 class OutOfMemoryHostTest extends HostApplication {
 
     private static final int EMAILS = 600;

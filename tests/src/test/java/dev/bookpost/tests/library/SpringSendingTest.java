@@ -177,6 +177,7 @@ class SpringSendingTest extends SpringHost {
                 "spring.mail.properties.mail.smtp.starttls.enable=true fallback-url=smtp://127.0.0.1:PORT"
             })
     @Tag("full")
+    @Tag("servers")
     void trusted_certificates_apply_to_the_mail_server_the_url_and_the_fallback(String properties, @TempDir Path folder)
             throws IOException, InterruptedException, GeneralSecurityException {
         RecordingServer server = closeLater(new RecordingServer(folder));
@@ -239,6 +240,7 @@ class SpringSendingTest extends SpringHost {
 
     @Test
     @Tag("full")
+    @Tag("servers")
     void emails_pass_through_kafka(@TempDir Path folder) throws IOException {
         KafkaServer broker = closeLater(KafkaServer.start(folder));
         startWith(

@@ -25,6 +25,7 @@ import software.amazon.awssdk.services.sts.StsClient;
 
 /** What depends on a process's environment, system properties or class path. */
 @Tag("full")
+@Tag("providers")
 class OwnProcessTest {
 
     private final Map<String, String> environment = new HashMap<>();

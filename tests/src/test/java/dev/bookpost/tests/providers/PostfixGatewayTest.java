@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The gateway talks to a real Postfix over TLS, which passes each message to the mock server before it replies. */
 @Tag("full")
+@Tag("servers")
 @ParameterizedClass
 @ValueSource(booleans = {true, false})
 class PostfixGatewayTest extends GatewayContract {

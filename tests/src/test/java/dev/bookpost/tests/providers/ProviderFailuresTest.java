@@ -44,6 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real processes against providers that lose replies or go down. Each test prints what it counted. */
 @Tag("full")
+@Tag("providers")
 class ProviderFailuresTest {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
     private static final AtomicInteger DATABASES = new AtomicInteger();

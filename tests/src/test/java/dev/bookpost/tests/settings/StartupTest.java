@@ -27,6 +27,7 @@ class StartupTest {
     @Test
     @Timeout(180)
     @Tag("full")
+    @Tag("servers")
     void the_embedded_database_can_be_backed_up_running_or_stopped() throws IOException {
         String data = "--data-dir=" + directory.resolve("data");
         Process service = Cli.process("256m", "serve", "--embedded", "--http-port=0", data)

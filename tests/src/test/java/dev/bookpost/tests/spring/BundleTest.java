@@ -32,6 +32,7 @@ import org.w3c.dom.Document;
 
 /** Builds the bundle with a throwaway key, checks the Central Portal's requirements, and builds applications from it. */
 @Tag("full")
+@Tag("packages")
 class BundleTest {
 
     private static final String VERSION = "0.6.0";

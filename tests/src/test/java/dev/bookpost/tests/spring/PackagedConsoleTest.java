@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every route of the packaged console in Tomcat, under the context path {@code /shop}, for every kind of visitor. */
 @Tag("full")
+@Tag("spring")
 class PackagedConsoleTest {
 
     private static final String OLDEST = "3.2.12";

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs one application with and without the packaged starter, on the oldest and the newest Spring Boot. */
 @Tag("full")
+@Tag("spring")
 class PackagedStarterTest {
 
     private static final String OLDEST = "3.2.12";

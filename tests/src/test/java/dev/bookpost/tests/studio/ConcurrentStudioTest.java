@@ -45,6 +45,7 @@ class ConcurrentStudioTest extends StudioFixture {
     }
 
     @Tag("full")
+    @Tag("studio")
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 4})
     void the_rules_hold_for_longer_runs(int seed) throws InterruptedException {

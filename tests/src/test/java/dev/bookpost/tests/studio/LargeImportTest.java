@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("full")
+@Tag("load")
 class LargeImportTest {
     @TempDir
     Path directory;

@@ -108,6 +108,7 @@ class StudioChangesPropertyTest {
     }
 
     @Tag("full")
+    @Tag("studio")
     @ParameterizedTest
     @MethodSource("dev.bookpost.tests.studio.VisitsPropertyTest#manySeeds")
     void the_studios_changes_are_fair_in_long_runs(int seed) {

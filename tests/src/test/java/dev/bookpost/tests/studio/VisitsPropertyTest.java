@@ -99,6 +99,7 @@ class VisitsPropertyTest {
     }
 
     @Tag("full")
+    @Tag("studio")
     @ParameterizedTest
     @MethodSource("manySeeds")
     void a_visit_is_lost_only_by_the_members_own_doing_in_long_runs(int seed) {

@@ -1,0 +1,176 @@
+# Part of the launcher: the verify command.
+
+# The parts of verify --full. "standard" is plain verify, and each other part runs the tests that have its name as a tag.
+all_parts=(standard simulation chaos crashes providers servers databases mysql load studio spring packages)
+logs=$work/logs
+
+verify() {
+  local goal=verify parts=() options=(--fail-at-end) seed='' chaos_only=false
+  while [ $# -gt 0 ]; do
+    case $1 in
+      --quick) goal="test" options+=('-DexcludedGroups=slow,full' -DskipExamples) ;;
+      --full) parts=("${all_parts[@]}") ;;
+      --part)
+        [[ ${2:-} =~ ^[a-z]+$ && " ${all_parts[*]} " = *" $2 "* ]] || fail "--part needs one of: ${all_parts[*]}."
+        shift
+        [[ " ${parts[*]:-} " = *" $1 "* ]] || parts+=("$1")
+        ;;
+      --list-parts)
+        printf '%s\n' "${all_parts[@]}"
+        return
+        ;;
+      --chaos)
+        [ $# -gt 1 ] || fail '--chaos needs a duration, such as 90s or 30m.'
+        shift
+        chaos_only=true options+=('-Dtest=*ChaosTest' "-Dchaos=PT${1#PT}")
+        ;;
+      --seed)
+        [[ ${2:-} =~ ^-?(0|[1-9][0-9]{0,17})$ ]] || fail '--seed needs the number that a chaos run printed.'
+        shift
+        seed=$1 options+=("-Dchaos.seed=$1")
+        ;;
+      --way) fail '--way is no longer needed: the chaos test covers both direct and Kafka delivery.' ;;
+      --rates | --mails) fail "verify $1 was replaced by ./bookpost bench." ;;
+      *) options+=("$1") ;;
+    esac
+    shift
+  done
+  [ "$goal" = verify ] || [ ${#parts[@]} -eq 0 ] || fail '--quick leaves out the tests that --full and --part ask for. Choose one.'
+  require_test_tools
+  mkdir -p "$logs"
+
+  # The long tests keep the cores busy. With a third JVM, those that watch delays starve.
+  local long_options=(-Dtests.jvms=2 -Dtest.database.disk=true -Dchaos=PT10M -Dstrangers=1000 -Dmails=1000000)
+  if $chaos_only || [[ " ${parts[*]:-} " = *' chaos '* ]]; then
+    seed=${seed:-$((RANDOM * 32768 + RANDOM))}
+    long_options+=("-Dchaos.seed=$seed")
+    say "To repeat this run's chaos, add --seed $seed"
+  fi
+  if [ ${#parts[@]} -eq 0 ] && ! $chaos_only; then
+    verify_checkout standard
+  elif $chaos_only; then
+    verify_checkout chaos "${long_options[@]}"
+  elif [ "${parts[*]}" = "${all_parts[*]}" ] && [[ " ${options[*]}" = *' -Dtest='* ]]; then
+    verify_checkout full -DexcludedGroups= "${long_options[@]}" # One build finds those tests in any part.
+    check_packages
+  else
+    verify_parts
+  fi
+}
+
+# The functions below read the local variables of verify.
+
+# Checks all requested parts at the start, so that a missing tool does not end a run after an hour.
+require_test_tools() {
+  local part
+  require_build_tools
+  require curl jq ps openssl
+  [ "$goal" = test ] || require chromedriver psql
+  [ "$goal" = test ] || has_test_server mariadb "${options[@]}" || require mariadbd
+  for part in "${parts[@]:-}"; do
+    case $part in
+      crashes | mysql | spring)
+        has_test_server mysql "${options[@]}" ||
+          fail "The part $part needs MySQL. Start Docker, or add -Dtest.mysql= with a JDBC URL or the path of mysqld."
+        ;;
+      servers) require pgbouncer pg_basebackup postfix dovecot dkimverify ;;
+      studio) require korean-font ;;
+      packages)
+        has gradle || fail 'The part packages needs Gradle 9.1 or newer on the PATH.'
+        require shellcheck git gpg
+        ;;
+    esac
+  done
+}
+
+# verify_checkout LOG_NAME MAVEN_OPTION...
+verify_checkout() {
+  local sources=$root
+  if [ ! -w "$root" ]; then
+    sources=$work/verify
+    copy_sources "$sources" || return
+  fi
+  run_tests "$sources" "$logs/$1.log" "${@:2}"
+}
+
+# A failed part does not stop the others.
+verify_parts() {
+  local part started result results=() retry_options=''
+  for part in "${parts[@]}"; do
+    printf '\nPart %s\n' "$part"
+    started=$SECONDS result=passed
+    verify_part "$part" || result=FAILED retry_options+=" --part $part"
+    results+=("$(printf '%-12s%-8s%s' "$part" "$result" "$(as_minutes $((SECONDS - started)))")")
+  done
+  printf '%s\n' '' "${results[@]}"
+  [ -z "$retry_options" ] || fail "To repeat only what failed, use the same options with: ./bookpost verify$retry_options"
+}
+
+# Each part builds its own copy of the sources, so that it keeps its logs and can run beside another.
+verify_part() {
+  local sources=$work/parts/$1 excluded=mysql status=0
+  case $1 in
+    standard)
+      verify_checkout standard
+      return
+      ;;
+    mysql) excluded='' ;; # MySQL runs contracts that, on the other databases, are in other parts.
+    packages) check_packages || status=1 ;;
+  esac
+  copy_sources "$sources" || return
+  run_tests "$sources" "$logs/$1.log" -DskipLint "-Dgroups=$1" "-DexcludedGroups=$excluded" "${long_options[@]}" || status=1
+  return "$status"
+}
+
+check_packages() {
+  local log=$logs/package-checks.log
+  echo "Checking the scripts and the packages. The log is in $log"
+  if (
+    cd "$root" &&
+      shellcheck --external-sources --check-sourced bookpost .ci/run packaging/bookpost \
+        packaging/checks/*.sh packaging/deb/{bookpost,postinst,prerm,postrm} &&
+      ./bookpost package && packaging/checks/packages.sh "$work/dist"
+  ) >"$log" 2>&1; then
+    grep -E '^(Passed|NOT RUN):' "$log"
+  else
+    tail -n 20 "$log"
+    return 1
+  fi
+}
+
+# run_tests DIRECTORY LOG MAVEN_OPTION...
+run_tests() {
+  local status=0 needs_tests=0
+  set -- "$@" -Dsurefire.failIfNoSpecifiedTests=false "${options[@]}"
+  [[ " $*" != *' -Dtest='* && " $*" != *' -Dgroups='* ]] || needs_tests=1
+  echo "Building and testing. Maven's log is in $2"
+  find "$1" -path "$1/target" -prune -o -path '*/target/surefire-reports/*' -type f -exec rm {} +
+  maven "$1" "$goal" -Dmaven.test.redirectTestOutputToFile "${@:3}" 2>&1 | tee "$2" | show_test_progress || status=1
+  find "$1" -path "$1/target" -prune -o -path '*/target/surefire-reports/*.txt' -print |
+    awk -v status="$status" -v needs_tests="$needs_tests" -f "$root/scripts/summary.awk" - "$2"
+}
+
+show_test_progress() {
+  local line text tests=0 started=$SECONDS shown=$SECONDS
+  local module='Building (Bookpost )?(.*) [0-9][^ ]* {1,}(\[[0-9]+/[0-9]+\])'
+  local class='Tests run: ([0-9]+),.* in [a-z.]*([^ ]*)$' failure='^\[ERROR\] [a-z.]*(.*) -- Time elapsed.*<<<'
+  while IFS= read -r line; do
+    if [[ $line =~ $module ]]; then
+      text="${BASH_REMATCH[3]} ${BASH_REMATCH[2]}"
+    elif [[ $line =~ $failure ]]; then
+      text="FAILED ${BASH_REMATCH[1]}"
+    elif [[ $line =~ $class ]]; then
+      tests=$((tests + BASH_REMATCH[1]))
+      [ $((SECONDS - shown)) -ge 20 ] || continue
+      text="$tests tests so far, the latest in ${BASH_REMATCH[2]}"
+    else
+      continue
+    fi
+    shown=$SECONDS
+    printf '%6s  %s\n' "$(as_minutes $((SECONDS - started)))" "$text"
+  done
+}
+
+as_minutes() {
+  printf '%d:%02d' $(($1 / 60)) $(($1 % 60))
+}
