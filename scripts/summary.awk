@@ -1,9 +1,16 @@
 # Ends a run of verify with each failure's cause and log, and the totals. It exits with 1 if the run failed.
 # Input: the paths of Surefire's text reports, and then Maven's log.
-# Variables: status is Maven's exit status, and needs_tests is 1 if the run selected particular tests.
+# Variables: status is Maven's exit status, sources is its directory, and needs_tests is 1 if the run selected particular tests.
 
 function shortened(line) {
   return length(line) > 240 ? substr(line, 1, 240) "..." : line
+}
+
+# Makes a path relative, because the sources may be a copy, which nobody should edit.
+function add_finding(line,    start) {
+  start = line ~ /\.java:/ ? index(line, sources) : 0
+  if (start) line = substr(line, 1, start - 1) substr(line, start + length(sources))
+  if (!seen[line]++) findings[++finding_count] = line
 }
 
 # A report has a heading for each failed test, followed by its exception.
@@ -41,7 +48,10 @@ FILENAME != ARGV[2] {
   next
 }
 
-{ last_lines[FNR % 10] = $0 }
+{
+  gsub(/\033\[0m/, "")
+  last_lines[FNR % 10] = $0
+}
 
 # The totals of one module
 /^\[[A-Z]+\] Tests run: [0-9]+, Failures: [0-9]+, Errors: [0-9]+, Skipped: [0-9]+(, Flakes: [0-9]+)?$/ {
@@ -54,12 +64,17 @@ FILENAME != ARGV[2] {
 /^\[INFO\] Total time:/ { time = " in " $4 " " $5 }
 
 # Findings of the compiler and the linters. The failed goal often gives only their number.
-/^\[(WARN|WARNING|ERROR)\] [^ ].*\.java:\[/ && !seen[$0]++ { findings[++finding_count] = $0 }
+/^\[(WARN|WARNING|ERROR)\] [^ ].*\.java:\[/ { add_finding($0) }
+/^Unable to parse command line options/ { add_finding($0 ". See ./bookpost --help") }
 
 /^\[ERROR\] Failed to execute goal/ { goal_lines_left = /There are test failures/ ? 0 : 12 }
-/^\[ERROR\] (-> \[Help|To see the full)/ { goal_lines_left = 0 }
-/^\[ERROR\] Crashed tests:/ { goal_lines_left = 2 }
-(goal_lines_left-- > 0 || /^\[ERROR\] .*forked VM terminated/) && NF > 1 && !seen[$0]++ { findings[++finding_count] = $0 }
+/^\[ERROR\] Failed to execute goal.*format violations/ { add_finding("To fix the formatting, run ./bookpost format") }
+/^\[ERROR\] (-> \[Help|To see the full|Command was)/ { goal_lines_left = 0 }
+goal_lines_left-- > 0 && NF > 1 { add_finding($0) }
+
+/^\[ERROR\] Process Exit Code:/ { crash_status = $NF }
+previous ~ /^\[ERROR\] Crashed tests:/ { crashed_test = " in " $2 }
+{ previous = $0 }
 
 END {
   for (i = 1; i <= report_count; i++) print_failures(reports[i])
@@ -69,9 +84,14 @@ END {
     if (!failed && !finding_count) {
       for (i = FNR > 10 ? FNR - 9 : 1; i <= FNR; i++) print last_lines[i % 10]
     }
+    if (crash_status != "") {
+      print "A test JVM exited with status " crash_status crashed_test ". That counts as one failure, and the totals are incomplete."
+      run++
+      failed++
+    }
     if (modules_skipped) print "Modules that were not built or tested, because they depend on a failed one: " modules_skipped
   } else if (needs_tests && run == skipped) {
-    print "No test matched. A test with the tag full also needs --part or --full."
+    print "No test matched. Check the spelling. A test with the tag full also needs --part NAME."
     status = 1
   }
   if (failed) status = 1

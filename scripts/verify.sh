@@ -1,7 +1,7 @@
 # Part of the launcher: the verify command.
 
 # The parts of verify --full. "standard" is plain verify, and each other part runs the tests that have its name as a tag.
-all_parts=(standard simulation chaos crashes providers servers databases mysql load studio spring packages)
+all_parts=(standard simulation chaos crashes providers duplicates servers databases mysql load studio spring packages)
 logs=$work/logs
 
 verify() {
@@ -31,6 +31,10 @@ verify() {
         ;;
       --way) fail '--way is no longer needed: the chaos test covers both direct and Kafka delivery.' ;;
       --rates | --mails) fail "verify $1 was replaced by ./bookpost bench." ;;
+      -Dtest=*)
+        check_test_names "${1#*=}"
+        options+=("$1")
+        ;;
       *) options+=("$1") ;;
     esac
     shift
@@ -56,6 +60,18 @@ verify() {
   else
     verify_parts
   fi
+}
+
+# Maven ignores a misspelled class in a list. Patterns are left to it.
+check_test_names() {
+  local name names
+  IFS=', ' read -r -a names <<<"$1"
+  for name in "${names[@]:-}"; do
+    name=${name%%[#$]*}
+    if [[ $name =~ ^[A-Za-z0-9_]+$ ]] && [ -z "$(find_sources -name "$name.java" -print)" ]; then
+      fail "There is no test class $name."
+    fi
+  done
 }
 
 # The functions below read the local variables of verify.
@@ -86,6 +102,7 @@ require_test_tools() {
 # verify_checkout LOG_NAME MAVEN_OPTION...
 verify_checkout() {
   local sources=$root
+  : >"$logs/$1.summary"
   if [ ! -w "$root" ]; then
     sources=$work/verify
     copy_sources "$sources" || return
@@ -95,15 +112,24 @@ verify_checkout() {
 
 # A failed part does not stop the others.
 verify_parts() {
-  local part started result results=() retry_options=''
+  local part started result results=() failed='' given=''
   for part in "${parts[@]}"; do
     printf '\nPart %s\n' "$part"
     started=$SECONDS result=passed
-    verify_part "$part" || result=FAILED retry_options+=" --part $part"
-    results+=("$(printf '%-12s%-8s%s' "$part" "$result" "$(as_minutes $((SECONDS - started)))")")
+    : >"$logs/$part.summary"
+    verify_part "$part" || result=FAILED failed+=" $part"
+    results+=("$(printf '%-12s%-8s%5s  %s' "$part" "$result" "$(as_minutes $((SECONDS - started)))" \
+      "$(tail -n 1 "$logs/$part.summary")")")
   done
+  if [ ${#parts[@]} -gt 1 ]; then # Their own summaries have scrolled away.
+    for part in $failed; do
+      printf '\nWhy the part %s failed:\n' "$part"
+      cat "$logs/$part.summary"
+    done
+  fi
   printf '%s\n' '' "${results[@]}"
-  [ -z "$retry_options" ] || fail "To repeat only what failed, use the same options with: ./bookpost verify$retry_options"
+  [ ${#options[@]} -eq 1 ] || given=$(printf ' %q' "${options[@]:1}")
+  [ -z "$failed" ] || fail "To repeat only what failed: ./bookpost verify${failed// / --part }$given"
 }
 
 # Each part builds its own copy of the sources, so that it keeps its logs and can run beside another.
@@ -133,7 +159,7 @@ check_packages() {
   ) >"$log" 2>&1; then
     grep -E '^(Passed|NOT RUN):' "$log"
   else
-    tail -n 20 "$log"
+    { tail -n 20 "$log" && echo "FAILED: the package checks. Their log is in $log"; } | tee -a "$logs/packages.summary"
     return 1
   fi
 }
@@ -147,22 +173,27 @@ run_tests() {
   find "$1" -path "$1/target" -prune -o -path '*/target/surefire-reports/*' -type f -exec rm {} +
   maven "$1" "$goal" -Dmaven.test.redirectTestOutputToFile "${@:3}" 2>&1 | tee "$2" | show_test_progress || status=1
   find "$1" -path "$1/target" -prune -o -path '*/target/surefire-reports/*.txt' -print |
-    awk -v status="$status" -v needs_tests="$needs_tests" -f "$root/scripts/summary.awk" - "$2"
+    awk -v status="$status" -v needs_tests="$needs_tests" -v sources="$1/" -f "$root/scripts/summary.awk" - "$2" |
+    tee -a "${2%.log}.summary"
 }
 
 show_test_progress() {
-  local line text tests=0 started=$SECONDS shown=$SECONDS
+  local line text waiting_since tests=0 started=$SECONDS shown=$SECONDS
   local module='Building (Bookpost )?(.*) [0-9][^ ]* {1,}(\[[0-9]+/[0-9]+\])'
   local class='Tests run: ([0-9]+),.* in [a-z.]*([^ ]*)$' failure='^\[ERROR\] [a-z.]*(.*) -- Time elapsed.*<<<'
-  while IFS= read -r line; do
-    if [[ $line =~ $module ]]; then
+  while true; do
+    waiting_since=$SECONDS
+    if ! IFS= read -r -t 120 line; then
+      [ $((SECONDS - waiting_since)) -ge 119 ] || break # In bash 3.2, the end of the input has the status of a timeout.
+      text='Still running'
+    elif [[ $line =~ $module ]]; then
       text="${BASH_REMATCH[3]} ${BASH_REMATCH[2]}"
     elif [[ $line =~ $failure ]]; then
       text="FAILED ${BASH_REMATCH[1]}"
     elif [[ $line =~ $class ]]; then
       tests=$((tests + BASH_REMATCH[1]))
       [ $((SECONDS - shown)) -ge 20 ] || continue
-      text="$tests tests so far, the latest in ${BASH_REMATCH[2]}"
+      text="Tests so far: $tests (${BASH_REMATCH[2]})"
     else
       continue
     fi

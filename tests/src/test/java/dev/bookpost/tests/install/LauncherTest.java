@@ -234,9 +234,19 @@ class LauncherTest {
     }
 
     @Test
+    void a_crashed_test_jvm_counts_as_a_failure() throws Exception {
+        mavenForVerify(ONE_TEST_PASSES
+                + "; printf '[ERROR] %s\\n' 'Process Exit Code: 137' 'Crashed tests:' a.HaltTest; exit 1");
+        assertThat(launch(1, "verify"))
+                .contains("status 137 in a.HaltTest")
+                .endsWith("1 passed, 1 failed, 0 skipped\n");
+    }
+
+    @Test
     void verify_fails_if_the_chosen_tests_do_not_exist() throws Exception {
         mavenForVerify("true");
-        assertThat(launch(1, "verify", "-Dtest=MisspeltTest")).contains("No test matched");
+        assertThat(launch(1, "verify", "-Dtest=*Misspelled")).contains("No test matched");
+        assertThat(launch(1, "verify", "-Dtest=A*,MisspelledTest#a")).contains("no test class MisspelledTest.");
         assertThat(launch(1, "verify", "--part", "load")).contains("No test matched");
         assertThat(launch(1, "verify", "--part", "lode")).contains("--part needs one of: standard");
     }
@@ -245,10 +255,11 @@ class LauncherTest {
     void a_failed_part_stops_no_other_and_can_be_repeated_alone() throws Exception {
         mavenForVerify(ONE_TEST_PASSES + "; case $* in *-Dgroups=chaos*) exit 1; esac");
 
-        assertThat(launch(1, "verify", "--part", "chaos", "--part", "load"))
+        assertThat(launch(1, "verify", "--part", "chaos", "--part", "load", "-Da=b c"))
                 .containsPattern("--seed \\d+")
                 .containsPattern("chaos +FAILED .*\nload +passed")
-                .endsWith("verify --part chaos\n");
+                .contains("Why the part chaos failed")
+                .endsWith("verify --part chaos -Da=b\\ c\n");
     }
 
     private void mavenForVerify(String body) throws IOException {

@@ -43,8 +43,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real processes against providers that lose replies or go down. Each test prints what it counted. */
-@Tag("full")
-@Tag("providers")
 class ProviderFailuresTest {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
     private static final AtomicInteger DATABASES = new AtomicInteger();
@@ -137,6 +135,8 @@ class ProviderFailuresTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"direct", "kafka"})
+    @Tag("full")
+    @Tag("duplicates")
     void resend_accepts_each_email_exactly_once(String transport) throws IOException {
         use(transport);
         StandIn resend = closeLater(StandIn.of("resend"));
@@ -146,6 +146,8 @@ class ProviderFailuresTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("duplicates")
     void ses_accepts_each_email_exactly_once_when_its_events_arrive_in_time() throws IOException {
         StandIn ses = closeLater(StandIn.of("ses"));
         ses.script = request -> losesReply() ? Behaviour.LOSE_REPLY : Behaviour.ACCEPT;
@@ -190,6 +192,8 @@ class ProviderFailuresTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("providers")
     void two_hundred_seconds_of_server_errors_kill_nothing_with_the_default_settings() throws IOException {
         StandIn resend = closeLater(StandIn.of("resend"));
         AtomicLong firstRequest = new AtomicLong();
@@ -211,6 +215,8 @@ class ProviderFailuresTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("duplicates")
     void smtp_repeats_only_emails_that_it_marks_as_uncertain() throws IOException {
         MockProvider smtp = closeLater(new MockProvider());
         Map<String, Long> acceptances = new ConcurrentHashMap<>();
@@ -231,6 +237,8 @@ class ProviderFailuresTest {
 
     @ParameterizedTest
     @CsvSource({"direct, refuses", "direct, hangs", "kafka, refuses"})
+    @Tag("full")
+    @Tag("providers")
     void a_burst_survives_an_outage_of_the_primary(String transport, String outage) throws IOException {
         use(transport);
         StandIn primary = closeLater(StandIn.of("resend"));
