@@ -33,7 +33,7 @@ public final class ReleasedTables {
             if (connection.getMetaData().getDatabaseProductName().equals("MySQL")) {
                 // MySQL refuses the values that MariaDB dumps for the two generated columns.
                 dump = dump.replaceAll(
-                        "(?m)^(INSERT INTO `bookpost_email` .*),'\\w+',\\d((,\\w+)?\\);)$", "$1,DEFAULT,DEFAULT$2");
+                        "(?m)^(INSERT INTO `bookpost_email` .*),'\\w+',\\d((,[^,]+)?\\);)$", "$1,DEFAULT,DEFAULT$2");
             }
             for (String sql : dump.strip().split(";\n")) {
                 statement.execute(sql);
