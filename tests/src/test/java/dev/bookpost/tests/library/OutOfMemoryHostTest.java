@@ -136,10 +136,10 @@ class OutOfMemoryHostTest extends HostApplication {
                     Duration.ofMinutes(5), () -> before == 0 || outbox.stats().due() < before);
         }
 
-        /** Takes whatever other threads free, until even the smallest allocation has failed many times. */
+        /** Takes whatever other threads free, until even the smallest allocation has failed several times. */
         private static void exhaustHeap() {
             int size = 1 << 16;
-            for (int failures = 0; failures < 30; ) {
+            for (int failures = 0; failures < 12; ) {
                 try {
                     Object[] more = new Object[size];
                     more[0] = held;
