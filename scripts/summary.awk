@@ -70,7 +70,7 @@ FILENAME != ARGV[2] {
 /^\[ERROR\] Failed to execute goal/ { goal_lines_left = /There are test failures/ ? 0 : 12 }
 /^\[ERROR\] Failed to execute goal.*format violations/ { add_finding("To fix the formatting, run ./bookpost format") }
 /^\[ERROR\] (-> \[Help|To see the full|Command was)/ { goal_lines_left = 0 }
-goal_lines_left-- > 0 && NF > 1 { add_finding($0) }
+goal_lines_left-- > 0 && NF > 1 && $2 != "See" { add_finding($0) }
 
 /^\[ERROR\] Process Exit Code:/ { crash_status = $NF }
 previous ~ /^\[ERROR\] Crashed tests:/ { crashed_test = " in " $2 }
