@@ -5,7 +5,7 @@ all_parts=(standard simulation chaos crashes providers duplicates servers databa
 logs=$work/logs
 
 verify() {
-  local goal=verify parts=() options=(--fail-at-end) seed='' chaos_only=false
+  local goal=verify parts=() options=(--fail-at-end) seed='' chaos_only=false is_full=false
   while [ $# -gt 0 ]; do
     case $1 in
       --quick) goal="test" options+=('-DexcludedGroups=slow,full' -DskipExamples) ;;
@@ -39,7 +39,10 @@ verify() {
     esac
     shift
   done
-  [ "$goal" = verify ] || [ ${#parts[@]} -eq 0 ] || fail '--quick leaves out the tests that --full and --part ask for. Choose one.'
+  [ "${parts[*]:-}" != "${all_parts[*]}" ] || is_full=true
+  if [ "$goal" = test ] && [ ${#parts[@]} -gt 0 ] && ! $is_full; then
+    fail '--quick leaves out the tests that --part asks for. Choose one.'
+  fi
   require_test_tools
   mkdir -p "$logs"
 
@@ -50,13 +53,13 @@ verify() {
     long_options+=("-Dchaos.seed=$seed")
     say "To repeat this run's chaos, add --seed $seed"
   fi
-  if [ ${#parts[@]} -eq 0 ] && ! $chaos_only; then
-    verify_checkout standard
+  if $is_full && [[ $goal = test || " ${options[*]}" = *' -Dtest='* ]]; then
+    verify_checkout full -DexcludedGroups= "${long_options[@]}" # One build finds the selected tests in any part.
+    check_packages
   elif $chaos_only; then
     verify_checkout chaos "${long_options[@]}"
-  elif [ "${parts[*]}" = "${all_parts[*]}" ] && [[ " ${options[*]}" = *' -Dtest='* ]]; then
-    verify_checkout full -DexcludedGroups= "${long_options[@]}" # One build finds those tests in any part.
-    check_packages
+  elif [ ${#parts[@]} -eq 0 ]; then
+    verify_checkout standard
   else
     verify_parts
   fi
