@@ -24,7 +24,7 @@ short_run=(-XX:TieredStopAtLevel=1)
 
 # maven DIRECTORY ARGUMENT...
 maven() {
-  # The quick compiler's default code cache is too small for the linters, so their code would be compiled again and again.
+  # The linters load a lot of code, and the quick compiler's default code cache is small.
   local options='-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=400m -XX:MetaspaceSize=512m'
   selects_collector "${MAVEN_OPTS:-}" || options+=' -XX:+UseParallelGC'
   [ ! -d /sys/kernel/mm/transparent_hugepage ] || options+=' -XX:+UseTransparentHugePages -Xlog:pagesize=off'

@@ -85,7 +85,7 @@ class ChaosTest {
                 default -> relay.behave(Mood.IS_SLOW);
             }
             int pause = random.nextInt(1_000, 3_000);
-            Thread.sleep(pause);
+            Thread.sleep(pause); // how long this failure lasts for the services, which run on the real clock
             millisLeft -= pause;
             relay.behave(Mood.ACCEPTS);
         }

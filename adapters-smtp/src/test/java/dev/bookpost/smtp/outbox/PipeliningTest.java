@@ -3,7 +3,6 @@ package dev.bookpost.smtp.outbox;
 import static dev.bookpost.smtp.outbox.SmtpMailGatewayTest.mail;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendOutcome.Delivered;
@@ -14,7 +13,6 @@ import dev.bookpost.smtp.outbox.ScriptedRelay.Offer;
 import jakarta.mail.MessagingException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -190,14 +188,6 @@ class PipeliningTest {
 
     private static SmtpMailGateway gateway(ScriptedRelay server, boolean pipelines) {
         Relay relay = new Relay("127.0.0.1", server.port(), Security.NONE, null, null);
-        return new SmtpMailGateway(
-                relay,
-                new EmailAddress("hello@shop.example"),
-                SmtpMailGatewayTest.PLAIN_TEXT,
-                ScriptedRelay.STALL,
-                SmtpOptions.DEFAULT.withFinalReplyTimeout(Duration.ZERO),
-                SmtpProvider.of(relay),
-                new SmtpFeatures(pipelines, false),
-                server.clock::get);
+        return SmtpMailGatewayTest.gateway(server, relay, new SmtpFeatures(pipelines, false));
     }
 }

@@ -196,7 +196,7 @@ final class ScriptedRelay implements AutoCloseable {
                 case DROP -> throw new IOException(DROP);
                 case SILENCE -> {
                     clock.addAndGet(STALL.toNanos());
-                    Thread.sleep(Long.MAX_VALUE);
+                    Thread.sleep(Long.MAX_VALUE); // the server never answers; the test does not wait for this thread
                 }
                 case DRIP -> {
                     for (int sent = 0; ; sent++) {

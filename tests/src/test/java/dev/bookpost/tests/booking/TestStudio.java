@@ -108,7 +108,6 @@ public final class TestStudio implements AutoCloseable {
     private TestStudio(String name, Clock clock, int throttleFactor) {
         this.throttleFactor = throttleFactor;
         pool = TestDatabase.pool(TestDatabase.create(name));
-        pool.setMinimumIdle(1);
         db = DSL.using(pool, SQLDialect.POSTGRES);
         db.execute("update studio set time_zone = 'UTC'");
         transactions = new Database(pool).transactions(() -> {});

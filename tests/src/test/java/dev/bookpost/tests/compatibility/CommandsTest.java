@@ -49,13 +49,7 @@ class CommandsTest {
         Files.writeString(directory.resolve("dkim.pem"), pem("PRIVATE KEY", key));
 
         List<String> printed = new Shell(directory, environment)
-                .run(
-                        System.getProperty("java.home") + "/bin/java",
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Main.class.getName(),
-                        "config")
+                .run(Cli.process("256m", "config").command().toArray(String[]::new))
                 .expect(0)
                 .lines()
                 .filter(line -> line.matches("BOOKPOST_\\w+=.*"))
