@@ -33,7 +33,7 @@ class KilledProcessTest {
     void the_start_after_a_killed_first_start_succeeds(String file, boolean withChildren) throws Exception {
         String[] migrate = {"migrate", "--embedded", "--data-dir", folder.toString()};
         Process first = start(migrate);
-        Eventually.within(
+        Eventually.repeat(
                 Duration.ofMinutes(2),
                 () -> Stream.of(folder.toFile().listFiles()).anyMatch(entry -> new File(entry, file).exists()));
         List<ProcessHandle> children = first.descendants().toList();

@@ -33,7 +33,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -85,16 +84,16 @@ class DispatcherTest {
 
     @Test
     void an_unreachable_relay_costs_no_attempt_and_is_asked_again_with_one_mail() {
+        gateway.answerWith(mail -> new Unreachable(new Reply(0, "Connection refused")));
         List<UUID> mails = add(50, null);
-        List<Long> leasedAtEachAttempt = new CopyOnWriteArrayList<>();
-        gateway.answerWith(mail -> {
-            leasedAtEachAttempt.add(progress(mails).stream().filter(progress -> progress.lease() != null).count());
-            return new Unreachable(new Reply(0, "Connection refused"));
-        });
         dispatcher.start();
-        Eventually.until(() -> leasedAtEachAttempt.contains(1L));
+        Eventually.until(() -> !gateway.given().isEmpty());
         untilWaiting(mails);
-        assertThat(leasedAtEachAttempt).filteredOn(leased -> leased > 1).hasSizeLessThanOrEqualTo(4); // one for each thread
+        int asked = gateway.given().size();
+        assertThat(asked).isLessThanOrEqualTo(4); // as many as there are senders
+        Eventually.until(() -> gateway.given().size() > asked);
+        untilWaiting(mails);
+        assertThat(gateway.given()).hasSize(asked + 1);
 
         gateway.answerWith(new FakeGateway()::send);
         untilSent(mails);

@@ -42,7 +42,7 @@ public final class Eventually {
         poll(longest, Duration.ofMillis(200), condition);
     }
 
-    /** Repeats a step that generates load at a steady pace, until it returns true. */
+    /** Repeats a step every few milliseconds until it returns true, to generate load or to catch a brief moment. */
     public static void repeat(Duration longest, BooleanSupplier step) {
         poll(longest, SHORTEST_PAUSE, step);
     }

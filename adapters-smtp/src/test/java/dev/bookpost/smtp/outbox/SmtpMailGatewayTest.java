@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -122,8 +123,13 @@ class SmtpMailGatewayTest {
 
     /** The clock stops at the deadline, so a send that outlasted it would never end. */
     private SendOutcome failAt(String step, String answer) throws IOException {
-        try (ScriptedRelay relay = ScriptedRelay.answering(step, answer)) {
+        List<String> reached = new CopyOnWriteArrayList<>();
+        try (ScriptedRelay relay = new ScriptedRelay((asked, connection, mail) -> {
+            reached.add(asked);
+            return asked.equals(step) ? answer : null;
+        })) {
             SendOutcome outcome = send(relay, 1).getFirst();
+            assertThat(reached).contains(step);
             assertThat(relay.connections).hasValue(1);
             return outcome;
         }

@@ -110,7 +110,7 @@ class MigratorTest {
                             Migrations.migrate(pool);
                             Migrator.migrateOutbox(pool, "Mail Room");
                         }))
-                        .succeedsWithin(Eventually.LONGEST);
+                        .succeedsWithin(Duration.ofSeconds(20));
             }
         }
     }
@@ -121,7 +121,7 @@ class MigratorTest {
                 MaintenanceTransaction blocker = MaintenanceTransaction.exclusive(pool)) {
             blocker.execute("lock table flyway_outbox");
             assertThat(CompletableFuture.runAsync(() -> Migrations.migrate(pool)))
-                    .failsWithin(Duration.ofSeconds(28)) // without the URL's timeout, it would take 30
+                    .failsWithin(Duration.ofSeconds(20))
                     .withThrowableOfType(ExecutionException.class)
                     .withRootCauseInstanceOf(SocketTimeoutException.class);
         }

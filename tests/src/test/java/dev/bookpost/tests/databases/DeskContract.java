@@ -294,7 +294,7 @@ abstract class DeskContract extends StoreFixture {
             desk.requeue(dead.subList(0, 1), UUID.randomUUID(), OPERATOR);
             desk.discardDead(dead.subList(1, 2), UUID.randomUUID(), OPERATOR);
             return assertThat(CompletableFuture.supplyAsync(() -> commit(welcome(ANN))))
-                    .succeedsWithin(Eventually.LONGEST);
+                    .succeedsWithin(Duration.ofSeconds(20));
         });
     }
 }

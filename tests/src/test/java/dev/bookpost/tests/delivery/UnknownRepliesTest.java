@@ -2,7 +2,9 @@ package dev.bookpost.tests.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.tests.Eventually;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
@@ -22,7 +24,9 @@ class UnknownRepliesTest extends OutboxFixture {
         enqueue(100, "mail.example");
         start();
         await(50, "state = 'SENT'");
-        Eventually.until(() -> count("state = 'PENDING' and log <> '[]'") >= 5);
+        // The limit lasts until the outbox has reacted to it, so one that kept counting attempts would kill emails.
+        Set<RelayState> reactions = Set.of(RelayState.THROTTLED, RelayState.REJECTING, RelayState.SENDER_REFUSED);
+        Eventually.until(() -> reactions.contains(overview().stats().relay().state()) || count("state = 'DEAD'") > 0);
 
         clock.addAndGet(TimeUnit.SECONDS.toNanos(1));
         await(100, "state in ('SENT', 'DEAD')");

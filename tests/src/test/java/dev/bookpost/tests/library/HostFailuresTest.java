@@ -162,7 +162,7 @@ class HostFailuresTest extends HostApplication {
             Eventually.until(blocked::hasQueuedThreads);
             assertThat(alerting.isRunning()).isTrue();
 
-            assertThat(CompletableFuture.runAsync(alerting::close)).succeedsWithin(Eventually.LONGEST);
+            assertThat(CompletableFuture.runAsync(alerting::close)).succeedsWithin(Duration.ofSeconds(20));
 
             assertThat(alerting.isRunning()).isFalse();
         } finally {

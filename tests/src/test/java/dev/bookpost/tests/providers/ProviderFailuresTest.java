@@ -119,7 +119,7 @@ class ProviderFailuresTest {
         SendingProcess process = closeLater(new SendingProcess(name, databaseUrl, settings));
         for (int kill = 1; kill <= KILLS; kill++) {
             int goal = kill * 80;
-            Eventually.within(PATIENCE, () -> acceptances.get().size() >= goal);
+            Eventually.repeat(PATIENCE, () -> acceptances.get().size() >= goal);
             process.killAndRestart();
         }
         Eventually.within(PATIENCE, () -> count("state in ('SENT', 'DEAD')") == EMAILS);

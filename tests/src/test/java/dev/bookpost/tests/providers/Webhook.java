@@ -45,7 +45,7 @@ public record Webhook(String provider, Map<String, String> headers, String body)
     /** Posts it to {@code baseUrl/webhooks/PROVIDER}, and returns the status. */
     public int postTo(String baseUrl) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(baseUrl + "/webhooks/" + provider))
-                .timeout(Duration.ofMinutes(1))
+                .timeout(Duration.ofSeconds(15))
                 .POST(HttpRequest.BodyPublishers.ofByteArray(bytes()));
         headers.forEach(request::header);
         try {
