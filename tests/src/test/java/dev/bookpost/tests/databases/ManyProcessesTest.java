@@ -57,7 +57,8 @@ class ManyProcessesTest {
     @ParameterizedTest
     @EnumSource
     void each_email_is_sent_once_and_in_order(MysqlServer.Product product) throws Exception {
-        assertThat(run(product, (server, workers) -> {})).doesNotHaveDuplicates();
+        // With a short lease, a process that the machine starves would rightly have its emails sent again.
+        assertThat(run(product, LONGEST, (server, workers) -> {})).doesNotHaveDuplicates();
 
         assertThat(errors).isEmpty();
     }
@@ -65,7 +66,7 @@ class ManyProcessesTest {
     @ParameterizedTest
     @EnumSource
     void nothing_is_lost_when_processes_and_the_database_are_killed(MysqlServer.Product product) throws Exception {
-        run(product, (server, workers) -> {
+        run(product, Duration.ofSeconds(15), (server, workers) -> {
             for (int step = 1; step <= 8; step++) {
                 int reached = step * EMAILS / 10;
                 Eventually.within(LONGEST, () -> commits.get() >= reached);
@@ -83,11 +84,11 @@ class ManyProcessesTest {
     }
 
     /** Checks that exactly the committed orders got their emails, in order, and returns every send. */
-    private List<String> run(MysqlServer.Product product, Faults faults) throws Exception {
+    private List<String> run(MysqlServer.Product product, Duration lease, Faults faults) throws Exception {
         try (MysqlServer server = new MysqlServer(product);
                 ExecutorService threads = Executors.newCachedThreadPool()) {
             String url = server.createDatabase();
-            try (Workers workers = new Workers(url, folder, 4)) {
+            try (Workers workers = new Workers(url, folder, 4, lease)) {
                 workers.awaitStart();
                 open(url);
                 long start = System.nanoTime();
@@ -114,6 +115,7 @@ class ManyProcessesTest {
                         errors.size(),
                         cleanedUp.get(),
                         TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start));
+                System.out.println(workers.log());
                 check(sent);
                 assertThat(workers.log()).doesNotContainIgnoringCase("lock wait timeout");
                 return sent;

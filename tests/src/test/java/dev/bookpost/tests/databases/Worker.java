@@ -22,7 +22,7 @@ final class Worker {
 
     private Worker() {}
 
-    /** Takes the URL of the database and the path of the file. */
+    /** Takes the URL of the database, the path of the file and the lease. */
     public static void main(String[] arguments) throws IOException, SQLException {
         try (HikariDataSource pool = new HikariDataSource();
                 OutputStream sent = new FileOutputStream(arguments[1], true)) {
@@ -39,7 +39,7 @@ final class Worker {
             try (JdbcMailOutbox outbox = MailOutbox.builder(pool)
                     .gateway(gateway)
                     .from("hello@shop.example")
-                    .lease(Duration.ofSeconds(15))
+                    .lease(Duration.parse(arguments[2]))
                     .pollInterval(Duration.ofMillis(100))
                     .open()) {
                 try (Connection connection = pool.getConnection()) {

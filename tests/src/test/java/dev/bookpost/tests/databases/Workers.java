@@ -29,7 +29,7 @@ final class Workers implements AutoCloseable {
     private final Path folder;
     private final List<String> command;
 
-    Workers(String url, Path folder, int count) throws IOException {
+    Workers(String url, Path folder, int count, Duration lease) throws IOException {
         this.folder = folder;
         String worker = Worker.class.getName().replace('.', '/') + ".class";
         Files.createDirectories(folder.resolve(worker).getParent());
@@ -60,14 +60,15 @@ final class Workers implements AutoCloseable {
                 classPath,
                 Worker.class.getName(),
                 url,
-                folder.resolve("sent").toString());
+                folder.resolve("sent").toString(),
+                lease.toString());
         for (int number = 0; number < count; number++) {
             processes.add(start());
         }
     }
 
     static void assertRunsQuietly(String url, Path folder) throws IOException {
-        try (Workers one = new Workers(url, folder, 1)) {
+        try (Workers one = new Workers(url, folder, 1, Duration.ofMinutes(1))) {
             one.awaitStart();
             assertThat(one.log().lines())
                     .allMatch(line -> line.contains("newer than the version Flyway has been verified with"));
