@@ -1,10 +1,9 @@
 package dev.bookpost.db.schema;
 
+import dev.bookpost.db.schema.internal.MigrationPauses;
 import java.sql.SQLException;
-import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.flywaydb.core.api.FlywayException;
-import org.flywaydb.core.api.logging.LogFactory;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +14,6 @@ public final class Migrator {
     private static final int MAX_DEADLOCK_RETRIES = 9;
     private static final String DEADLOCK = "40P01";
     private static final String LOCK_NOT_AVAILABLE = "55P03";
-    private static final int MAX_PAUSE_SECONDS = 30;
 
     /** A schema change. It runs again after a deadlock or a lock timeout. */
     @FunctionalInterface
@@ -104,15 +102,14 @@ public final class Migrator {
      */
     public static void run(DataSource database, Change change) {
         int deadlocks = 0;
-        int pauseSeconds = 1;
+        MigrationPauses pauses = new MigrationPauses(Migrator.class);
         while (true) {
             try {
                 applyAndCommit(database, change);
                 return;
             } catch (SQLException | FlywayException e) {
                 if (hasState(e, LOCK_NOT_AVAILABLE)) {
-                    pause(pauseSeconds);
-                    pauseSeconds = Math.min(2 * pauseSeconds, MAX_PAUSE_SECONDS);
+                    pauses.pause();
                 } else if (hasState(e, DEADLOCK) && deadlocks < MAX_DEADLOCK_RETRIES) {
                     deadlocks++;
                 } else {
@@ -133,18 +130,6 @@ public final class Migrator {
             transaction.query(
                     "select set_config('search_path', ?, false), set_config('role', ?, false)", searchPath, role);
             transaction.commit();
-        }
-    }
-
-    private static void pause(int seconds) {
-        LogFactory.getLog(Migrator.class)
-                .warn("The migration is blocked by a backup or another long transaction. Retrying in " + seconds
-                        + " s.");
-        try {
-            TimeUnit.SECONDS.sleep(seconds);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new FlywayException("The migration was interrupted while it waited for a lock.", e);
         }
     }
 

@@ -9,12 +9,15 @@ import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutboxStoreException;
 import dev.bookpost.testkit.FakeGateway;
+import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.http.LogRecorder;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -97,6 +100,31 @@ abstract class MigrationContract {
         Jdbc.query(pool, "drop table bookpost_control");
 
         assertWorks(MailOutbox.builder(pool));
+    }
+
+    @Test
+    void a_blocked_migration_lets_others_enqueue_and_finishes_afterwards() throws SQLException {
+        MailOutbox running = MailOutbox.builder(pool).from("hello@shop.example").build();
+        Jdbc.query(pool, "alter table bookpost_email drop column act");
+        Jdbc.query(pool, "delete from bookpost_flyway");
+        CompletableFuture<Void> upgrade;
+        try (LogRecorder log = new LogRecorder("dev.bookpost.db");
+                Connection blocker = Jdbc.begin(pool)) {
+            running.enqueue(blocker, StoreFixture.welcome(StoreFixture.ANN));
+            upgrade = CompletableFuture.runAsync(
+                    () -> MailOutbox.builder(pool).build().close());
+            Eventually.until(() -> log.messages().stream().anyMatch(line -> line.contains("migration is blocked")));
+
+            try (Connection other = Jdbc.begin(pool)) {
+                running.enqueue(other, StoreFixture.welcome(StoreFixture.ANN));
+                other.commit();
+            }
+            assertThat(upgrade).isNotDone();
+            blocker.commit();
+        }
+
+        upgrade.join();
+        assertThat(Jdbc.count(pool, "bookpost_email where act is null")).isEqualTo(2);
     }
 
     /** A table without its grant fails in the same way. */

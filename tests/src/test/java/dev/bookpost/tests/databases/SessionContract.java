@@ -197,11 +197,12 @@ abstract class SessionContract extends StoreFixture {
     @Test
     void migrating_keeps_the_variables_of_the_session() {
         try (HikariDataSource pool = Jdbc.pool(createDatabase(), 3)) {
-            pool.setConnectionInitSql("set @tenant = 'shop'");
+            pool.setConnectionInitSql("set @tenant = 'shop', lock_wait_timeout = 77");
             builder(pool).build().close();
             assertThat(builder(pool).isMigrated()).isTrue();
 
-            assertThat(Jdbc.query(pool, "select @tenant")).containsExactly("shop");
+            assertThat(Jdbc.query(pool, "select concat(@tenant, @@lock_wait_timeout)"))
+                    .containsExactly("shop77");
         }
     }
 }

@@ -69,7 +69,7 @@ public final class PrefixedMigrations {
 
     private Flyway loadFlyway() {
         return Flyway.configure(PrefixedMigrations.class.getClassLoader())
-                .dataSource(isH2 ? database : SessionVariables.hiddenFromFlyway(database))
+                .dataSource(new FlywayConnections(isH2).wrap(database))
                 .defaultSchema(name)
                 .createSchemas(false)
                 .locations("classpath:" + folder().path())
