@@ -3,6 +3,7 @@ package dev.bookpost.outbox;
 import static java.util.Objects.requireNonNull;
 
 import dev.bookpost.application.outbox.internal.Operator;
+import dev.bookpost.domain.outbox.CaptureMode;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.http.outbox.internal.ConsoleRequest;
@@ -22,6 +23,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * The operators' web pages for an outbox, as a method from a request to a response that any HTTP server can call. It checks
@@ -95,6 +97,7 @@ public final class OutboxConsole {
     /** Configures a console. It needs either {@link #password} or {@link #behindOwnLogin}. */
     public static final class Builder {
 
+        private static final String SAMPLE_PASSWORD = "only-for-development";
         private static final Pattern PATH = Pattern.compile("(/[\\w~-][\\w.~-]*)+");
 
         private final JdbcMailOutbox outbox;
@@ -131,6 +134,11 @@ public final class OutboxConsole {
          */
         public Builder password(String user, String password) {
             gate = new PasswordGate(user, password);
+            if (password.strip().equals(SAMPLE_PASSWORD) && outbox.captureMode() != CaptureMode.ALL) {
+                LoggerFactory.getLogger(OutboxConsole.class)
+                        .warn(
+                                "The console has the manual's sample password, but this outbox sends real emails. Choose a secret password");
+            }
             return this;
         }
 

@@ -14,6 +14,7 @@ import dev.bookpost.outbox.MailServer;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.tests.delivery.MockProvider;
+import dev.bookpost.tests.http.LogRecorder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -69,6 +70,7 @@ class ConsoleGateTest extends StoreFixture {
                 .routes().stream()
                         .filter(route -> route.method().equals(method))
                         .map(route -> route.path()
+                                .replaceFirst("^$", "/")
                                 .replace("{id}", (route.path().startsWith("/inbox") ? captured : dead).toString())
                                 .replace("{number}", "1"));
     }
@@ -96,8 +98,37 @@ class ConsoleGateTest extends StoreFixture {
         assertAll(everything(console.with("Authorization", "Bearer " + ConsoleClient.PASSWORD)), 401);
         assertAll(
                 Stream.of(console.with("Authorization", ConsoleClient.basic("operator:wrong"))
-                        .get("")),
+                        .get("/")),
                 401);
+    }
+
+    @Test
+    void the_password_is_asked_for_only_below_the_consoles_path() {
+        ConsoleClient stranger = console.with("Authorization", null);
+
+        assertAll(Stream.of(stranger.get(""), stranger.post("", "do=pause")), 307);
+        assertThat(stranger.get("?language=ko").headers())
+                .containsEntry("Location", "./outbox/?language=ko")
+                .doesNotContainKey("WWW-Authenticate");
+        assertAll(Stream.of("es", ";a=b", "%2F").map(stranger::get), 404);
+        assertThat(console.get("").status())
+                .as("a script that sends the password at once")
+                .isEqualTo(200);
+    }
+
+    @Test
+    void the_sample_password_is_warned_about_unless_all_emails_are_captured() {
+        try (LogRecorder log = new LogRecorder(OutboxConsole.class.getName())) {
+            OutboxConsole.builder(outbox)
+                    .password("operator", "only-for-development")
+                    .build();
+            assertThat(log.messages()).isEmpty();
+
+            OutboxConsole.builder(builder().build())
+                    .password("operator", "only-for-development")
+                    .build();
+            assertThat(log.messages()).singleElement().asString().contains("sample password");
+        }
     }
 
     @Test

@@ -108,15 +108,33 @@ public final class StandaloneConsole {
                 ? request.user()
                 : gate.admit(request.header().apply("Authorization")).orElse(null);
         if (user == null) {
-            return gate == null
-                    ? refuse(403, "Forbidden")
-                    : refuse(401, "Unauthorized").with("WWW-Authenticate", "Basic realm=\"Outbox\", charset=\"UTF-8\"");
+            return gate == null ? refuse(403, "Forbidden") : askForPassword(request);
         }
         String root = options.path();
         if (!request.path().equals(root) && !request.path().startsWith(root + "/")) {
             return refuse(404, "Not found");
         }
         return new Exchange(request, request.path().substring(root.length())).answer(user);
+    }
+
+    /**
+     * Asks only below the console's path. A browser sends the password to the whole directory of the URL that asked for
+     * it, and the directory of {@code /outbox} is the whole site.
+     */
+    private ConsoleResponse askForPassword(ConsoleRequest request) {
+        if (request.path().startsWith(options.path() + "/")) {
+            return refuse(401, "Unauthorized").with("WWW-Authenticate", "Basic realm=\"Outbox\", charset=\"UTF-8\"");
+        }
+        if (!request.path().equals(options.path())) {
+            return refuse(404, "Not found");
+        }
+        String query = request.query() == null ? "" : "?" + request.query();
+        return new ConsoleResponse(307, Map.of("Location", rootWithSlash() + query), new byte[0]);
+    }
+
+    /** Returns the link from {@code /outbox} to {@code /outbox/}. */
+    private String rootWithSlash() {
+        return "." + options.path().substring(Math.max(0, options.path().lastIndexOf('/'))) + "/";
     }
 
     private static ConsoleResponse refuse(int status, String text) {
@@ -237,7 +255,7 @@ public final class StandaloneConsole {
         /** Links are relative, so that they work under any context path or proxy prefix. */
         private String home() {
             if (path.isEmpty()) {
-                return "." + options.path().substring(Math.max(0, options.path().lastIndexOf('/'))) + "/";
+                return rootWithSlash();
             }
             int depth = (int) path.chars().filter(character -> character == '/').count() - 1;
             return depth == 0 ? "./" : "../".repeat(depth);
