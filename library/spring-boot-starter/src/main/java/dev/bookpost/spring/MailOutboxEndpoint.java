@@ -43,6 +43,7 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 final class MailOutboxEndpoint {
 
     private static final int DEFAULT_LIMIT = 50;
+    private static final Set<String> SINGLE_TARGET_ACTIONS = Set.of("requeue", "discard", "lift-suppression");
 
     private final Supplier<JdbcMailOutbox> outbox;
 
@@ -144,7 +145,13 @@ final class MailOutboxEndpoint {
             boolean isFiltered =
                     Stream.of(recipient, reference, kind, since, reason).anyMatch(Objects::nonNull);
             if (!action.equals("requeue-all")) {
-                require(!isFiltered && all == null && dryRun == null, "Only requeue-all takes filters, all and dryRun");
+                // A field is refused only if ignoring it would do more than was asked, as with a pause for one kind.
+                require(!Boolean.TRUE.equals(dryRun), "Only requeue-all has a dry run");
+                require(
+                        SINGLE_TARGET_ACTIONS.contains(action)
+                                || Stream.of(recipient, reference, kind, since)
+                                        .allMatch(filter -> filter == null || filter.equals(address)),
+                        "Only requeue-all takes filters");
                 return apply(outbox.get(), action, id, requireNonNullElse(address, ""));
             }
             require(

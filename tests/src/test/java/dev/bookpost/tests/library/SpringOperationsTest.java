@@ -124,9 +124,15 @@ class SpringOperationsTest extends SpringHost {
         assertThatThrownBy(() -> call("act", Map.of("action", "requeue-all"))).hasMessageContaining("needs a filter");
         assertThatThrownBy(() -> call("act", Map.of("action", "discard", "id", id, "dryRun", true)))
                 .hasMessageContaining("Only requeue-all");
+        assertThatThrownBy(() -> call("act", Map.of("action", "pause", "kind", "email")))
+                .hasMessageContaining("Only requeue-all");
+        assertThat(call("act", Map.of("action", "pause", "reason", "x"))).isEqualTo("{done=true}");
+        assertThat(call("act", Map.of("action", "resume", "all", true, "dryRun", false)))
+                .isEqualTo("{done=true}");
         assertThat(call("act", Map.of("action", "lift-suppression", "address", ANN)))
                 .isEqualTo("{done=true}");
-        assertThat(call("act", Map.of("action", "requeue", "id", id))).isEqualTo("{done=true}");
+        assertThat(call("act", Map.of("action", "requeue", "id", id, "recipient", ANN)))
+                .isEqualTo("{done=true}");
         assertThat(call("act", Map.of("action", "discard", "id", id))).isEqualTo("{done=true}");
         call("act", Map.of("action", "erase", "address", ANN));
         assertThat(call("read", Map.of("what", id + "." + UUID.randomUUID())))
