@@ -10,18 +10,17 @@ import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.smtp.outbox.internal.HeaderText;
 import dev.bookpost.smtp.outbox.internal.Payloads;
+import dev.bookpost.smtp.outbox.internal.StoredMessage;
+import jakarta.mail.Address;
 import jakarta.mail.Message;
 import jakarta.mail.MessagingException;
-import jakarta.mail.Session;
 import jakarta.mail.internet.AddressException;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
-import jakarta.mail.util.SharedByteArrayInputStream;
 import java.io.IOException;
 import java.util.Date;
 import java.util.List;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +32,6 @@ import org.simplejavamail.email.EmailBuilder;
 /** Composes the emails that applications enqueue through the library or {@code outbox_enqueue}. */
 @NullMarked
 public final class MessageComposer implements EmailComposer {
-
-    private static final Session SESSION = session();
 
     /** Quotes inside JSON strings are escaped, so this can only match the field. */
     private static final Pattern HAS_MIME = Pattern.compile("\"mime\"\\s*:\\s*\"");
@@ -80,13 +77,6 @@ public final class MessageComposer implements EmailComposer {
         this.senderName = senderName;
     }
 
-    private static Session session() {
-        Properties properties = new Properties();
-        // Otherwise Jakarta Mail looks up this machine's name, for a Message-ID that is replaced anyway.
-        properties.setProperty("mail.host", "localhost");
-        return Session.getInstance(properties);
-    }
-
     /** Reads the stored payload of an email. */
     public static MessageContent read(Mail mail) throws IOException {
         return Payloads.read(payloadOf(mail), MessageContent.Payload.class).message();
@@ -118,10 +108,12 @@ public final class MessageComposer implements EmailComposer {
         if (mime == null) {
             return Optional.empty();
         }
-        MimeMessage message = new MimeMessage(SESSION, new SharedByteArrayInputStream(mime)); // shared, not copied
+        MimeMessage message = new StoredMessage(mime);
         if (message.getFrom() == null) {
             Recipient from = senderOf(content);
-            message.setFrom(new InternetAddress(from.getAddress(), from.getName(), UTF_8.name()));
+            Address[] address = {new InternetAddress(from.getAddress(), from.getName(), UTF_8.name())};
+            // setFrom would leave the name unencoded.
+            message.setHeader("From", InternetAddress.toString(address, "From: ".length()));
         }
         return Optional.of(message);
     }

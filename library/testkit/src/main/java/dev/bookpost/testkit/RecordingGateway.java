@@ -9,9 +9,9 @@ import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendOutcome.Delivered;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.smtp.outbox.MessageComposer;
+import dev.bookpost.smtp.outbox.internal.StoredMessage;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Base64;
@@ -48,8 +48,7 @@ public final class RecordingGateway implements MailGateway {
             if (mime == null) {
                 throw new IllegalStateException("This email was not enqueued as a complete message. Use content()");
             }
-            return new MimeMessage(
-                    null, new ByteArrayInputStream(Base64.getDecoder().decode(mime)));
+            return new StoredMessage(Base64.getDecoder().decode(mime));
         }
     }
 

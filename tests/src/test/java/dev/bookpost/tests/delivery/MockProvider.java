@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.Charset;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -36,6 +37,7 @@ public final class MockProvider implements AutoCloseable {
 
     public final List<Accepted> accepted = new CopyOnWriteArrayList<>();
     final Set<Socket> open = ConcurrentHashMap.newKeySet();
+    public volatile Charset charset = UTF_8;
     public volatile Script script = (stage, argument) -> null;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final ServerSocket server;
@@ -93,7 +95,7 @@ public final class MockProvider implements AutoCloseable {
 
     private void serve(Socket client) {
         try (client) {
-            BufferedReader in = new BufferedReader(new InputStreamReader(client.getInputStream(), UTF_8));
+            BufferedReader in = new BufferedReader(new InputStreamReader(client.getInputStream(), charset));
             write(client, reply("GREETING", "", "220 ready"));
             client.setTcpNoDelay(true);
             Transaction transaction = new Transaction();

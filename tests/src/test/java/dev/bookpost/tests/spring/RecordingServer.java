@@ -85,7 +85,7 @@ public final class RecordingServer implements AutoCloseable {
      * Leaves out the documented differences: a generated Message-ID, and our tracking header. Also leaves out Jakarta
      * Mail's random boundary, and the line break before it, which depends on the boundary's length.
      */
-    private static String comparable(String source) {
+    public static String comparable(String source) {
         String message = source.replaceAll("(?m)^X-Bookpost-Id: .*\r\n|^Message-ID: (?!<ticket-).*\r\n", "")
                 .replace("\r\n\tboundary=", "boundary=")
                 .replaceAll("=_Part_[\\d_.]+", "boundary");

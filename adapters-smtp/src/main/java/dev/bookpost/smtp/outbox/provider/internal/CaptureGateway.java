@@ -14,6 +14,7 @@ import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.internal.Captures;
 import dev.bookpost.domain.outbox.internal.EmailNames;
 import dev.bookpost.smtp.outbox.MessageWriter;
+import dev.bookpost.smtp.outbox.internal.StoredMessage;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
@@ -63,7 +64,7 @@ public record CaptureGateway(MessageWriter writer, CaptureRepository repository,
     }
 
     private NewCapture toCapture(Mail mail, byte[] source) throws MessagingException {
-        MimeMessage message = MimeEmails.parse(source);
+        MimeMessage message = new StoredMessage(source);
         Set<String> addresses = new HashSet<>(Set.of(mail.recipient()));
         for (String header : List.of("To", "Cc")) {
             Mailboxes.addressesIn(message, header).stream()

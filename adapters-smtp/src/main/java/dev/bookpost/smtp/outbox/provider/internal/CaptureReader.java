@@ -9,6 +9,7 @@ import dev.bookpost.domain.outbox.CapturedEmails;
 import dev.bookpost.domain.outbox.CapturedMessage;
 import dev.bookpost.domain.outbox.PayloadCipher;
 import dev.bookpost.domain.outbox.internal.ComposedEmails.Parts;
+import dev.bookpost.smtp.outbox.internal.StoredMessage;
 import jakarta.mail.MessagingException;
 import java.io.IOException;
 import java.util.List;
@@ -56,7 +57,7 @@ public final class CaptureReader implements CapturedEmails {
 
     private static Optional<Parts> partsOf(CapturedEmail email, byte[] source) {
         try {
-            return MessageParts.of(MimeEmails.parse(source), email.recipient());
+            return MessageParts.of(new StoredMessage(source), email.recipient());
         } catch (IOException | MessagingException | IllegalArgumentException unparsable) { // or an unknown charset
             return Optional.empty();
         }

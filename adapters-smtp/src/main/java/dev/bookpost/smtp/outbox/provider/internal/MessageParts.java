@@ -1,5 +1,6 @@
 package dev.bookpost.smtp.outbox.provider.internal;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
@@ -125,11 +126,23 @@ final class MessageParts {
         }
         Multipart children = new MimeMultipart(part.getDataHandler().getDataSource());
         for (int i = 0; i < children.getCount(); i++) {
-            if (!collect((MimePart) children.getBodyPart(i), depth + 1)) {
+            if (!collect(withUtf8Headers((MimePart) children.getBodyPart(i)), depth + 1)) {
                 return false;
             }
         }
         return true;
+    }
+
+    /** Jakarta Mail writes a part's unencoded headers, such as a file name, in UTF-8, but reads them as ISO 8859-1. */
+    private static MimePart withUtf8Headers(MimePart part) throws MessagingException {
+        for (Header header : Collections.list(part.getAllHeaders())) {
+            byte[] bytes = header.getValue().getBytes(ISO_8859_1);
+            String decoded = new String(bytes, UTF_8);
+            if (decoded.length() < bytes.length && Arrays.equals(decoded.getBytes(UTF_8), bytes)) {
+                part.setHeader(header.getName(), decoded);
+            }
+        }
+        return part;
     }
 
     private void add(MimePart part, ContentType type, String baseType) throws IOException, MessagingException {

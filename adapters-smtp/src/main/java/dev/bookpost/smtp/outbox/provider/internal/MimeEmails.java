@@ -12,25 +12,20 @@ import dev.bookpost.smtp.outbox.MessageWriter;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.smtp.outbox.internal.HeaderText;
 import dev.bookpost.smtp.outbox.internal.Payloads;
-import jakarta.mail.MessagingException;
-import jakarta.mail.Session;
+import dev.bookpost.smtp.outbox.internal.StoredMessage;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
-import jakarta.mail.util.SharedByteArrayInputStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Properties;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** Composes each email as for SMTP, and takes the message apart again for providers that accept no MIME. */
 @NullMarked
 final class MimeEmails implements ComposedEmails {
-
-    private static final Session SESSION = session();
 
     private final MessageWriter signed;
     private final MessageWriter unsigned;
@@ -43,18 +38,12 @@ final class MimeEmails implements ComposedEmails {
         envelopeFrom = options.envelopeFrom();
     }
 
-    private static Session session() {
-        Properties properties = new Properties();
-        properties.setProperty("mail.mime.allowutf8", "true");
-        return Session.getInstance(properties);
-    }
-
     @Override
     public Mime mime(Mail mail) throws UnsendableException {
         try {
             return signed.write(mail, bytes -> {
                 Envelope envelope = Payloads.envelopeOf(mail);
-                MimeMessage message = parse(bytes);
+                MimeMessage message = new StoredMessage(bytes);
                 InternetAddress from = (InternetAddress) message.getFrom()[0];
                 String tags = Objects.requireNonNullElse(message.getHeader("X-SES-MESSAGE-TAGS", ","), "");
                 String name = HeaderText.literal(from.getPersonal());
@@ -80,7 +69,8 @@ final class MimeEmails implements ComposedEmails {
             return unsigned.write(
                             mail,
                             bytes -> MessageParts.of(
-                                    parse(bytes), Payloads.envelopeOf(mail).spellingOf(mail.recipient())))
+                                    new StoredMessage(bytes),
+                                    Payloads.envelopeOf(mail).spellingOf(mail.recipient())))
                     .orElseThrow(() -> new UnsendableException(
                             "This API rebuilds each message, which would break a signed or encrypted message or a"
                                     + " delivery report. Send it over SMTP or through Amazon SES."));
@@ -91,9 +81,5 @@ final class MimeEmails implements ComposedEmails {
 
     private static UnsendableException unsendable(IOException logged) {
         return new UnsendableException(String.valueOf(logged.getMessage()));
-    }
-
-    static MimeMessage parse(byte[] bytes) throws MessagingException {
-        return new MimeMessage(SESSION, new SharedByteArrayInputStream(bytes));
     }
 }
