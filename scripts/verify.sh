@@ -1,7 +1,7 @@
 # Part of the launcher: the verify command.
 
 # The parts of verify --full. "standard" is plain verify, and each other part runs the tests that have its name as a tag.
-all_parts=(standard simulation chaos crashes providers duplicates servers databases mysql load studio spring packages)
+all_parts=(standard simulation chaos crashes providers duplicates servers databases mysql load limits studio spring packages)
 logs=$work/logs
 
 verify() {
@@ -88,7 +88,7 @@ require_test_tools() {
   [ "$goal" = test ] || has_test_server mariadb "${options[@]}" || require mariadbd
   for part in "${parts[@]:-}"; do
     case $part in
-      crashes | mysql | spring)
+      crashes | limits | mysql | spring)
         has_test_server mysql "${options[@]}" ||
           fail "The part $part needs MySQL. Start Docker, or add -Dtest.mysql= with a JDBC URL or the path of mysqld."
         ;;

@@ -25,7 +25,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class ClaimEmailsUseCase {
 
-    private static final Reply TOO_LARGE = new Reply(0, "The email is too large to be loaded.");
+    private static final Reply TOO_LARGE =
+            new Reply(0, "The email is too large to be loaded. Raise -Xmx in every process that sends, and resend it.");
 
     /** Limits the work of one call while every claim fails. */
     private static final int MAX_TRIES = 25;

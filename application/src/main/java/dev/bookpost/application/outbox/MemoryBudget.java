@@ -1,6 +1,7 @@
 package dev.bookpost.application.outbox;
 
 import dev.bookpost.domain.outbox.ClaimLimits;
+import dev.bookpost.domain.outbox.internal.SizeLimits;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -17,11 +18,6 @@ final class MemoryBudget {
     /** Composing an email takes about five times its size, and the application needs the rest of the heap. */
     private static final int HEAP_DIVISOR = 32;
 
-    /** More than the largest email that enqueue accepts, even with all of its text escaped, and encrypted. */
-    private static final long ALWAYS_LOADABLE = 28L * 1024 * 1024;
-
-    private static final long NEVER_LOADABLE = 256L * 1024 * 1024;
-
     /** Emails up to this size have a budget of their own, so that one slow attachment does not hold up HTML emails. */
     static final int MEDIUM_BYTES = 512 * 1024;
 
@@ -32,7 +28,7 @@ final class MemoryBudget {
 
     MemoryBudget(long heapBytes) {
         limit = heapBytes / HEAP_DIVISOR;
-        largestEmail = Math.clamp(heapBytes / 8, ALWAYS_LOADABLE, NEVER_LOADABLE);
+        largestEmail = new SizeLimits(heapBytes).storedBytes();
     }
 
     long largestEmail() {

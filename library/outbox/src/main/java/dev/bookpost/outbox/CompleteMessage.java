@@ -36,7 +36,7 @@ record CompleteMessage(
         List<Mailbox> recipients = mailboxes("recipient", message.getAllRecipients());
         require(
                 !recipients.isEmpty() && recipients.size() <= EmailLimits.MAX_RECIPIENTS,
-                "A message must have 1 to 100 recipients");
+                "A message must have 1 to 1,000 recipients");
         List<Mailbox> senders = mailboxes("from", message.getFrom());
         boolean hasOwnId = MessageHeaders.saveChanges(message, true);
         ByteArrayOutputStream bytes = new LimitedBuffer();
@@ -68,6 +68,7 @@ record CompleteMessage(
 
     /** Stops at the limit, so that a huge attachment is never held in memory. */
     private static final class LimitedBuffer extends ByteArrayOutputStream {
+        private static final int LIMIT = EmailLimits.SIZES.messageBytes();
 
         @Override
         public synchronized void write(int value) {
@@ -82,7 +83,10 @@ record CompleteMessage(
         }
 
         private void requireRoom(int length) {
-            require(length <= EmailLimits.MAX_MIME_BYTES - count, "A message must be at most 8 MiB");
+            if (length > LIMIT - count) {
+                throw new IllegalArgumentException(
+                        "A message, with its attachments encoded, must be " + EmailLimits.SIZES.describe(LIMIT));
+            }
         }
     }
 }

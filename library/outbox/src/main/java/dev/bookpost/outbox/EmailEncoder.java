@@ -4,10 +4,12 @@ import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.EncodedEmail;
 import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.internal.Envelope;
+import dev.bookpost.domain.outbox.internal.SizeLimits;
 import dev.bookpost.domain.outbox.internal.VersionedContents;
 import dev.bookpost.persistence.outbox.AesPayloadCipher;
 import dev.bookpost.smtp.outbox.internal.Payloads;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -20,8 +22,11 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 record EmailEncoder(Sending sending, @Nullable AesPayloadCipher cipher) {
 
-    /** Later versions only added booking emails, so 0.4 can still send everything that is encoded here. */
+    /** 0.4 and later can send these. */
     private static final int ENVELOPE_VERSION = 3;
+
+    /** 0.5 would give up on an email above its own limits, or run out of memory. */
+    private static final int LARGE_VERSION = 5;
 
     EncodedEmail encode(Submission submission, Map<String, String> trace) {
         MessageContent content = withSender(submission.message().content());
@@ -30,12 +35,45 @@ record EmailEncoder(Sending sending, @Nullable AesPayloadCipher cipher) {
                 && submission.contentKey() == null
                 && envelope.equals(Envelope.EMPTY)
                 && hasBaseShape(submission.message().recipient().value(), content);
+        int version = isBaseVersion ? VersionedContents.BASE_VERSION : ENVELOPE_VERSION;
+        if (isAboveBaseLimits(content)) {
+            requireLoadable(content);
+            version = LARGE_VERSION;
+        }
         return new EncodedEmail(
                 submission.message(),
-                isBaseVersion ? VersionedContents.BASE_VERSION : ENVELOPE_VERSION,
+                version,
                 () -> cipher == null ? Payloads.write(content) : cipher.encryptMessage(Payloads.write(content)),
                 Payloads.write(envelope),
                 submission.contentKey());
+    }
+
+    private static boolean isAboveBaseLimits(MessageContent content) {
+        long bytes = base64Parts(content)
+                .mapToLong(text -> text.length() / 4 * 3L - 2)
+                .sum(); // without any padding
+        return bytes > (content.mime() == null ? SizeLimits.BASE_ATTACHMENT_BYTES : SizeLimits.BASE_MESSAGE_BYTES);
+    }
+
+    private static Stream<String> base64Parts(MessageContent content) {
+        return Stream.concat(
+                Stream.ofNullable(content.mime()),
+                content.attachments().stream().map(MessageContent.Attachment::base64));
+    }
+
+    /** Large attachments and long texts can each be within their limits, and together be more than a dispatcher loads. */
+    private void requireLoadable(MessageContent content) {
+        long characters = Stream.concat(
+                        Stream.of(content.text(), content.html()),
+                        content.headers().stream().map(MessageContent.Header::value))
+                .filter(Objects::nonNull)
+                .mapToLong(String::length)
+                .sum();
+        // An escaped character takes six bytes, and a MiB covers all other fields.
+        long json = base64Parts(content).mapToLong(String::length).sum() + 6 * characters + SizeLimits.MIB;
+        EmailLimits.require(
+                (cipher == null ? json : json * 4 / 3) <= EmailLimits.SIZES.storedBytes(),
+                "The email's text and attachments are too large together for this heap. Raise -Xmx, or make the email smaller");
     }
 
     /** Whether 0.3 can send this. It knows no hosts without a dot, recipients in headers, or inline images. */

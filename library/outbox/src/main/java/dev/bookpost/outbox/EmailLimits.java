@@ -1,9 +1,11 @@
 package dev.bookpost.outbox;
 
+import static dev.bookpost.domain.outbox.internal.SizeLimits.MIB;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.MessageContent;
+import dev.bookpost.domain.outbox.internal.SizeLimits;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -18,10 +20,8 @@ final class EmailLimits {
     static final int MAX_KEY = 200;
     static final int MAX_HEADERS = 50;
     static final int MAX_ATTACHMENTS = 20;
-    static final int MAX_RECIPIENTS = 100;
-    static final int MIB = 1024 * 1024;
-    static final int MAX_ATTACHMENT_BYTES = 5 * MIB;
-    static final int MAX_MIME_BYTES = 8 * MIB;
+    static final int MAX_RECIPIENTS = 1_000;
+    static final SizeLimits SIZES = SizeLimits.ofThisProcess();
 
     private static final int MAX_HEADER_VALUE = 900;
     private static final Instant END_OF_9999 = Instant.parse("9999-12-31T23:59:59.999999Z");

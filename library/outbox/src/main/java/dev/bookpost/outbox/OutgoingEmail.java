@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Invalid input causes an {@link IllegalArgumentException}. An address must be a single bare address, with only
  * ASCII before the {@code @}. Names, kinds, references, groups and keys must be one line of 1 to 200 characters, and
  * times must be in the years 1970 to 9999.
+ *
+ * <p>A complete message, or all attachments together, can take a twentieth of the heap, up to 25 MiB. Any heap allows a
+ * message of 8 MiB, or attachments of 5 MiB.
  */
 @NullMarked
 public final class OutgoingEmail {
@@ -72,7 +75,7 @@ public final class OutgoingEmail {
     }
 
     /**
-     * Returns one email for each To, Cc and Bcc recipient of a complete message of up to 8 MiB. Every copy shows the To
+     * Returns one email for each To, Cc and Bcc recipient of a complete message. Every copy shows the To
      * and Cc headers, and none has the Bcc header. Their content cannot be changed afterwards. It is stored once
      * for all copies that are enqueued in the same transaction.
      */
@@ -85,8 +88,8 @@ public final class OutgoingEmail {
     }
 
     /**
-     * Returns one email for all To, Cc and Bcc recipients of a complete message, which can have 100 recipients and 8
-     * MiB. You can set options such as {@link #kind} and {@link #dueAt} on it, but cannot change its content or
+     * Returns one email for all To, Cc and Bcc recipients of a complete message, which can have 1,000 recipients.
+     * You can set options such as {@link #kind} and {@link #dueAt} on it, but cannot change its content or
      * recipients. Use {@link #copiesOf} to set options for each recipient.
      */
     public static OutgoingEmail of(MimeMessage message) throws IOException, MessagingException {
@@ -107,7 +110,7 @@ public final class OutgoingEmail {
         return copy;
     }
 
-    /** Adds a Cc recipient, who gets a separately tracked email. An email can have 100 recipients in all. */
+    /** Adds a Cc recipient, who gets a separately tracked email. An email can have 1,000 recipients in all. */
     public OutgoingEmail cc(String address) {
         return cc(Mailbox.of("cc", address));
     }
@@ -131,7 +134,7 @@ public final class OutgoingEmail {
 
     private void addRecipient(Mailbox mailbox) {
         requireEditable();
-        require(copyRecipients.size() + 1 < EmailLimits.MAX_RECIPIENTS, "An email can have at most 100 recipients");
+        require(copyRecipients.size() + 1 < EmailLimits.MAX_RECIPIENTS, "An email can have at most 1,000 recipients");
         if (recipients().noneMatch(other -> other.address().equals(mailbox.address()))) {
             copyRecipients.add(mailbox);
         }
@@ -207,7 +210,7 @@ public final class OutgoingEmail {
     }
 
     /**
-     * Adds one of up to 20 attachments, which can total 5 MiB. It is an inline image if the HTML refers to
+     * Adds one of up to 20 attachments. It is an inline image if the HTML refers to
      * {@code cid:fileName}.
      *
      * @param contentType a MIME type, such as {@code application/pdf} or {@code text/csv; charset=utf-8}
@@ -217,9 +220,10 @@ public final class OutgoingEmail {
         requireEditable();
         require(attachments.size() < EmailLimits.MAX_ATTACHMENTS, "An email can have at most 20 attachments");
         require(content.length > 0, "An attachment must not be empty");
+        int limit = EmailLimits.SIZES.attachmentBytes();
         require(
-                attachmentBytes + content.length <= EmailLimits.MAX_ATTACHMENT_BYTES,
-                "Attachments must total at most 5 MiB");
+                attachmentBytes + content.length <= limit,
+                "Attachments must total " + EmailLimits.SIZES.describe(limit));
         attachments.add(new MessageContent.Attachment(
                 EmailLimits.line("fileName", fileName, EmailLimits.MAX_KEY),
                 EmailLimits.contentType(contentType),

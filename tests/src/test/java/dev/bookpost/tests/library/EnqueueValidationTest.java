@@ -142,7 +142,7 @@ class EnqueueValidationTest extends HostApplication {
                 email -> email.header("X: y", "z"),
                 email -> email.header("X", "y\r\nZ: z"),
                 email -> email.attach("a", "text/plain\r\nX: y", new byte[1]),
-                email -> email.attach("a", "image/png", new byte[(5 << 20) + 1]));
+                email -> email.attach("a", "image/png", new byte[(25 << 20) + 1]));
         assertThat(mistakes)
                 .allSatisfy(mistake -> assertThatThrownBy(() -> mistake.accept(welcome(ANN)))
                         .isInstanceOf(IllegalArgumentException.class));

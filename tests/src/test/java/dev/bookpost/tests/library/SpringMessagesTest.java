@@ -2,6 +2,7 @@ package dev.bookpost.tests.library;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bookpost.tests.delivery.MockProvider;
 import dev.bookpost.tests.delivery.Reports;
@@ -9,12 +10,15 @@ import jakarta.mail.MessagingException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.eclipse.angus.mail.smtp.SMTPMessage;
 import org.jooq.impl.DSL;
 import org.junit.jupiter.api.Test;
+import org.springframework.core.io.ByteArrayResource;
 import org.springframework.mail.SimpleMailMessage;
 import org.springframework.mail.javamail.JavaMailSender;
 import org.springframework.mail.javamail.MimeMailMessage;
+import org.springframework.mail.javamail.MimeMessageHelper;
 
 /** What the application wrote is what the mail server gets. */
 class SpringMessagesTest extends SpringHost {
@@ -120,5 +124,34 @@ class SpringMessagesTest extends SpringHost {
                         .getBytes(UTF_8))))
                 .isTrue();
         assertThat(outbox.liftSuppression("ops@mailhub")).isTrue();
+    }
+
+    @Test
+    void only_emails_above_the_limits_of_earlier_releases_are_hidden_from_them() {
+        start("bookpost.outbox.dispatch=false").send(mime -> {
+            MimeMessageHelper helper = new MimeMessageHelper(mime, true);
+            message(ANN).copyTo(new MimeMailMessage(helper));
+            helper.addAttachment("report.pdf", new ByteArrayResource(new byte[7_000_000]));
+        });
+        commit(welcome(ANN).attach("report.pdf", "application/pdf", new byte[5 << 20]));
+
+        assertThat(db.fetchValues("select version::int from bookpost.email_outbox order by seq"))
+                .isEqualTo(List.of(5, 2));
+        assertThat(outbox.sendDue()).isEqualTo(2);
+    }
+
+    @Test
+    void a_message_can_have_a_thousand_recipients() {
+        JavaMailSender sender = start("bookpost.outbox.dispatch=false");
+        SimpleMailMessage message = message(IntStream.range(0, 1_000)
+                .mapToObj(number -> number + "@mail.example")
+                .toArray(String[]::new));
+
+        sender.send(message);
+        message.setBcc(ANN);
+
+        assertThatThrownBy(() -> sender.send(message)).hasMessageContaining("1,000 recipients");
+        assertThat(outbox.stats().due()).isEqualTo(1_000);
+        assertThat(storedContents()).isOne();
     }
 }

@@ -1,5 +1,7 @@
 package dev.bookpost.smtp.outbox.internal;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.bookpost.domain.outbox.Mail;
@@ -16,7 +18,12 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class Payloads {
 
-    private static final JsonMapper JSON = JsonMapper.builder()
+    /** The claim has limited the size. Jackson's own limit is below that of a large attachment. */
+    private static final JsonMapper JSON = JsonMapper.builder(JsonFactory.builder()
+                    .streamReadConstraints(StreamReadConstraints.builder()
+                            .maxStringLength(Integer.MAX_VALUE)
+                            .build())
+                    .build())
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .build();
 
