@@ -24,6 +24,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.eclipse.angus.mail.imap.IMAPFolder;
+import org.eclipse.angus.mail.imap.IMAPStore;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -84,7 +85,8 @@ public final class ImapBounceSource implements BounceSource {
     @Override
     public synchronized void read(Consumer<BounceReport> handler) throws IOException {
         String password = oauth == null ? server.password() : oauth.get(System.nanoTime() + TIMEOUT.toNanos());
-        try (Store store = session.getStore("imap")) {
+        // The session's own choice could be that of another Jakarta Mail implementation on the class path.
+        try (Store store = new IMAPStore(session, null)) {
             store.connect(server.host(), server.port(), server.user(), password);
             IMAPFolder folder = (IMAPFolder) store.getFolder(folderName);
             folder.open(Folder.READ_ONLY);

@@ -89,7 +89,7 @@ public abstract class JdbcMailOutbox implements MailOutbox {
         this.store = store;
         this.wiring = wiring;
         clock = wiring.clock();
-        providers = wiring.providers(options, store);
+        providers = MissingDependencies.explaining(() -> wiring.providers(options, store));
         runtime = new OutboxRuntime(options, store, clock);
         encoder = new EmailEncoder(wiring.sending(), wiring.cipher());
         ProviderChoice choice = wiring.sending().providers();
@@ -125,7 +125,8 @@ public abstract class JdbcMailOutbox implements MailOutbox {
         running.close();
         store.requireWritable();
         try {
-            OutboxAdapters adapters = wiring.open(providers, options, observer, recordBounce, running);
+            OutboxAdapters adapters = MissingDependencies.explaining(
+                    () -> wiring.open(providers, options, observer, recordBounce, running));
             running.add(runtime).start(adapters);
         } catch (RuntimeException | Error e) {
             running.close();
@@ -432,7 +433,8 @@ public abstract class JdbcMailOutbox implements MailOutbox {
     @Override
     public int sendDue() {
         try (Running once = new Running()) {
-            return translating(() -> runtime.sendDue(providers.open(once), observer));
+            return translating(
+                    () -> runtime.sendDue(MissingDependencies.explaining(() -> providers.open(once)), observer));
         }
     }
 

@@ -14,8 +14,12 @@ import dev.bookpost.smtp.outbox.ImapBounceSource;
 import dev.bookpost.smtp.outbox.Relay;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.tests.delivery.ImapProxy.Failure;
+import jakarta.mail.Provider;
 import java.io.IOException;
 import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Enumeration;
@@ -24,6 +28,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -135,5 +140,31 @@ class ImapBounceSourceTest {
 
         mailbox.read(this::handle);
         assertThat(recipients).containsExactly(BOB, ANN);
+    }
+
+    /** Registers itself as the jar of com.sun.mail does, and so takes precedence over Angus Mail. */
+    public static final class OtherImap extends Provider {
+        public OtherImap() {
+            super(Type.STORE, "imap", "com.sun.mail.imap.IMAPStore", "Other", null);
+        }
+    }
+
+    @Test
+    void another_imap_implementation_on_the_class_path_is_not_used(@TempDir Path folder) throws IOException {
+        Path services = Files.createDirectories(folder.resolve("META-INF/services"));
+        Files.writeString(services.resolve(Provider.class.getName()), OtherImap.class.getName());
+        Relay account = new Relay("127.0.0.1", proxy.port(), Relay.Security.NONE, "studio", "password");
+        Thread thread = Thread.currentThread();
+        ClassLoader original = thread.getContextClassLoader();
+
+        try (URLClassLoader loader =
+                new URLClassLoader(new URL[] {folder.toUri().toURL()}, original)) {
+            thread.setContextClassLoader(loader);
+            new ImapBounceSource(account, "INBOX", SmtpOptions.DEFAULT, Clock.systemUTC()).read(this::handle);
+        } finally {
+            thread.setContextClassLoader(original);
+        }
+
+        assertThat(recipients).containsExactly(ANN, BOB);
     }
 }

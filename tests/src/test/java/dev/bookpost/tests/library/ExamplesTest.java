@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -80,6 +81,34 @@ class ExamplesTest {
         start(application);
         await(() -> database.count("bookpost.email where state = 'SENT' and uncertain") == 1);
         assertThat(provider.recipients()).containsExactly("ann@mail.example");
+    }
+
+    @Test
+    void a_missing_mail_library_is_named_with_advice() throws IOException {
+        String jars = Stream.of(
+                        EXAMPLES.resolve("jdbc/target/dependency").toFile().listFiles())
+                .filter(jar -> !jar.getName().matches("(simple-java-mail|core-module).*"))
+                .map(File::getAbsolutePath)
+                .collect(Collectors.joining(":"));
+        start(java("-cp", "jdbc/target/classes:" + jars, "example.jdbc.SignUp"));
+
+        Eventually.within(TIMEOUT, () -> !process.isAlive());
+        assertThat(log()).contains("org.simplejavamail:simple-java-mail", "test scope");
+    }
+
+    @Test
+    void all_jars_can_be_on_the_module_path() throws IOException {
+        start(java(
+                "-p",
+                "jdbc/target/dependency",
+                "--add-modules",
+                "ALL-MODULE-PATH",
+                "-cp",
+                "jdbc/target/classes",
+                "example.jdbc.SignUp"));
+
+        assertThat(type("ann@mail.example")).isTrue();
+        await(() -> provider.accepted.size() == 1);
     }
 
     @Test
