@@ -92,6 +92,11 @@ public final class DeliverySettings {
             description = "Send the copies of an application's message in one SMTP transaction.")
     public boolean smtpCombineRecipients;
 
+    @Option(
+            names = "--smtp-messages-per-connection",
+            description = "Reconnect after this many messages. Defaults to 10 for Exim, and otherwise to no limit.")
+    public @Nullable Integer smtpMessagesPerConnection;
+
     @Option(names = "--outbox-backoff", description = "Delay between attempts: ${COMPLETION-CANDIDATES}.")
     public Backoff outboxBackoff = Backoff.FIXED;
 

@@ -45,7 +45,9 @@ public final class ProviderSettings {
                 settings.delivery.smtpOptions(settings),
                 settings.delivery.smtpCa,
                 allowed(),
-                new SmtpFeatures(settings.delivery.smtpPipelining, settings.delivery.smtpCombineRecipients));
+                new SmtpFeatures(settings.delivery.smtpPipelining, settings.delivery.smtpCombineRecipients),
+                null,
+                settings.delivery.smtpMessagesPerConnection);
     }
 
     private @Nullable AllowedRecipients allowed() {

@@ -62,6 +62,8 @@ final class SmtpConnection extends SMTPTransport {
     private boolean encrypts;
     private int code; // of the last answer at this stage; 0: there was none
     private String reply = "";
+    private String greeting;
+    private int messages;
 
     SmtpConnection(Session session, Relay relay, EmailAddress sender, SmtpSocket socket, LongSupplier nanoTime) {
         super(session, null);
@@ -109,6 +111,7 @@ final class SmtpConnection extends SMTPTransport {
         group = mayPipeline && supportsExtension("PIPELINING")
                 ? new CommandGroup(new PlainChannel(), addressed.spellings())
                 : null;
+        messages++;
         sendMessage(addressed.message(), addressed.recipients());
     }
 
@@ -264,6 +267,10 @@ final class SmtpConnection extends SMTPTransport {
         return stage.compareTo(Stage.RCPT) >= 0 && inStep && code / 100 != 4 && !socket.isClosed();
     }
 
+    boolean hasReachedLimitOf(SmtpProvider provider) {
+        return messages >= provider.messagesPerConnection(greeting);
+    }
+
     /** Whether the whole message was handed over less than this long ago. May be called from another thread. */
     boolean awaitsFinalReplyWithin(Duration timeout) {
         return stage == Stage.DOT && awaitsReply && nanoTime.getAsLong() - stageStart < timeout.toNanos();
@@ -328,6 +335,9 @@ final class SmtpConnection extends SMTPTransport {
         if (answersStage) {
             code = answer;
             reply = SmtpReplies.decode(getLastServerResponse()).strip();
+            if (greeting == null) {
+                greeting = reply;
+            }
         }
         return answer;
     }

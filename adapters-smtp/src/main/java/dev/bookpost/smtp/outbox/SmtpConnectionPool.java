@@ -44,6 +44,7 @@ final class SmtpConnectionPool implements AutoCloseable {
     private final @Nullable EmailAddress sender;
     private final Duration timeout;
     private final SmtpOptions options;
+    private final SmtpProvider provider;
     private final Pipelining pipelining;
     private final LongSupplier nanoTime;
     private final Session session;
@@ -57,10 +58,12 @@ final class SmtpConnectionPool implements AutoCloseable {
             @Nullable EmailAddress sender,
             Duration timeout,
             SmtpOptions options,
+            SmtpProvider provider,
             Pipelining pipelining,
             LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         this.pipelining = pipelining;
+        this.provider = provider;
         this.relay = relay;
         this.sender = options.envelopeFrom() == null ? sender : options.envelopeFrom();
         this.timeout = timeout;
@@ -72,6 +75,7 @@ final class SmtpConnectionPool implements AutoCloseable {
         if (sender != null) {
             properties.setProperty("mail.smtp.localhost", sender.domain()); // avoids looking up this machine's name
         }
+        provider.ehloName().ifPresent(name -> properties.setProperty("mail.smtp.localhost", name));
         properties.setProperty("mail.smtp.quitwait", "false");
         properties.setProperty("mail.smtp.ssl.protocols", "TLSv1.3 TLSv1.2");
         properties.setProperty(
@@ -171,13 +175,15 @@ final class SmtpConnectionPool implements AutoCloseable {
     }
 
     private void release(SmtpConnection connection, Send send, boolean mayReuse) {
-        if (busy.remove(connection, send) && mayReuse && connection.isReusable()) {
+        if (!busy.remove(connection, send) || !mayReuse || !connection.isReusable()) {
+            connection.abort();
+        } else if (connection.hasReachedLimitOf(provider)) {
+            connection.close();
+        } else {
             idle.addFirst(connection); // another thread may use it from here on
             if (closed) {
                 closeIdleConnections();
             }
-        } else {
-            connection.abort();
         }
     }
 

@@ -59,7 +59,7 @@ public final class SmtpMailGateway implements MailGateway, AutoCloseable {
         this.relay = relay;
         messages = new MessagePipeline(composer, sender, options, provider.needsRepeatableMessages());
         connections = new SmtpConnectionPool(
-                relay, sender, deadline, options, new Pipelining(features.pipelining(), nanoTime), nanoTime);
+                relay, sender, deadline, options, provider, new Pipelining(features.pipelining(), nanoTime), nanoTime);
         combines = features.combinedRecipients() && provider.takesCombinedRecipients();
         combined = new CombinedSends(messages, connections);
     }

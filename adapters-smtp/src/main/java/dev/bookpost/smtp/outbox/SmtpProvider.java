@@ -26,10 +26,25 @@ public final class SmtpProvider {
     /** SES replies "250 Ok ID", and Postmark "250 2.0.0 Ok: queued as ID", which is not the id in its events. */
     private static final Pattern SES_ID = Pattern.compile("250 Ok (\\S+)");
 
+    /** Exim accepts further messages, but leaves them for its next queue run. See its smtp_accept_queue_per_connection. */
+    private static final int EXIM_MESSAGES_PER_CONNECTION = 10;
+
     private final Provider provider;
     private final @Nullable String channel;
+    private final @Nullable String ehloName;
+    private final @Nullable Integer messagesPerConnection;
 
     private SmtpProvider(Provider provider, @Nullable String channel) {
+        this(provider, channel, null, null);
+    }
+
+    private SmtpProvider(
+            Provider provider,
+            @Nullable String channel,
+            @Nullable String ehloName,
+            @Nullable Integer messagesPerConnection) {
+        this.ehloName = ehloName;
+        this.messagesPerConnection = messagesPerConnection;
         this.provider = provider;
         this.channel = channel;
     }
@@ -52,6 +67,30 @@ public final class SmtpProvider {
         return new SmtpProvider(
                 Provider.withId(name).orElseThrow(() -> new IllegalArgumentException("Unknown provider: " + name)),
                 channel);
+    }
+
+    /** Returns a copy that is greeted with this name. With null, it is the default sender's domain, or this machine's name. */
+    public SmtpProvider withEhloName(@Nullable String name) {
+        if (name != null && name.chars().anyMatch(Character::isISOControl)) {
+            throw new IllegalArgumentException("The EHLO name must be one line");
+        }
+        return new SmtpProvider(provider, channel, name, messagesPerConnection);
+    }
+
+    /** Returns a copy that gets a new connection after this many messages. With null, only Exim does, after ten. */
+    public SmtpProvider withMessagesPerConnection(@Nullable Integer messages) {
+        return new SmtpProvider(provider, channel, ehloName, messages);
+    }
+
+    Optional<String> ehloName() {
+        return Optional.ofNullable(ehloName);
+    }
+
+    int messagesPerConnection(String greeting) {
+        if (messagesPerConnection != null) {
+            return messagesPerConnection;
+        }
+        return greeting.contains(" Exim") ? EXIM_MESSAGES_PER_CONNECTION : Integer.MAX_VALUE;
     }
 
     boolean needsRepeatableMessages() {

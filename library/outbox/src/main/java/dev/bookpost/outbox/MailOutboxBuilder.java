@@ -60,6 +60,7 @@ public final class MailOutboxBuilder {
     private final List<DkimKey> dkimKeys = new ArrayList<>();
     private boolean pipelines = true;
     private boolean combinesRecipients;
+    private @Nullable Integer messagesPerConnection;
     private Duration finalReplyTimeout = SmtpOptions.DEFAULT.finalReplyTimeout();
     private @Nullable Path authority;
     private @Nullable SSLContext trusted;
@@ -343,6 +344,16 @@ public final class MailOutboxBuilder {
         return this;
     }
 
+    /**
+     * Sets how many messages are sent on an SMTP connection before a new one is opened. The default is 10 if the server's
+     * greeting names Exim, which would delay further ones, and otherwise there is no limit.
+     */
+    public MailOutboxBuilder messagesPerConnection(int messages) {
+        require(messages >= 1, "messagesPerConnection must be at least 1");
+        messagesPerConnection = messages;
+        return this;
+    }
+
     /** Sets how many emails are claimed at once. The default is 20. */
     public MailOutboxBuilder batch(int emails) {
         options.batch(emails);
@@ -543,7 +554,9 @@ public final class MailOutboxBuilder {
                 optionsFor(smtp),
                 authority,
                 allowed,
-                new SmtpFeatures(pipelines, combinesRecipients));
+                new SmtpFeatures(pipelines, combinesRecipients),
+                smtp == null ? null : smtp.ehloName(),
+                messagesPerConnection);
     }
 
     private SmtpOptions optionsFor(@Nullable MailServer server) {

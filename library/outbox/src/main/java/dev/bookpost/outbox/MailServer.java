@@ -25,8 +25,10 @@ public final class MailServer {
 
     private final Relay relay;
     private final SmtpOptions options;
+    private final @Nullable String ehloName;
 
-    private MailServer(Relay relay, SmtpOptions options) {
+    private MailServer(Relay relay, SmtpOptions options, @Nullable String ehloName) {
+        this.ehloName = ehloName;
         this.relay = relay;
         this.options = options;
     }
@@ -35,7 +37,7 @@ public final class MailServer {
         EmailLimits.require(
                 !host.isBlank() && port > 0 && port <= 65_535,
                 "A mail server needs a host, and a port from 1 to 65535");
-        return new MailServer(new Relay(host, port, security, null, null), SmtpOptions.DEFAULT);
+        return new MailServer(new Relay(host, port, security, null, null), SmtpOptions.DEFAULT, null);
     }
 
     /** Returns a server that must offer STARTTLS, usually on port 587. If it does not, nothing is sent to it. */
@@ -55,17 +57,17 @@ public final class MailServer {
 
     /** Returns a copy that authenticates with a password. By default there is no login. */
     public MailServer login(String user, String password) {
-        return new MailServer(account(user, Objects.requireNonNull(password, "password")), options);
+        return new MailServer(account(user, Objects.requireNonNull(password, "password")), options, ehloName);
     }
 
     /** Returns a copy that authenticates with XOAUTH2, as Microsoft 365 and Google accept. */
     public MailServer oauth(String user, OAuthTokens tokens) {
-        return new MailServer(account(user, null), options.withOAuth(tokens));
+        return new MailServer(account(user, null), options.withOAuth(tokens), ehloName);
     }
 
     /** Returns a copy that trusts the certificates of this context instead of the JVM's. */
     public MailServer trusting(SSLContext tls) {
-        return new MailServer(relay, options.withTls(tls));
+        return new MailServer(relay, options.withTls(tls), ehloName);
     }
 
     /**
@@ -74,6 +76,19 @@ public final class MailServer {
      */
     public MailServer socketFactory(SSLSocketFactory factory) {
         return trusting(new SocketFactoryContext(factory));
+    }
+
+    /**
+     * Returns a copy that gives this host name in its SMTP greeting, also to a fallback. By default, that is the domain of the
+     * outbox's default sender, or else this machine's name.
+     */
+    public MailServer ehloName(String name) {
+        return new MailServer(relay, options, EmailLimits.line("ehloName", name, 255));
+    }
+
+    @Nullable
+    String ehloName() {
+        return ehloName;
     }
 
     static void warnAboutUnencryptedLogin(Relay relay) {

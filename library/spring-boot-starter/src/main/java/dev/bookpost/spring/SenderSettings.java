@@ -40,6 +40,10 @@ final class SenderSettings {
             "ssl.hostnameverifier",
             "ssl.hostnameverifier.class");
 
+    /** The mail server would notice that these are missing, but emails can be sent without them. */
+    private static final List<String> IGNORED =
+            List.of("localaddress", "dsn.notify", "dsn.ret", "submitter", "mailextension");
+
     private enum Encryption {
         NONE,
         STARTTLS,
@@ -134,6 +138,9 @@ final class SenderSettings {
     Optional<MailServer> server(SenderSettings other, @Nullable OAuthTokens oauth) {
         return host().map(host -> {
             requireSupported();
+            IGNORED.stream()
+                    .filter(name -> property(name).isPresent())
+                    .forEach(name -> log.warn("The outbox ignores {}", key(name)));
             require(
                     oauth != null || !property("auth.mechanisms").orElse("").equalsIgnoreCase("XOAUTH2"),
                     key("auth.mechanisms"));
@@ -144,6 +151,10 @@ final class SenderSettings {
                 case STARTTLS -> MailServer.startTls(host, port().orElse(SMTP_PORT));
                 case NONE -> MailServer.unencrypted(host, port().orElse(SMTP_PORT));
             };
+            server = property("localhost")
+                    .filter(StringUtils::hasText)
+                    .map(server::ehloName)
+                    .orElse(server);
             if (value("ssl.socketFactory") instanceof SSLSocketFactory factory) {
                 server = server.socketFactory(factory);
             } else if (Loopback.matches(host) && isTrusted(host)) {

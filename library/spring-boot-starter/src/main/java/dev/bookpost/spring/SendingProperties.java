@@ -34,6 +34,7 @@ record SendingProperties(
         @Nullable Duration finalReplyTimeout,
         @DefaultValue("true") boolean pipelining,
         boolean combineRecipients,
+        @Nullable Integer messagesPerConnection,
         @Nullable Integer batch,
         @Nullable Backoff backoff,
         boolean countAllFailures,
@@ -56,6 +57,9 @@ record SendingProperties(
         Optional.ofNullable(sendDeadline).ifPresent(builder::sendDeadline);
         Optional.ofNullable(finalReplyTimeout).ifPresent(builder::finalReplyTimeout);
         builder.pipelining(pipelining).combineRecipients(combineRecipients);
+        set(
+                "messages-per-connection",
+                () -> Optional.ofNullable(messagesPerConnection).ifPresent(builder::messagesPerConnection));
         Optional.ofNullable(batch).ifPresent(builder::batch);
         Optional.ofNullable(backoff).ifPresent(builder::backoff);
         builder.countAllFailures(countAllFailures).holdUncertain(holdUncertain.toArray(String[]::new));

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 
 /** The server behind a gateway of {@link GatewayContract}. */
 abstract class ContractServer {
@@ -139,7 +140,7 @@ abstract class ContractServer {
         MailGateway open(Composer composer, Duration deadline) {
             ProviderUrl url = ProviderUrl.parse("smtp://resend:key@" + server.relay() + "?security=none");
             return SmtpProviders.gateway(
-                    url, Emails.SENDER, composer, deadline, SmtpOptions.DEFAULT, new SmtpFeatures(pipelines, false));
+                    url, Emails.SENDER, composer, deadline, SmtpOptions.DEFAULT, new SmtpFeatures(pipelines, false), UnaryOperator.identity());
         }
 
         @Override

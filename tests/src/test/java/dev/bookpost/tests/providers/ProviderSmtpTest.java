@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,7 +45,13 @@ class ProviderSmtpTest {
 
     private SendReceipt send(String parameters, Mail email) {
         try (SmtpMailGateway gateway = SmtpProviders.gateway(
-                url(parameters), Emails.SENDER, Emails.COMPOSER, AMPLE, SmtpOptions.DEFAULT, SmtpFeatures.DEFAULT)) {
+                url(parameters),
+                Emails.SENDER,
+                Emails.COMPOSER,
+                AMPLE,
+                SmtpOptions.DEFAULT,
+                SmtpFeatures.DEFAULT,
+                UnaryOperator.identity())) {
             return gateway.submit(new SendRequest(email, "key-1", () -> true));
         }
     }
@@ -111,7 +118,8 @@ class ProviderSmtpTest {
 
     @Test
     void the_test_email_uses_the_urls_stream() {
-        assertThat(SmtpProviders.check(url("stream=news"), Emails.SENDER, AMPLE, SmtpOptions.DEFAULT)
+        assertThat(SmtpProviders.check(
+                                url("stream=news"), Emails.SENDER, AMPLE, SmtpOptions.DEFAULT, UnaryOperator.identity())
                         .run(Emails.SENDER)
                         .finding())
                 .isEqualTo(Finding.WORKS);

@@ -8,6 +8,7 @@ import dev.bookpost.domain.outbox.internal.ProviderUrl;
 import dev.bookpost.smtp.outbox.Relay;
 import dev.bookpost.smtp.outbox.SmtpFeatures;
 import dev.bookpost.smtp.outbox.SmtpOptions;
+import dev.bookpost.smtp.outbox.SmtpProvider;
 import dev.bookpost.smtp.outbox.TrustedCertificates;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,7 +35,9 @@ public record ProviderChoice(
         SmtpOptions options,
         @Nullable Path authority,
         @Nullable AllowedRecipients allowed,
-        SmtpFeatures features) {
+        SmtpFeatures features,
+        @Nullable String ehloName,
+        @Nullable Integer messagesPerConnection) {
 
     /** Returns why these URLs cannot be used together, if they cannot. */
     public static Optional<String> conflict(@Nullable ProviderUrl url, @Nullable ProviderUrl fallbackUrl) {
@@ -79,6 +82,11 @@ public record ProviderChoice(
             return url.provider() == Provider.SMTP;
         }
         return server != null && Provider.ofSmtpServer(server.host(), server.user()) == Provider.SMTP;
+    }
+
+    /** Applies the EHLO name and the limit per connection, which hold for the primary and the fallback. */
+    SmtpProvider configure(SmtpProvider provider) {
+        return provider.withEhloName(ehloName).withMessagesPerConnection(messagesPerConnection);
     }
 
     /** Returns the URLs of the primary and the fallback, as far as they are set. */

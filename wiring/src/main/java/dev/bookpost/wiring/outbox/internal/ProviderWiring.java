@@ -85,10 +85,10 @@ public final class ProviderWiring {
         switch (choice.captureMode()) {
             case ALL ->
                 log.warn(
-                        "No emails will be sent. The provider is capture://default, which stores them in the database");
+                        "The outbox will send no emails. Its provider is capture://default, which stores them in the database");
             case ALLOW_LIST ->
                 log.warn(
-                        "Emails will be sent only to the allowed recipients. All others will be captured in the database");
+                        "The outbox will send only to the allowed recipients, and capture its other emails in the database");
             case OFF -> {}
         }
     }
@@ -175,7 +175,7 @@ public final class ProviderWiring {
                         composer,
                         options.dispatching().sendDeadline(),
                         choice.options(),
-                        SmtpProvider.of(server),
+                        choice.configure(SmtpProvider.of(server)),
                         choice.features())));
     }
 
@@ -185,7 +185,8 @@ public final class ProviderWiring {
         }
         Duration deadline = options.dispatching().sendDeadline();
         MailGateway gateway = url.isSmtp()
-                ? running.add(SmtpProviders.gateway(url, sender, composer, deadline, smtp, choice.features()))
+                ? running.add(SmtpProviders.gateway(
+                        url, sender, composer, deadline, smtp, choice.features(), choice::configure))
                 : running.add(ApiProviders.gateway(
                         url, SmtpProviders.emails(composer, sender, smtp), deadline, smtp.finalReplyTimeout()));
         return new NamedGateway(url.name(), gateway);

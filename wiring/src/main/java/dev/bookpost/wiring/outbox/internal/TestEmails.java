@@ -9,6 +9,7 @@ import dev.bookpost.domain.outbox.internal.ProviderUrl;
 import dev.bookpost.providers.outbox.internal.ApiProviders;
 import dev.bookpost.smtp.outbox.MessageComposer;
 import dev.bookpost.smtp.outbox.SmtpOptions;
+import dev.bookpost.smtp.outbox.SmtpProvider;
 import dev.bookpost.smtp.outbox.SmtpRelayCheck;
 import dev.bookpost.smtp.outbox.provider.internal.SmtpProviders;
 import java.time.Duration;
@@ -34,7 +35,8 @@ public record TestEmails(ProviderChoice choice, EmailAddress sender, Duration de
                 deadline,
                 recipient -> choice.server() == null || choice.gateway() != null
                         ? new Result(Finding.NOT_CONFIGURED, CAPTURED.reply())
-                        : new SmtpRelayCheck(choice.server(), sender, deadline, choice.options()).run(recipient));
+                        : new SmtpRelayCheck(choice.server(), sender, deadline, choice.options())
+                                .run(recipient, choice.configure(SmtpProvider.of(choice.server()))));
     }
 
     @Override
@@ -62,7 +64,7 @@ public record TestEmails(ProviderChoice choice, EmailAddress sender, Duration de
 
     private ProviderCheck check(ProviderUrl url, SmtpOptions smtp, String setting, EmailAddress recipient) {
         RelayCheck check = url.isSmtp()
-                ? SmtpProviders.check(url, sender, deadline, smtp)
+                ? SmtpProviders.check(url, sender, deadline, smtp, choice::configure)
                 : ApiProviders.check(
                         url, SmtpProviders.emails(new MessageComposer(sender, null), sender, smtp), deadline);
         return new ProviderCheck(

@@ -12,6 +12,7 @@ import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.smtp.outbox.SmtpProvider;
 import dev.bookpost.smtp.outbox.SmtpRelayCheck;
 import java.time.Duration;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -42,15 +43,27 @@ public final class SmtpProviders {
             Composer composer,
             Duration deadline,
             SmtpOptions options,
-            SmtpFeatures features) {
+            SmtpFeatures features,
+            UnaryOperator<SmtpProvider> settings) {
         return new SmtpMailGateway(
-                relay(url), sender, composer, deadline, withoutOAuth(options), providerOf(url), features);
+                relay(url),
+                sender,
+                composer,
+                deadline,
+                withoutOAuth(options),
+                settings.apply(providerOf(url)),
+                features);
     }
 
     /** Returns a check of the server of an SMTP URL. */
-    public static RelayCheck check(ProviderUrl url, EmailAddress sender, Duration deadline, SmtpOptions options) {
+    public static RelayCheck check(
+            ProviderUrl url,
+            EmailAddress sender,
+            Duration deadline,
+            SmtpOptions options,
+            UnaryOperator<SmtpProvider> settings) {
         SmtpRelayCheck check = new SmtpRelayCheck(relay(url), sender, deadline, withoutOAuth(options));
-        return recipient -> check.run(recipient, providerOf(url));
+        return recipient -> check.run(recipient, settings.apply(providerOf(url)));
     }
 
     /** Returns the emails for a provider's API. It holds nothing that needs closing. */
