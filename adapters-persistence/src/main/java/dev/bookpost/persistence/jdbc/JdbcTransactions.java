@@ -1,5 +1,6 @@
 package dev.bookpost.persistence.jdbc;
 
+import dev.bookpost.persistence.jdbc.internal.OwnConnections;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -95,13 +96,16 @@ public final class JdbcTransactions {
 
     /** Avoids jOOQ's own transactions, which ask the server for the isolation level each time. */
     private <R extends @Nullable Object> R callOnce(Function<DSLContext, R> work) {
-        try (Connection connection = dataSource.getConnection();
-                OpenTransaction transaction = new OpenTransaction(connection)) {
-            Configuration configuration =
-                    POSTGRES.derive(new DefaultConnectionProvider(connection)).set(new TransactionSettings(settings));
-            R result = work.apply(configuration.dsl());
-            transaction.commit();
-            return result;
+        try {
+            return OwnConnections.call(dataSource, connection -> {
+                try (OpenTransaction transaction = new OpenTransaction(connection)) {
+                    Configuration configuration = POSTGRES.derive(new DefaultConnectionProvider(connection))
+                            .set(new TransactionSettings(settings));
+                    R result = work.apply(configuration.dsl());
+                    transaction.commit();
+                    return result;
+                }
+            });
         } catch (SQLException e) {
             throw new DataAccessException("Transaction failed", e);
         }

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
@@ -33,20 +32,27 @@ final class DatabaseEncoding {
         if (encoding.equals("UTF8") || connection.getAutoCommit()) {
             return write.run();
         }
-        Savepoint savepoint = connection.setSavepoint();
+        execute(connection, "savepoint bookpost_encoding");
         try {
             T result = write.run();
-            connection.releaseSavepoint(savepoint);
+            execute(connection, "release savepoint bookpost_encoding");
             return result;
         } catch (SQLException e) {
             if (!UNTRANSLATABLE_CHARACTER.equals(e.getSQLState())) {
                 throw e;
             }
-            connection.rollback(savepoint);
+            execute(connection, "rollback to savepoint bookpost_encoding");
             throw new IllegalArgumentException(
                     "The email has characters that the database's encoding, " + encoding + ", cannot hold" + example(e)
                             + ". Remove them, or use a UTF8 database",
                     e);
+        }
+    }
+
+    /** JTA pools refuse JDBC's own methods for savepoints. */
+    private static void execute(Connection connection, String sql) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(sql);
         }
     }
 

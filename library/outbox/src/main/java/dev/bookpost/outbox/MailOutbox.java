@@ -22,8 +22,8 @@ import org.jspecify.annotations.NullMarked;
 public interface MailOutbox extends AutoCloseable {
 
     /**
-     * Returns a builder for an outbox in this PostgreSQL, MySQL, MariaDB or H2 database. Pass the pool itself, not a proxy that returns the
-     * current transaction's connection, because the outbox commits the connections that it borrows.
+     * Returns a builder for an outbox in this PostgreSQL, MySQL, MariaDB or H2 database. The outbox borrows connections from
+     * the data source for its own transactions, so pass a pool, which may be a JTA pool.
      */
     static MailOutboxBuilder builder(DataSource dataSource) {
         return new MailOutboxBuilder(dataSource);

@@ -8,6 +8,7 @@ import dev.bookpost.db.schema.internal.DatabaseKind;
 import dev.bookpost.db.schema.internal.PrefixedMigrations;
 import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.OperatorStore;
+import dev.bookpost.persistence.jdbc.internal.OwnConnections;
 import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import dev.bookpost.persistence.outbox.internal.PostgresWriteCheck;
 import dev.bookpost.persistence.outbox.internal.mysql.MysqlOutboxStore;
@@ -18,6 +19,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Objects;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.flywaydb.core.api.FlywayException;
 import org.jooq.Log;
@@ -52,9 +54,21 @@ record OutboxDatabase(DataSource dataSource, String schema) {
 
     boolean isMigrated() {
         Detected database = detect();
-        return database.kind() == DatabaseKind.POSTGRESQL
+        return outsideTransaction(() -> database.kind() == DatabaseKind.POSTGRESQL
                 ? Migrator.isUpToDate(dataSource, schema, SchemaPart.OUTBOX)
-                : migrations(dataSource, database).isUsable();
+                : migrations(dataSource, database).isUsable());
+    }
+
+    private <T> T outsideTransaction(Supplier<T> work) {
+        try {
+            return OwnConnections.outsideTransaction(dataSource, work);
+        } catch (SQLException e) {
+            throw unavailable(e);
+        }
+    }
+
+    private static FlywayException unavailable(SQLException cause) {
+        return new FlywayException("Could not connect to the outbox's database: " + cause.getMessage(), cause);
     }
 
     LibraryStore open(boolean migrate, @Nullable DataSource privileged) {
@@ -71,6 +85,10 @@ record OutboxDatabase(DataSource dataSource, String schema) {
                     connection -> store(connection == null ? detect() : detectForCaller(connection)),
                     () -> {}); // starting must not wait for the database
         }
+        return outsideTransaction(() -> open(database, migrate, privileged));
+    }
+
+    private LibraryStore open(Detected database, boolean migrate, @Nullable DataSource privileged) {
         if (migrate) {
             migrate(database, privileged);
         } else if (database.kind() == DatabaseKind.POSTGRESQL) {
@@ -147,10 +165,10 @@ record OutboxDatabase(DataSource dataSource, String schema) {
     }
 
     private Detected detect() {
-        try (Connection connection = dataSource.getConnection()) {
-            return detect(connection);
+        try {
+            return OwnConnections.call(dataSource, OutboxDatabase::detect);
         } catch (SQLException e) {
-            throw new FlywayException("Could not connect to the outbox's database: " + e.getMessage(), e);
+            throw unavailable(e);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.bookpost.spring;
 
+import dev.bookpost.persistence.jdbc.internal.SessionProbe;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.bookpost.spring;
 
+import dev.bookpost.persistence.jdbc.internal.SessionProbe;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
@@ -8,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -33,11 +35,13 @@ final class OutboxConnections implements AutoCloseable {
     private final DataSource application;
     private final @Nullable SparePools spares;
     private final Map<DataSource, Set<String>> knownUrls = new ConcurrentHashMap<>();
+    private final BooleanSupplier isInJta;
     private final boolean routes;
     private volatile boolean sendsFromPrimaryOnly;
 
     /** Takes how many spare connections may be opened. */
-    OutboxConnections(DataSource application, int spareConnections) {
+    OutboxConnections(DataSource application, int spareConnections, BooleanSupplier isInJta) {
+        this.isInJta = isInJta;
         this.application = TransactionalOutbox.unwrap(application);
         routes = Wrappers.unwrap(this.application, AbstractRoutingDataSource.class)
                 .isPresent();
@@ -92,7 +96,10 @@ final class OutboxConnections implements AutoCloseable {
         boolean mayHoldConnection =
                 !TransactionSynchronizationManager.getResourceMap().isEmpty();
         DataSource target = routes && !sendsFromPrimaryOnly ? callersWritableTarget() : primary();
-        return spares != null && mayHoldConnection ? spares.getConnection(target) : target.getConnection();
+        // A JTA pool would enlist the spare, or refuse its use. The library leaves such a transaction by itself.
+        return spares != null && mayHoldConnection && !isInJta.getAsBoolean()
+                ? spares.getConnection(target)
+                : target.getConnection();
     }
 
     private DataSource callersWritableTarget() {

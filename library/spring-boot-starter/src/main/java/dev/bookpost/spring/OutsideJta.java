@@ -2,6 +2,7 @@ package dev.bookpost.spring;
 
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.jta.JtaTransactionManager;
@@ -16,11 +17,20 @@ record OutsideJta(BeanFactory beans) implements Executor {
     private static final boolean HAS_JTA =
             ClassUtils.isPresent("jakarta.transaction.TransactionManager", OutsideJta.class.getClassLoader());
 
-    @Override
-    public void execute(Runnable work) {
-        JtaTransactionManager manager = HAS_JTA && TransactionSynchronizationManager.isActualTransactionActive()
+    /** Whether this thread is in a JTA transaction. */
+    boolean isNeeded() {
+        return activeManager() != null;
+    }
+
+    private @Nullable JtaTransactionManager activeManager() {
+        return HAS_JTA && TransactionSynchronizationManager.isActualTransactionActive()
                 ? beans.getBeanProvider(JtaTransactionManager.class).getIfUnique()
                 : null;
+    }
+
+    @Override
+    public void execute(Runnable work) {
+        JtaTransactionManager manager = activeManager();
         if (manager == null) {
             work.run();
             return;

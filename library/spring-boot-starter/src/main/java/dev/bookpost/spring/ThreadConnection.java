@@ -1,5 +1,6 @@
 package dev.bookpost.spring;
 
+import dev.bookpost.persistence.jdbc.internal.SessionProbe;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
@@ -36,6 +37,13 @@ record ThreadConnection(DataSource dataSource) {
                 .anyMatch(bound -> !bound.getValue().equals(own)
                         && bound.getKey() instanceof DataSource other
                         && new ThreadConnection(other).isManaged());
+    }
+
+    /** If not, a transaction that has just ended may be a message broker's, and the database's may still be open around it. */
+    static boolean hasOnlyDatabaseResources() {
+        return TransactionSynchronizationManager.getResourceMap().values().stream()
+                .allMatch(resource ->
+                        resource.getClass().getSimpleName().matches("(Connection|EntityManager|(Sql)?Session)Holder"));
     }
 
     /** Returns the managed connection if it is writable and a commit on it cannot include the application's work. */

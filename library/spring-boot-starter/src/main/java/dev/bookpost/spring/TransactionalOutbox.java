@@ -3,8 +3,11 @@ package dev.bookpost.spring;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.OutgoingEmail;
+import dev.bookpost.persistence.jdbc.internal.OwnConnections.Work;
+import dev.bookpost.persistence.jdbc.internal.SessionProbe;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -17,7 +20,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.InvalidDataAccessResourceUsageException;
 import org.springframework.jdbc.UncategorizedSQLException;
-import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
@@ -41,6 +43,7 @@ public class TransactionalOutbox {
     private final DataSource dataSource;
     private final JdbcTemplate jdbc;
     private final ThreadConnection threadConnection;
+    private final CallerTransaction callerTransaction;
     private final OutboxConnections connections;
     private final Executor outsideJta;
     private final NonAtomicSends nonAtomicSends = new NonAtomicSends();
@@ -52,7 +55,7 @@ public class TransactionalOutbox {
      *     database
      */
     public TransactionalOutbox(MailOutbox outbox, DataSource dataSource) {
-        this(outbox, new OutboxConnections(dataSource, 0), Runnable::run);
+        this(outbox, new OutboxConnections(dataSource, 0, () -> false), Runnable::run);
     }
 
     TransactionalOutbox(MailOutbox outbox, OutboxConnections connections, Executor outsideJta) {
@@ -62,6 +65,7 @@ public class TransactionalOutbox {
         dataSource = connections.application();
         jdbc = new JdbcTemplate(this.dataSource);
         threadConnection = new ThreadConnection(this.dataSource);
+        callerTransaction = new CallerTransaction(this.dataSource);
     }
 
     /** The outbox commits its own work, so it must never be handed the connection of the caller's transaction. */
@@ -73,7 +77,8 @@ public class TransactionalOutbox {
 
     /**
      * Stores the email in the current transaction. Sending starts as soon as that commits, and a rollback removes the
-     * email. A failure of the database causes one of Spring's {@code DataAccessException}s.
+     * email. A failure of the database causes one of Spring's {@code DataAccessException}s. If you catch it, your
+     * other changes can still commit. If the database has rolled them back, as after a deadlock, the commit throws.
      *
      * @return the id of the email to the first recipient, or the id of the first email with the same deduplication key
      * @throws IllegalArgumentException if the email is incomplete or has no sender
@@ -82,6 +87,14 @@ public class TransactionalOutbox {
      */
     public UUID enqueue(OutgoingEmail email) {
         return inCurrentTransaction(connection -> store(requireDispatchedDatabase(connection), email));
+    }
+
+    private List<UUID> storeAll(Connection connection, List<OutgoingEmail> emails) throws SQLException {
+        List<UUID> ids = new ArrayList<>();
+        for (OutgoingEmail email : emails) {
+            ids.add(store(connection, email));
+        }
+        return ids;
     }
 
     private UUID store(Connection connection, OutgoingEmail email) throws SQLException {
@@ -118,13 +131,14 @@ public class TransactionalOutbox {
         return inCurrentTransaction(connection -> outbox.withdraw(connection, id));
     }
 
-    private <T> T inCurrentTransaction(ConnectionCallback<T> work) {
+    private <T> T inCurrentTransaction(Work<T> work) {
         if (!isTransactionOpen() || !threadConnection.isManaged()) {
             throw new IllegalTransactionStateException("There is no transaction on the outbox's DataSource. Call this"
                     + " from a @Transactional method, so that the email commits with your other changes.");
         }
         boolean mayCommit = !mayHaveOuterWrites();
-        T result = Objects.requireNonNull(jdbc.execute(work));
+        T result = Objects.requireNonNull(
+                jdbc.execute((Connection connection) -> callerTransaction.withSavepoint(connection, work)));
         TransactionSynchronizationManager.registerSynchronization(
                 new WakeUp(DataSourceUtils.getConnection(dataSource), mayCommit));
         return result;
@@ -134,8 +148,8 @@ public class TransactionalOutbox {
     private boolean mayHaveOuterWrites() {
         return threadConnection.isNested()
                 && (!(outbox instanceof JdbcMailOutbox)
-                        || Boolean.TRUE.equals(
-                                jdbc.execute((Connection connection) -> new SessionProbe(connection).mayHaveWrites())));
+                        || Boolean.TRUE.equals(jdbc.execute((Connection connection) -> callerTransaction.orRollbackOnly(
+                                connection, same -> new SessionProbe(same).mayHaveWrites()))));
     }
 
     private boolean isReadOnly() {
@@ -144,7 +158,7 @@ public class TransactionalOutbox {
                 : TransactionSynchronizationManager.isCurrentTransactionReadOnly();
     }
 
-    private static boolean isTransactionOpen() {
+    static boolean isTransactionOpen() {
         return TransactionSynchronizationManager.isActualTransactionActive()
                 && TransactionSynchronizationManager.isSynchronizationActive();
     }
@@ -154,9 +168,12 @@ public class TransactionalOutbox {
      * no connection, such as those of JTA or a Spring Batch step. Those emails commit at once.
      */
     void enqueueInCurrentOrNewTransaction(List<OutgoingEmail> emails) {
+        if (emails.isEmpty()) {
+            return;
+        }
         boolean hasConnection = threadConnection.isManaged() || threadConnection.isAnotherManaged();
         if (hasConnection && isTransactionOpen() && !isReadOnly() && !isCommitted()) {
-            emails.forEach(this::enqueue);
+            inCurrentTransaction(connection -> storeAll(requireDispatchedDatabase(connection), emails));
             return;
         }
         nonAtomicSends.note();
@@ -188,9 +205,7 @@ public class TransactionalOutbox {
         boolean autoCommit = connection.getAutoCommit();
         connection.setAutoCommit(false);
         try {
-            for (OutgoingEmail email : emails) {
-                store(connection, email);
-            }
+            storeAll(connection, emails);
             connection.commit();
         } finally {
             connection.rollback(); // does nothing after the commit
@@ -208,6 +223,7 @@ public class TransactionalOutbox {
         private final Connection connection;
         private final boolean mayCommit;
         private boolean enqueuedBeforeCommit;
+        private boolean hasSucceeded;
 
         WakeUp(Connection connection, boolean mayCommit) {
             this.connection = connection;
@@ -220,19 +236,26 @@ public class TransactionalOutbox {
         }
 
         @Override
+        public void afterCommit() {
+            hasSucceeded = true;
+        }
+
+        @Override
         public void afterCompletion(int status) {
-            if (status != STATUS_COMMITTED) {
+            // A @Transactional method that a listener calls after the commit joins the finished transaction.
+            boolean hasJoinedLate = hasSucceeded && status == STATUS_UNKNOWN;
+            if (status != STATUS_COMMITTED && !hasJoinedLate) {
                 return;
             }
             try {
-                // Work done in an afterCommit callback is on the same connection, and nothing else would commit it.
-                boolean isUncommitted = !enqueuedBeforeCommit && !connection.getAutoCommit();
-                if (isUncommitted && mayCommit) {
+                // Work done after the commit is on the same connection, and nothing else would commit it.
+                boolean isUncommitted = (hasJoinedLate || !enqueuedBeforeCommit) && !connection.getAutoCommit();
+                if (isUncommitted && mayCommit && (!hasJoinedLate || ThreadConnection.hasOnlyDatabaseResources())) {
                     connection.commit();
                 } else if (isUncommitted) {
                     log.warn(
-                            "An email was enqueued in afterCommit() on a connection that has uncommitted writes. It is sent only if"
-                                    + " they are committed. Use @TransactionalEventListener instead.");
+                            "An email was enqueued after a commit, on a connection that may have uncommitted writes. It is sent only if"
+                                    + " they are committed. Send it from a @TransactionalEventListener, and not through a @Transactional method.");
                 }
             } catch (SQLException e) {
                 throw new UncategorizedSQLException("Committing an email", null, e);

@@ -40,6 +40,14 @@ class H2Test {
     }
 
     @Nested
+    class CallerTransaction extends CallerTransactionContract {
+        @Override
+        String createDatabase() {
+            return inMemory("");
+        }
+    }
+
+    @Nested
     class Claims extends ClaimContract {
         @Override
         String createDatabase() {

@@ -40,6 +40,14 @@ abstract class MysqlContracts {
     }
 
     @Nested
+    class CallerTransaction extends CallerTransactionContract {
+        @Override
+        String createDatabase() {
+            return server().createDatabase();
+        }
+    }
+
+    @Nested
     class Claims extends ClaimContract {
         @Override
         String createDatabase() {

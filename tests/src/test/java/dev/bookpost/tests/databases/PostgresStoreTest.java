@@ -30,6 +30,14 @@ class PostgresStoreTest {
     }
 
     @Nested
+    class CallerTransaction extends CallerTransactionContract {
+        @Override
+        String createDatabase() {
+            return TestDatabase.createEmpty("caller_transaction");
+        }
+    }
+
+    @Nested
     class Claims extends ClaimContract {
         @Override
         String createDatabase() {

@@ -1,6 +1,6 @@
 package dev.bookpost.persistence.outbox.internal.mysql;
 
-import java.sql.Connection;
+import dev.bookpost.persistence.jdbc.internal.OwnConnections;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
@@ -28,13 +28,17 @@ public final class MysqlWriteCheck {
 
     /** Takes the tables' qualified names, and throws an {@link IllegalStateException} that names what to change. */
     public static void run(DataSource database, List<String> tables) {
-        try (Connection connection = database.getConnection();
-                ReadCommitted transaction = new ReadCommitted(connection, false);
-                Statement statement = connection.createStatement()) {
-            transaction.begin();
-            for (String table : tables) {
-                tryWrites(statement, table);
-            }
+        try {
+            OwnConnections.call(database, connection -> {
+                try (ReadCommitted transaction = new ReadCommitted(connection, false);
+                        Statement statement = connection.createStatement()) {
+                    transaction.begin();
+                    for (String table : tables) {
+                        tryWrites(statement, table);
+                    }
+                    return true;
+                }
+            });
         } catch (SQLException e) {
             if (FIXES.containsKey(e.getErrorCode())) {
                 throw new IllegalStateException(

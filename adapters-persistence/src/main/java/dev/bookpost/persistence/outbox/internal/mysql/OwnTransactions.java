@@ -1,5 +1,6 @@
 package dev.bookpost.persistence.outbox.internal.mysql;
 
+import dev.bookpost.persistence.jdbc.internal.OwnConnections;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.function.Consumer;
@@ -22,13 +23,16 @@ record OwnTransactions(DataSource dataSource, Configuration configuration) {
     /** Commits when the work returns and rolls back when it throws. After a deadlock the work runs again. */
     <R extends @Nullable Object> R call(Function<DSLContext, R> work) {
         for (int attempt = 1; ; attempt++) {
-            try (Connection connection = dataSource.getConnection();
-                    ReadCommitted transaction =
+            try {
+                return OwnConnections.call(dataSource, connection -> {
+                    try (ReadCommitted transaction =
                             new ReadCommitted(connection, configuration.family() == SQLDialect.H2)) {
-                transaction.begin();
-                R result = work.apply(on(connection));
-                transaction.commit();
-                return result;
+                        transaction.begin();
+                        R result = work.apply(on(connection));
+                        transaction.commit();
+                        return result;
+                    }
+                });
             } catch (SQLException e) {
                 throw new DataAccessException("Transaction failed", e);
             } catch (DataAccessException e) {

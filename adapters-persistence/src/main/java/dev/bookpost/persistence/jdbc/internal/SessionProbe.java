@@ -1,4 +1,4 @@
-package dev.bookpost.spring;
+package dev.bookpost.persistence.jdbc.internal;
 
 import static java.util.Objects.requireNonNull;
 
@@ -11,16 +11,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Answers the questions about a connection that JDBC cannot, in the SQL of its database. */
 @NullMarked
-record SessionProbe(Connection connection) {
+public record SessionProbe(Connection connection) {
 
     private static final String TRANSACTION_IN_PROGRESS = "25001";
 
-    boolean isPostgres() throws SQLException {
+    public boolean isPostgres() throws SQLException {
         return product().equals("PostgreSQL");
     }
 
     /** Returns text that is the same for all connections to one database, whatever their URLs. */
-    String identity() throws SQLException {
+    public String identity() throws SQLException {
         return requireNonNull(query(
                 switch (product()) {
                     case "PostgreSQL" -> "select current_database() || extract(epoch from pg_postmaster_start_time())";
@@ -30,7 +30,7 @@ record SessionProbe(Connection connection) {
     }
 
     /** Whether a commit could include earlier work. MySQL and MariaDB do not tell reads from writes. */
-    boolean mayHaveWrites() throws SQLException {
+    public boolean mayHaveWrites() throws SQLException {
         return switch (product()) {
             case "PostgreSQL" -> query("select pg_current_xact_id_if_assigned()::text") != null;
             case "H2" ->
@@ -42,7 +42,7 @@ record SessionProbe(Connection connection) {
     }
 
     /** Whether a transaction of ours can start and commit without including any of the application's work. */
-    boolean isIdle() throws SQLException {
+    public boolean isIdle() throws SQLException {
         if (!isPostgres()) {
             return !mayHaveWrites();
         }
