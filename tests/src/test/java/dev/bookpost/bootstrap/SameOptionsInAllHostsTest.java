@@ -52,6 +52,7 @@ class SameOptionsInAllHostsTest {
             smtp-max-per-second        maxPerSecond        max-per-second               2.5
             smtp-pipelining            pipelining          pipelining
             smtp-combine-recipients    combineRecipients   combine-recipients
+            smtp-messages-per-connection messagesPerConnection messages-per-connection
             dkim-domain                dkim                dkim.domain
             dkim-selector              dkim                dkim.selector
             dkim-key                   dkim                dkim.key
@@ -100,7 +101,7 @@ class SameOptionsInAllHostsTest {
 
     /** These fit the outbox into a Spring application. */
     private static final String ONLY_IN_SPRING = "enabled|dispatch|migrate|data-source|spare-connections|shutdown-wait"
-            + "|mail-sender|mail-sender-bean|expire-after|tracing|webhooks|console\\..*";
+            + "|mail-sender|mail-sender-bean|async-after-commit|async-beans|expire-after|tracing|webhooks|console\\..*";
 
     private static void assertSameAsColumn(int column, Stream<String> names, String exceptions) {
         assertThat(names.filter(name -> !name.matches(exceptions)).distinct())

@@ -87,6 +87,11 @@ public class MailOutboxAutoConfiguration {
         return new MailSenders(beans, OutboxProperties.of(environment), InstantSource.system());
     }
 
+    @Bean
+    static AsyncMailBeans bookpostAsyncMailBeans(ConfigurableListableBeanFactory beans, Environment environment) {
+        return new AsyncMailBeans(beans, OutboxProperties.of(environment));
+    }
+
     /** Lazy, because an application that declares both outbox beans may have no primary data source. */
     @Bean
     @Lazy
@@ -94,7 +99,8 @@ public class MailOutboxAutoConfiguration {
         OutboxProperties properties = OutboxProperties.of(environment);
         String name = DataSources.choose(beans, properties.dataSource(), true);
         beans.registerDependentBean(name, OutboxActivation.CONNECTIONS);
-        return new OutboxConnections(beans.getBean(name, DataSource.class), properties.spareConnections());
+        return new OutboxConnections(
+                beans.getBean(name, DataSource.class), properties.spareConnections(), new OutsideJta(beans)::isNeeded);
     }
 
     @Bean
@@ -110,7 +116,9 @@ public class MailOutboxAutoConfiguration {
         MailOutboxBuilder builder = MailOutbox.builder(database);
         mail.setAddresses(builder);
         properties.applyTo(builder);
-        OAuthTokens oauth = SendingProperties.of(context.getEnvironment()).applyTo(builder, properties);
+        SendingProperties sending = SendingProperties.of(context.getEnvironment());
+        OAuthTokens oauth = sending.applyTo(builder, properties);
+        mail.explainEnvelopeSender(properties, sending);
         builder.listener(context::publishEvent);
         context.getBeanProvider(MailOutboxCustomizer.class)
                 .orderedStream()
@@ -161,12 +169,14 @@ public class MailOutboxAutoConfiguration {
 
     @Bean
     SmartInitializingSingleton bookpostCaptureCheck(
-            ObjectProvider<JdbcMailOutbox> outbox, MailSenders senders, Environment environment) {
+            ObjectProvider<JdbcMailOutbox> outbox,
+            MailSenders senders,
+            ConfigurableListableBeanFactory beans,
+            Environment environment) {
         return () -> {
             outbox.forEach(each -> OutboxProperties.of(environment).requireCaptureIn(each.captureMode()));
-            if (outbox.stream().anyMatch(each -> each.captureMode() != CaptureMode.OFF)) {
-                senders.warnAboutDirectSenders();
-            }
+            new SenderReport(beans, senders)
+                    .write(outbox.stream().anyMatch(each -> each.captureMode() != CaptureMode.OFF));
         };
     }
 

@@ -22,7 +22,6 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.PriorityOrdered;
-import org.springframework.mail.MailSender;
 import org.springframework.mail.javamail.JavaMailSender;
 import org.springframework.mail.javamail.JavaMailSenderImpl;
 import org.springframework.util.ClassUtils;
@@ -179,18 +178,9 @@ final class MailSenders implements BeanPostProcessor, PriorityOrdered, SmartInit
         }
     }
 
-    /** Capture and the allow-list see only the emails that go through the outbox. */
-    void warnAboutDirectSenders() {
-        List<String> direct = Stream.of(beans.getBeanNamesForType(MailSender.class))
-                .filter(name ->
-                        !name.startsWith("scopedTarget.") && !wrapped.containsKey(name) && !delegatesToWrapped(name))
-                .toList();
-        if (!direct.isEmpty()) {
-            log.warn(
-                    "The mail senders {} bypass the outbox, so capture and allowed-recipients do not apply to their emails."
-                            + " With bookpost.outbox.mail-sender=true, one JavaMailSender goes through the outbox",
-                    direct);
-        }
+    /** Whether this bean was made to enqueue. A later post-processor may have replaced it. */
+    boolean isWrapped(String name) {
+        return wrapped.containsKey(name);
     }
 
     /** Call it when the outbox uses the chosen sender's settings. */
@@ -206,7 +196,7 @@ final class MailSenders implements BeanPostProcessor, PriorityOrdered, SmartInit
                         .isPresent();
     }
 
-    private boolean delegatesToWrapped(String name) {
+    boolean delegatesToWrapped(String name) {
         return Stream.of(beans.getDependenciesForBean(name)).anyMatch(wrapped::containsKey);
     }
 

@@ -5,6 +5,7 @@ import dev.bookpost.smtp.outbox.OAuthTokens;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.util.StringUtils;
@@ -39,6 +40,18 @@ final class MailServerSetup {
                 .filter(address -> !address.equals("<>"))
                 .map(address -> address.replaceFirst("^<(.*)>$", "$1"))
                 .ifPresent(builder::envelopeFrom);
+    }
+
+    /** Without the outbox, the envelope sender of a message is its own From address. */
+    void explainEnvelopeSender(OutboxProperties outbox, SendingProperties sending) {
+        boolean isChosen = settings.envelopeFrom().isPresent() || StringUtils.hasText(sending.envelopeFrom());
+        if (outbox.mailSender() && outbox.from() != null && !isChosen && !outbox.capturesAll()) {
+            LoggerFactory.getLogger(MailServerSetup.class)
+                    .info(
+                            "Over SMTP, bookpost.outbox.from is also the envelope sender of messages that have their own From address,"
+                                    + " so their bounces go to {}. Remove that property to keep each message's own",
+                            outbox.from());
+        }
     }
 
     /** With both, it would be unclear which of them sends. A sender bean or a profile that turns on capture is no conflict. */

@@ -33,7 +33,7 @@ final class OutboxActivation implements BeanFactoryPostProcessor, SmartInitializ
     private static final String OUTBOX = "bookpostMailOutbox";
     private static final String DEFAULT_SENDER = "bookpostMailSender";
     private static final Set<String> FEATURES =
-            Set.of("mailsender", "dispatch", "webhooks", "tracing", "consoleenabled");
+            Set.of("mailsender", "dispatch", "webhooks", "tracing", "consoleenabled", "asyncaftercommit");
 
     private final ConfigurableListableBeanFactory beans;
     private final Environment environment;
@@ -54,7 +54,9 @@ final class OutboxActivation implements BeanFactoryPostProcessor, SmartInitializ
         Map<String, String> properties = Binder.get(environment)
                 .bind("bookpost.outbox", Bindable.mapOf(String.class, String.class))
                 .orElse(Map.of());
-        properties.forEach(new PropertyCheck()::check);
+        PropertyCheck check = new PropertyCheck();
+        properties.forEach(check::check);
+        check.checkPrefixes(environment);
         PropertyCheck.checkConsole(environment);
         isRequired = properties.entrySet().stream().anyMatch(OutboxActivation::asksForOutbox) || hasOwnBeans();
         if (!ClassUtils.isPresent("org.springframework.jdbc.core.JdbcTemplate", beans.getBeanClassLoader())) {

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
 import org.eclipse.angus.mail.smtp.SMTPMessage;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +36,7 @@ import org.springframework.util.StringUtils;
  * to change, and the outbox cannot end up with weaker encryption.
  */
 @NullMarked
-final class OutboxMailSender extends JavaMailSenderImpl {
+final class OutboxMailSender extends JavaMailSenderImpl implements MethodInterceptor {
 
     private final JavaMailSender original;
     private final OptionHeaders options;
@@ -71,13 +72,25 @@ final class OutboxMailSender extends JavaMailSenderImpl {
     private Object proxy(boolean asSubclass, @Nullable ClassLoader loader) {
         ProxyFactory proxy = new ProxyFactory(original);
         proxy.setProxyTargetClass(asSubclass);
-        proxy.addAdvice((MethodInterceptor) call -> isSend(call.getMethod())
+        proxy.addAdvice(this);
+        return proxy.getProxy(loader);
+    }
+
+    @Override
+    public @Nullable Object invoke(MethodInvocation call) throws Throwable {
+        return isSend(call.getMethod())
                 ? AopUtils.invokeJoinpointUsingReflection(
                         this,
                         JavaMailSender.class.getMethod("send", call.getMethod().getParameterTypes()),
                         call.getArguments())
-                : call.proceed());
-        return proxy.getProxy(loader);
+                : call.proceed();
+    }
+
+    /** Whether the bean is a {@link #proxy}, or one of Spring's own proxies around it. */
+    static boolean isBehind(Object bean) {
+        return Wrappers.proxiesOf(bean)
+                .flatMap(proxy -> Stream.of(proxy.getAdvisors()))
+                .anyMatch(advisor -> advisor.getAdvice() instanceof OutboxMailSender);
     }
 
     /** Whether this is one of the methods that the proxy replaces. */

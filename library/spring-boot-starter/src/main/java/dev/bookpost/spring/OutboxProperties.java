@@ -37,6 +37,8 @@ record OutboxProperties(
         @DefaultValue("true") boolean dispatch,
         boolean mailSender,
         @Nullable String mailSenderBean,
+        boolean asyncAfterCommit,
+        @DefaultValue List<String> asyncBeans,
         @Nullable String dataSource,
         @Nullable String expireAfter,
         @DefaultValue("2") int spareConnections,

@@ -5,12 +5,18 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.core.env.Environment;
 
 /** Reports the mistakes in {@code bookpost.outbox} properties that Spring Boot accepts silently. */
@@ -18,6 +24,8 @@ import org.springframework.core.env.Environment;
 final class PropertyCheck {
 
     private static final Logger log = LoggerFactory.getLogger(PropertyCheck.class);
+    private static final Pattern SIMILAR_PREFIX =
+            Pattern.compile("(spring)?bookpost(outbox)?|outbox(?=allowedrecipients)");
 
     private final Map<String, Class<?>> types = new HashMap<>();
 
@@ -62,6 +70,27 @@ final class PropertyCheck {
         } else if (!isKnown(key)) {
             log.warn("bookpost.outbox.{} is not a property of the outbox, and is ignored", name);
         }
+    }
+
+    /** Warns about a property with the wrong prefix, such as {@code bookpost.allowed-recipients}, unless the right one is set too. */
+    void checkPrefixes(Environment environment) {
+        Map<String, String> given = new TreeMap<>();
+        for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
+            if (source instanceof IterableConfigurationPropertySource names) {
+                names.forEach(name -> given.putIfAbsent(canonical(name.toString()), name.toString()));
+            }
+        }
+        given.forEach((canonical, name) -> {
+            Matcher prefix = SIMILAR_PREFIX.matcher(canonical);
+            if (prefix.lookingAt() && !name.startsWith("bookpost.outbox.")) {
+                String key = canonical.substring(prefix.end());
+                boolean isAlsoSet =
+                        given.getOrDefault("bookpostoutbox" + key, "").startsWith("bookpost.outbox.");
+                if ((isKnown(key) || key.startsWith("console") || key.endsWith("allowedrecipients")) && !isAlsoSet) {
+                    log.warn("The outbox ignores {}, because its properties start with bookpost.outbox", name);
+                }
+            }
+        });
     }
 
     /** A console that was left off only answers 404. */

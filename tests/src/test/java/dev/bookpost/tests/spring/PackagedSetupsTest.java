@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.bookpost.tests.delivery.MockProvider;
 import dev.bookpost.tests.install.Shell;
+import dev.bookpost.tests.spring.job.AsyncSignUps;
 import dev.bookpost.tests.spring.job.Job;
 import java.io.File;
 import java.io.IOException;
@@ -159,6 +160,27 @@ class PackagedSetupsTest {
                 "spring.flyway.user=sa",
                 "spring.flyway.password=",
                 "bookpost.outbox.schema=mail"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {OLDEST, NEWEST})
+    void async_mail_methods_can_wait_for_the_commit(String boot) throws IOException, InterruptedException {
+        resolve(boot, "jdbc");
+
+        String log = run(
+                true,
+                List.of(
+                        QUEUE,
+                        "bookpost.outbox.async-after-commit=true",
+                        "bookpost.outbox.shutdown-wait=2m",
+                        "spring.mail.host=127.0.0.1",
+                        "spring.mail.port=" + server.relay().port(),
+                        "spring.aop.proxy-target-class=false",
+                        "spring.main.sources=" + AsyncSignUps.class.getName(),
+                        "job.sign-ups=true"));
+
+        assertThat(log).contains("55 members", AsyncSignUps.MAILERS + " start after");
+        assertThat(server.recipients()).containsExactlyInAnyOrderElementsOf(AsyncSignUps.committedRecipients());
     }
 
     @Test

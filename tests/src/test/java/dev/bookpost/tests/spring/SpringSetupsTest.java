@@ -247,6 +247,7 @@ class SpringSetupsTest {
                     .run(context -> assertThat(context).hasNotFailed());
 
             assertThat(log.messages())
+                    .filteredOn(line -> line.contains("bypass"))
                     .hasSize(named == null ? 0 : 1)
                     .allMatch(line -> line.contains(named + " bypass the outbox"));
         }

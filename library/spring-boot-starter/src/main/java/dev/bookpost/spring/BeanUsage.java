@@ -1,0 +1,94 @@
+package dev.bookpost.spring;
+
+import static java.util.Objects.requireNonNullElse;
+
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.ResolvableType;
+import org.springframework.mail.MailSender;
+
+/** Finds out which beans use which, without creating any. It cannot see a lookup through the application context. */
+@NullMarked
+record BeanUsage(ConfigurableListableBeanFactory beans) {
+
+    /** Whether the bean uses one that matches, directly or through other beans. */
+    boolean reaches(String bean, Predicate<String> isTarget) {
+        Set<String> seen = new HashSet<>(Set.of(bean));
+        Deque<String> next = new ArrayDeque<>(seen);
+        while (!next.isEmpty()) {
+            String name = next.remove();
+            if (isTarget.test(name)) {
+                return true;
+            }
+            usedBy(name).filter(seen::add).forEach(next::add);
+        }
+        return false;
+    }
+
+    /** Whether any bean uses this one, apart from Spring's own, such as its connection test. */
+    boolean isUsedByApplication(String bean) {
+        return Stream.of(beans.getDependentBeans(bean))
+                        .anyMatch(name -> !typeOf(name).getName().startsWith("org.springframework.boot."))
+                || Stream.of(beans.getBeanDefinitionNames())
+                        .flatMap(this::candidatesForFields)
+                        .anyMatch(bean::equals);
+    }
+
+    /** Spring counts the configuration class that declares a bean as a dependency too. */
+    private Stream<String> usedBy(String bean) {
+        String declarer = beans.containsBeanDefinition(bean)
+                ? beans.getBeanDefinition(bean).getFactoryBeanName()
+                : null;
+        return Stream.concat(
+                Stream.of(beans.getDependenciesForBean(bean)).filter(name -> !name.equals(declarer)),
+                candidatesForFields(bean));
+    }
+
+    /** Spring records no dependency for an {@code ObjectProvider}, a {@code @Lazy} one, or a bean that does not exist yet. */
+    private Stream<String> candidatesForFields(String bean) {
+        List<String> injected = List.of(beans.getDependenciesForBean(bean));
+        return fieldTypes(typeOf(bean)).stream()
+                .filter(type -> MailSender.class.isAssignableFrom(type) || !isFramework(type))
+                .map(type -> List.of(beans.getBeanNamesForType(type, true, false)))
+                .filter(candidates -> Collections.disjoint(candidates, injected))
+                .flatMap(List::stream);
+    }
+
+    private static List<Class<?>> fieldTypes(Class<?> bean) {
+        try {
+            return Stream.<Class<?>>iterate(bean, type -> type != null && !isFramework(type), Class::getSuperclass)
+                    .flatMap(type -> Stream.of(type.getDeclaredFields()))
+                    .filter(field -> !field.isSynthetic())
+                    .map(ResolvableType::forField)
+                    .<Class<?>>map(type -> isFramework(type.toClass()) && type.hasGenerics()
+                            ? type.getGeneric(0).toClass()
+                            : type.toClass())
+                    .toList();
+        } catch (NoClassDefFoundError | TypeNotPresentException optionalDependency) {
+            return List.of();
+        }
+    }
+
+    /** Returns the bean's class behind any proxy, or {@code Object} if that is unknown. */
+    Class<?> typeOf(String bean) {
+        Object instance = beans.containsSingleton(bean) ? beans.getSingleton(bean) : null;
+        if (instance != null) {
+            return AopProxyUtils.ultimateTargetClass(instance);
+        }
+        return requireNonNullElse(beans.containsBean(bean) ? beans.getType(bean, false) : null, Object.class);
+    }
+
+    private static boolean isFramework(Class<?> type) {
+        return Stream.of("java.", "jakarta.", "org.springframework.", "dev.bookpost.spring")
+                .anyMatch(type.getPackageName()::startsWith);
+    }
+}
