@@ -27,13 +27,17 @@ class SnippetsTest {
             org.springframework.beans.factory.annotation org.springframework.boot.test.context
             org.springframework.mail.javamail org.springframework.transaction.annotation
             """.transform(names -> names.replaceAll("(\\S+)\\s", "import $1.*; "))
-            + "import static org.junit.jupiter.api.Assertions.*; import org.springframework.context.event.EventListener;";
+            + "import static org.junit.jupiter.api.Assertions.*; import org.springframework.context.event.EventListener;"
+            + "import java.sql.Connection; import java.sql.SQLException; import org.hibernate.Session;"
+            + "import org.springframework.test.context.transaction.TestTransaction;";
 
     /** What the snippets assume that the reader's application has. */
     private static final String GIVEN = """
             javax.sql.DataSource dataSource; java.sql.Connection connection; JdbcMailOutbox outbox; JavaMailSender sender;
             jakarta.servlet.http.HttpServletRequest request; jakarta.servlet.http.HttpServletResponse response;
             String address, body, code, user, password;
+            OutgoingEmail email; jakarta.persistence.EntityManager entityManager; org.jooq.DSLContext dsl; org.slf4j.Logger log;
+            record SignedUp(String address) {} MimeMessagePreparator welcomeMessage(String address) { return null; }
             static class SignUpService { SignUpService(MailOutbox outbox) {} void signUp(String address) {} }
             """.replace('\n', ' ');
 
