@@ -14,21 +14,21 @@ import dev.bookpost.smtp.outbox.ImapBounceSource;
 import dev.bookpost.smtp.outbox.Relay;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.tests.delivery.ImapProxy.Failure;
+import jakarta.mail.MessagingException;
 import jakarta.mail.Provider;
+import jakarta.mail.Session;
 import java.io.IOException;
+import java.lang.reflect.Type;
 import java.net.URL;
-import java.net.URLClassLoader;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Enumeration;
 import java.util.List;
+import java.util.Properties;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -142,7 +142,7 @@ class ImapBounceSourceTest {
         assertThat(recipients).containsExactly(BOB, ANN);
     }
 
-    /** Registers itself as the jar of com.sun.mail does, and so takes precedence over Angus Mail. */
+    /** Is listed in META-INF/services, as in the jar of com.sun.mail, and so takes precedence over Angus Mail. */
     public static final class OtherImap extends Provider {
         public OtherImap() {
             super(Type.STORE, "imap", "com.sun.mail.imap.IMAPStore", "Other", null);
@@ -150,20 +150,10 @@ class ImapBounceSourceTest {
     }
 
     @Test
-    void another_imap_implementation_on_the_class_path_is_not_used(@TempDir Path folder) throws IOException {
-        Path services = Files.createDirectories(folder.resolve("META-INF/services"));
-        Files.writeString(services.resolve(Provider.class.getName()), OtherImap.class.getName());
-        Relay account = new Relay("127.0.0.1", proxy.port(), Relay.Security.NONE, "studio", "password");
-        Thread thread = Thread.currentThread();
-        ClassLoader original = thread.getContextClassLoader();
+    void another_imap_implementation_on_the_class_path_is_not_used() throws IOException, MessagingException {
+        assertThat(Session.getInstance(new Properties()).getProvider("imap")).isInstanceOf(OtherImap.class);
 
-        try (URLClassLoader loader =
-                new URLClassLoader(new URL[] {folder.toUri().toURL()}, original)) {
-            thread.setContextClassLoader(loader);
-            new ImapBounceSource(account, "INBOX", SmtpOptions.DEFAULT, Clock.systemUTC()).read(this::handle);
-        } finally {
-            thread.setContextClassLoader(original);
-        }
+        mailbox.read(this::handle);
 
         assertThat(recipients).containsExactly(ANN, BOB);
     }
