@@ -61,6 +61,9 @@ public record JooqDirectoryRepository(DSLContext db) implements DirectoryReposit
 
     @Override
     public List<Member> all() {
+        // An import then compares up to 50,000 rows with these, which on a slow machine takes more than the usual ten
+        // seconds.
+        db.execute("set local idle_in_transaction_session_timeout = '2min'");
         return fetch(NOT_ERASED);
     }
 

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Anything that enqueue accepts can be sent by {@code serve} in a small heap. */
 @Tag("full")
-@Tag("load")
+@Tag("backlogs")
 class SmallHeapTest {
 
     private static final int MIB = 1024 * 1024;

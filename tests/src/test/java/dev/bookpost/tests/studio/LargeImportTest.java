@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("full")
-@Tag("load")
+@Tag("members")
 class LargeImportTest {
     @TempDir
     Path directory;
@@ -53,10 +53,12 @@ class LargeImportTest {
                             .text("token"));
             String hugeRecord = "Name,Note\nAnn" + (",".repeat(1_000) + "\"\n\"").repeat(5_000);
             assertThat(upload(owner, hugeRecord).expect(400).json().toString()).contains("longer than 65,536");
-            assertThat(new ImportBrowser(owner, csv(50_000, "010"))
-                            .choose("column5=IGNORED")
-                            .text())
+            ImportBrowser preview = new ImportBrowser(owner, csv(50_000, "010"));
+            assertThat(preview.text()).as(() -> contentOf(log.toFile())).contains("New 50,000");
+            assertThat(preview.choose("column5=IGNORED").text())
+                    .as(() -> contentOf(log.toFile()))
                     .contains("New 50,000", "Passes 0");
+
             Client.Answer first = upload(owner, 50_000, "010").expect(200);
             assertThat(first.text("created")).isEqualTo("50000");
             assertThat(first.text("passes")).isEqualTo("50000");

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Requests every GET route of the router from a service with a small heap and a large database. */
 @Tag("full")
-@Tag("load")
+@Tag("members")
 class LargeStudioTest {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
