@@ -28,7 +28,7 @@ final class MemoryBudget {
 
     MemoryBudget(long heapBytes) {
         limit = heapBytes / HEAP_DIVISOR;
-        largestEmail = new SizeLimits(heapBytes).storedBytes();
+        largestEmail = new SizeLimits(heapBytes).maxStoredBytes();
     }
 
     long largestEmail() {

@@ -1,6 +1,6 @@
 package dev.bookpost.db.schema;
 
-import dev.bookpost.db.schema.internal.MigrationPauses;
+import dev.bookpost.db.schema.internal.MigrationBackoff;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 import org.flywaydb.core.api.FlywayException;
@@ -102,14 +102,14 @@ public final class Migrator {
      */
     public static void run(DataSource database, Change change) {
         int deadlocks = 0;
-        MigrationPauses pauses = new MigrationPauses(Migrator.class);
+        MigrationBackoff backoff = new MigrationBackoff(Migrator.class);
         while (true) {
             try {
                 applyAndCommit(database, change);
                 return;
             } catch (SQLException | FlywayException e) {
                 if (hasState(e, LOCK_NOT_AVAILABLE)) {
-                    pauses.pause();
+                    backoff.pause();
                 } else if (hasState(e, DEADLOCK) && deadlocks < MAX_DEADLOCK_RETRIES) {
                     deadlocks++;
                 } else {

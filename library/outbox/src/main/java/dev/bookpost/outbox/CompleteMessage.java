@@ -68,7 +68,7 @@ record CompleteMessage(
 
     /** Stops at the limit, so that a huge attachment is never held in memory. */
     private static final class LimitedBuffer extends ByteArrayOutputStream {
-        private static final int LIMIT = EmailLimits.SIZES.messageBytes();
+        private static final int LIMIT = EmailLimits.SIZES.maxMessageBytes();
 
         @Override
         public synchronized void write(int value) {

@@ -72,7 +72,7 @@ record EmailEncoder(Sending sending, @Nullable AesPayloadCipher cipher) {
         // An escaped character takes six bytes, and a MiB covers all other fields.
         long json = base64Parts(content).mapToLong(String::length).sum() + 6 * characters + SizeLimits.MIB;
         EmailLimits.require(
-                (cipher == null ? json : json * 4 / 3) <= EmailLimits.SIZES.storedBytes(),
+                (cipher == null ? json : json * 4 / 3) <= EmailLimits.SIZES.maxStoredBytes(),
                 "The email's text and attachments are too large together for this heap. Raise -Xmx, or make the email smaller");
     }
 

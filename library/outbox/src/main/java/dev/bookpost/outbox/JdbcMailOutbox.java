@@ -138,6 +138,9 @@ public abstract class JdbcMailOutbox implements MailOutbox {
     public UUID enqueue(Connection connection, OutgoingEmail email) throws SQLException {
         List<Submission> submissions = email.submissions();
         if (connection.getAutoCommit()) {
+            connection.createStatement().close(); // some JTA pools join the transaction only at the first statement
+        }
+        if (connection.getAutoCommit()) {
             throw new IllegalStateException(
                     "The connection is in auto-commit mode, so the email would be sent even if your"
                             + " other changes fail. Call setAutoCommit(false), and enqueue on the connection that makes them.");

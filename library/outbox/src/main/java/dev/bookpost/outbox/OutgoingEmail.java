@@ -220,7 +220,7 @@ public final class OutgoingEmail {
         requireEditable();
         require(attachments.size() < EmailLimits.MAX_ATTACHMENTS, "An email can have at most 20 attachments");
         require(content.length > 0, "An attachment must not be empty");
-        int limit = EmailLimits.SIZES.attachmentBytes();
+        int limit = EmailLimits.SIZES.maxAttachmentBytes();
         require(
                 attachmentBytes + content.length <= limit,
                 "Attachments must total " + EmailLimits.SIZES.describe(limit));

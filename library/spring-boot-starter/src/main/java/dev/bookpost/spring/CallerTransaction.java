@@ -5,7 +5,9 @@ import dev.bookpost.persistence.jdbc.internal.SessionProbe;
 import jakarta.persistence.EntityTransaction;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Savepoint;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
@@ -35,7 +37,11 @@ record CallerTransaction(DataSource dataSource) {
         if (connection.getAutoCommit()) { // Hibernate has committed already
             return work.run(connection);
         }
-        Savepoint savepoint = orRollbackOnly(connection, same -> same.setSavepoint("bookpost_email"));
+        Savepoint savepoint = runOrMarkRollbackOnly(connection, CallerTransaction::setSavepoint)
+                .orElse(null);
+        if (savepoint == null) {
+            return runOrMarkRollbackOnly(connection, work);
+        }
         try {
             T result = work.run(connection);
             release(connection, savepoint);
@@ -52,6 +58,14 @@ record CallerTransaction(DataSource dataSource) {
         }
     }
 
+    private static Optional<Savepoint> setSavepoint(Connection connection) throws SQLException {
+        try {
+            return Optional.ofNullable(connection.setSavepoint("bookpost_email"));
+        } catch (SQLFeatureNotSupportedException e) { // as with some drivers for sharding
+            return Optional.empty();
+        }
+    }
+
     /** PostgreSQL nests savepoints of the same name. The other databases replace them, which saves a round trip. */
     private static void release(Connection connection, Savepoint savepoint) throws SQLException {
         if (new SessionProbe(connection).isPostgres()) {
@@ -60,7 +74,7 @@ record CallerTransaction(DataSource dataSource) {
     }
 
     /** Runs work that no savepoint protects. If it fails, the transaction may be lost, so its commit will throw. */
-    <T> T orRollbackOnly(Connection connection, Work<T> work) throws SQLException {
+    <T> T runOrMarkRollbackOnly(Connection connection, Work<T> work) throws SQLException {
         try {
             return work.run(connection);
         } catch (SQLException e) {

@@ -48,9 +48,8 @@ final class DeferredCall implements TransactionSynchronization {
     @Override
     public void afterCompletion(int status) {
         if (isRolledBack || status == STATUS_ROLLED_BACK) {
-            return;
-        }
-        if (isCommitted || status == STATUS_COMMITTED) {
+            log.info("The @Async method {} was not started, because its caller rolled back", name);
+        } else if (isCommitted || status == STATUS_COMMITTED) {
             start();
         } else {
             log.error(

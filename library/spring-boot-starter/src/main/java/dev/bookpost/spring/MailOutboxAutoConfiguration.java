@@ -35,8 +35,10 @@ import org.springframework.context.annotation.ImportSelector;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotationMetadata;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.mail.javamail.JavaMailSender;
 import org.springframework.mail.javamail.JavaMailSenderImpl;
+import org.springframework.transaction.TransactionExecutionListener;
 
 /**
  * Sets up the outbox on the application's data source, for Spring Boot 3 and 4. It declares a
@@ -88,8 +90,9 @@ public class MailOutboxAutoConfiguration {
     }
 
     @Bean
-    static AsyncMailBeans bookpostAsyncMailBeans(ConfigurableListableBeanFactory beans, Environment environment) {
-        return new AsyncMailBeans(beans, OutboxProperties.of(environment));
+    static AsyncMailPostProcessor bookpostAsyncMailPostProcessor(
+            ConfigurableListableBeanFactory beans, Environment environment) {
+        return new AsyncMailPostProcessor(beans, OutboxProperties.of(environment));
     }
 
     /** Lazy, because an application that declares both outbox beans may have no primary data source. */
@@ -100,7 +103,9 @@ public class MailOutboxAutoConfiguration {
         String name = DataSources.choose(beans, properties.dataSource(), true);
         beans.registerDependentBean(name, OutboxActivation.CONNECTIONS);
         return new OutboxConnections(
-                beans.getBean(name, DataSource.class), properties.spareConnections(), new OutsideJta(beans)::isNeeded);
+                beans.getBean(name, DataSource.class),
+                properties.spareConnections(),
+                new OutsideJta(beans)::isInJtaTransaction);
     }
 
     @Bean
@@ -176,7 +181,7 @@ public class MailOutboxAutoConfiguration {
         return () -> {
             outbox.forEach(each -> OutboxProperties.of(environment).requireCaptureIn(each.captureMode()));
             new SenderReport(beans, senders)
-                    .write(outbox.stream().anyMatch(each -> each.captureMode() != CaptureMode.OFF));
+                    .log(outbox.stream().anyMatch(each -> each.captureMode() != CaptureMode.OFF));
         };
     }
 
@@ -203,6 +208,17 @@ public class MailOutboxAutoConfiguration {
         static FlywayHistory bookpostFlywayHistory(Environment environment) {
             return new FlywayHistory(
                     requireNonNullElse(OutboxProperties.of(environment).schema(), "bookpost") + "_");
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass({JdbcTemplate.class, TransactionExecutionListener.class})
+    static class Transactions {
+        private Transactions() {}
+
+        @Bean
+        static TransactionStates bookpostTransactionStates() {
+            return new TransactionStates();
         }
     }
 

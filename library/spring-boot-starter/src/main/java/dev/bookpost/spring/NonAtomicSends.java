@@ -13,8 +13,7 @@ final class NonAtomicSends {
 
     static final String ADVICE =
             "To make it atomic, send it from the @Transactional method: remove any @Async, and catch the"
-                    + " mail method's exceptions, or a template error will roll back your changes. To make a void @Async method wait"
-                    + " for the commit, set bookpost.outbox.async-after-commit=true. See docs/transactions.md.";
+                    + " mail method's exceptions, or a template error will roll back your changes.";
 
     private static final Logger log = LoggerFactory.getLogger(NonAtomicSends.class);
     private static final int MAX_CALL_SITES = 1_000;
@@ -36,7 +35,8 @@ final class NonAtomicSends {
         if (callSites.add(callSite)) {
             log.warn(
                     "The email sent from {} is not atomic with your database changes, because no writable transaction is open."
-                            + " It is stored and retried, but a rollback does not cancel it, and a crash just before this call loses it. {}",
+                            + " It is stored and retried, but a crash just before this call loses it. Unless the call waits for your commit,"
+                            + " a rollback does not cancel it either. {} See docs/transactions.md.",
                     callSite,
                     ADVICE);
         }

@@ -97,7 +97,8 @@ final class OutboxConnections implements AutoCloseable {
                 !TransactionSynchronizationManager.getResourceMap().isEmpty();
         DataSource target = routes && !sendsFromPrimaryOnly ? callersWritableTarget() : primary();
         // A JTA pool would enlist the spare, or refuse its use. The library leaves such a transaction by itself.
-        return spares != null && mayHoldConnection && !isInJta.getAsBoolean()
+        boolean wouldEnlist = isInJta.getAsBoolean() && !new ThreadConnection(application).isManaged();
+        return spares != null && mayHoldConnection && !wouldEnlist
                 ? spares.getConnection(target)
                 : target.getConnection();
     }

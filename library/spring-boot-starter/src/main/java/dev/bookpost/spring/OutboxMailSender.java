@@ -87,7 +87,7 @@ final class OutboxMailSender extends JavaMailSenderImpl implements MethodInterce
     }
 
     /** Whether the bean is a {@link #proxy}, or one of Spring's own proxies around it. */
-    static boolean isBehind(Object bean) {
+    static boolean isQueueingProxy(Object bean) {
         return Wrappers.proxiesOf(bean)
                 .flatMap(proxy -> Stream.of(proxy.getAdvisors()))
                 .anyMatch(advisor -> advisor.getAdvice() instanceof OutboxMailSender);

@@ -18,7 +18,7 @@ record OutsideJta(BeanFactory beans) implements Executor {
             ClassUtils.isPresent("jakarta.transaction.TransactionManager", OutsideJta.class.getClassLoader());
 
     /** Whether this thread is in a JTA transaction. */
-    boolean isNeeded() {
+    boolean isInJtaTransaction() {
         return activeManager() != null;
     }
 

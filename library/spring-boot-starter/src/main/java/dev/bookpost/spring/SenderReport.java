@@ -16,7 +16,7 @@ record SenderReport(ConfigurableListableBeanFactory beans, MailSenders senders) 
     private static final Logger log = LoggerFactory.getLogger(MailSenders.class);
 
     /** Takes whether capture or an allow-list is on. Without them, a sender that the application left out is no surprise. */
-    void write(boolean captures) {
+    void log(boolean restrictsDelivery) {
         List<String> direct = new ArrayList<>();
         for (String name : beans.getBeanNamesForType(MailSender.class)) {
             if (senders.isWrapped(name) || senders.delegatesToWrapped(name)) {
@@ -25,7 +25,7 @@ record SenderReport(ConfigurableListableBeanFactory beans, MailSenders senders) 
                 direct.add(name);
             }
         }
-        if (captures && !direct.isEmpty()) {
+        if (restrictsDelivery && !direct.isEmpty()) {
             log.warn(
                     "The mail senders {} bypass the outbox, so capture and allowed-recipients do not apply to their emails."
                             + " With bookpost.outbox.mail-sender=true, one JavaMailSender goes through the outbox",
@@ -35,7 +35,7 @@ record SenderReport(ConfigurableListableBeanFactory beans, MailSenders senders) 
 
     private void describe(String name) {
         BeanUsage usage = new BeanUsage(beans);
-        if (!senders.isWrapped(name) || !OutboxMailSender.isBehind(beans.getBean(name))) {
+        if (!senders.isWrapped(name) || !OutboxMailSender.isQueueingProxy(beans.getBean(name))) {
             log.warn(
                     "The mail sender '{}' is a {}, and the outbox cannot check that it passes emails on to the queued sender."
                             + " If it has its own connections, they are sent directly, despite rollbacks, capture and allowed-recipients",

@@ -39,13 +39,6 @@ record ThreadConnection(DataSource dataSource) {
                         && new ThreadConnection(other).isManaged());
     }
 
-    /** If not, a transaction that has just ended may be a message broker's, and the database's may still be open around it. */
-    static boolean hasOnlyDatabaseResources() {
-        return TransactionSynchronizationManager.getResourceMap().values().stream()
-                .allMatch(resource ->
-                        resource.getClass().getSimpleName().matches("(Connection|EntityManager|(Sql)?Session)Holder"));
-    }
-
     /** Returns the managed connection if it is writable and a commit on it cannot include the application's work. */
     Optional<Connection> ifIdle() {
         if (!isManaged() || TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {

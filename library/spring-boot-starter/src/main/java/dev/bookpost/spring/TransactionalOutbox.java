@@ -86,6 +86,10 @@ public class TransactionalOutbox {
      *     another database than the one that the outbox sends from
      */
     public UUID enqueue(OutgoingEmail email) {
+        if (isTransactionOpen() && hasEnded()) {
+            nonAtomicSends.note();
+            return enqueueInNewTransaction(List.of(email)).getFirst();
+        }
         return inCurrentTransaction(connection -> store(requireDispatchedDatabase(connection), email));
     }
 
@@ -136,11 +140,11 @@ public class TransactionalOutbox {
             throw new IllegalTransactionStateException("There is no transaction on the outbox's DataSource. Call this"
                     + " from a @Transactional method, so that the email commits with your other changes.");
         }
-        boolean mayCommit = !mayHaveOuterWrites();
+        boolean mayCommit = TransactionStates.of(dataSource) != TransactionStates.State.OPEN && !mayHaveOuterWrites();
         T result = Objects.requireNonNull(
                 jdbc.execute((Connection connection) -> callerTransaction.withSavepoint(connection, work)));
         TransactionSynchronizationManager.registerSynchronization(
-                new WakeUp(DataSourceUtils.getConnection(dataSource), mayCommit));
+                new CommitAndWakeUp(DataSourceUtils.getConnection(dataSource), mayCommit));
         return result;
     }
 
@@ -148,8 +152,9 @@ public class TransactionalOutbox {
     private boolean mayHaveOuterWrites() {
         return threadConnection.isNested()
                 && (!(outbox instanceof JdbcMailOutbox)
-                        || Boolean.TRUE.equals(jdbc.execute((Connection connection) -> callerTransaction.orRollbackOnly(
-                                connection, same -> new SessionProbe(same).mayHaveWrites()))));
+                        || Boolean.TRUE.equals(
+                                jdbc.execute((Connection connection) -> callerTransaction.runOrMarkRollbackOnly(
+                                        connection, same -> new SessionProbe(same).mayHaveWrites()))));
     }
 
     private boolean isReadOnly() {
@@ -172,7 +177,7 @@ public class TransactionalOutbox {
             return;
         }
         boolean hasConnection = threadConnection.isManaged() || threadConnection.isAnotherManaged();
-        if (hasConnection && isTransactionOpen() && !isReadOnly() && !isCommitted()) {
+        if (hasConnection && isTransactionOpen() && !isReadOnly() && !hasEnded() && !isCommitted()) {
             inCurrentTransaction(connection -> storeAll(requireDispatchedDatabase(connection), emails));
             return;
         }
@@ -184,33 +189,40 @@ public class TransactionalOutbox {
         }
     }
 
-    private void enqueueInNewTransaction(List<OutgoingEmail> emails) {
+    private List<UUID> enqueueInNewTransaction(List<OutgoingEmail> emails) {
+        List<UUID> ids;
         try {
             // After a commit, the thread still holds its connection.
             Optional<Connection> held = threadConnection.ifIdle();
             if (held.isPresent() && connections.isKnown(held.get())) {
-                enqueueAndCommit(held.get(), emails);
+                ids = enqueueAndCommit(held.get(), emails);
             } else {
                 try (Connection connection = connections.getConnection()) {
-                    enqueueAndCommit(connection, emails);
+                    ids = enqueueAndCommit(connection, emails);
                 }
             }
         } catch (SQLException e) {
             throw new UncategorizedSQLException("Enqueueing an email", null, e);
         }
         outbox.wakeUp();
+        return ids;
     }
 
-    private void enqueueAndCommit(Connection connection, List<OutgoingEmail> emails) throws SQLException {
+    private List<UUID> enqueueAndCommit(Connection connection, List<OutgoingEmail> emails) throws SQLException {
         boolean autoCommit = connection.getAutoCommit();
         connection.setAutoCommit(false);
         try {
-            storeAll(connection, emails);
+            List<UUID> ids = storeAll(connection, emails);
             connection.commit();
+            return ids;
         } finally {
             connection.rollback(); // does nothing after the commit
             connection.setAutoCommit(autoCommit);
         }
+    }
+
+    private boolean hasEnded() {
+        return TransactionStates.of(dataSource) == TransactionStates.State.ENDED;
     }
 
     /** Hibernate turns auto-commit back on before Spring runs its afterCommit callbacks. */
@@ -218,14 +230,13 @@ public class TransactionalOutbox {
         return threadConnection.isManaged() && Boolean.TRUE.equals(jdbc.execute(Connection::getAutoCommit));
     }
 
-    private final class WakeUp implements TransactionSynchronization {
+    private final class CommitAndWakeUp implements TransactionSynchronization {
 
         private final Connection connection;
         private final boolean mayCommit;
         private boolean enqueuedBeforeCommit;
-        private boolean hasSucceeded;
 
-        WakeUp(Connection connection, boolean mayCommit) {
+        CommitAndWakeUp(Connection connection, boolean mayCommit) {
             this.connection = connection;
             this.mayCommit = mayCommit;
         }
@@ -236,26 +247,19 @@ public class TransactionalOutbox {
         }
 
         @Override
-        public void afterCommit() {
-            hasSucceeded = true;
-        }
-
-        @Override
         public void afterCompletion(int status) {
-            // A @Transactional method that a listener calls after the commit joins the finished transaction.
-            boolean hasJoinedLate = hasSucceeded && status == STATUS_UNKNOWN;
-            if (status != STATUS_COMMITTED && !hasJoinedLate) {
+            if (status != STATUS_COMMITTED) {
                 return;
             }
             try {
-                // Work done after the commit is on the same connection, and nothing else would commit it.
-                boolean isUncommitted = (hasJoinedLate || !enqueuedBeforeCommit) && !connection.getAutoCommit();
-                if (isUncommitted && mayCommit && (!hasJoinedLate || ThreadConnection.hasOnlyDatabaseResources())) {
+                // Work done in an afterCommit callback is on the same connection, and nothing else would commit it.
+                boolean isUncommitted = !enqueuedBeforeCommit && !connection.getAutoCommit();
+                if (isUncommitted && mayCommit) {
                     connection.commit();
                 } else if (isUncommitted) {
                     log.warn(
-                            "An email was enqueued after a commit, on a connection that may have uncommitted writes. It is sent only if"
-                                    + " they are committed. Send it from a @TransactionalEventListener, and not through a @Transactional method.");
+                            "An email was enqueued in afterCommit() on a connection that has uncommitted writes. It is sent only if"
+                                    + " they are committed. Use @TransactionalEventListener instead.");
                 }
             } catch (SQLException e) {
                 throw new UncategorizedSQLException("Committing an email", null, e);

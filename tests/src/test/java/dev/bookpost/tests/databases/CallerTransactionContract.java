@@ -1,8 +1,11 @@
 package dev.bookpost.tests.databases;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import com.atomikos.icatch.jta.UserTransactionManager;
+import com.atomikos.jdbc.AtomikosDataSourceBean;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.outbox.JdbcMailOutbox;
@@ -24,6 +27,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.hibernate.Session;
@@ -37,14 +41,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.boot.jdbc.DatabaseDriver;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.mail.MailSendException;
 import org.springframework.mail.javamail.JavaMailSender;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.jta.JtaTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -239,20 +247,114 @@ abstract class CallerTransactionContract extends StoreFixture {
         assertThat(database.emailsTo(ANN)).isOne();
     }
 
-    /** As when an AFTER_COMMIT listener calls a {@code @Transactional} mail service. */
+    /** Runs the work from both kinds of callback, as when a listener calls a {@code @Transactional} mail service. */
+    private void afterwards(Kind kind, Runnable work) {
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void afterCommit() {
+                work.run();
+            }
+
+            @Override
+            public void afterCompletion(int result) {
+                inTransaction(kind, joined -> work.run());
+            }
+        });
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"JDBC", "JPA"})
     void an_email_is_stored_by_a_method_that_joins_a_finished_transaction(Kind kind) {
-        inTransaction(
-                kind,
-                status -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-                    @Override
-                    public void afterCompletion(int result) {
-                        inTransaction(kind, joined -> send(kind));
-                    }
-                }));
+        Runnable sendTwo = () -> {
+            send(kind);
+            contexts.get(kind).getBean(TransactionalOutbox.class).enqueue(welcome(ANN));
+        };
 
-        assertThat(database.emailsTo(ANN)).isOne();
+        inTransaction(kind, status -> afterwards(kind, sendTwo));
+        assertThat(database.emailsTo(ANN)).isEqualTo(4);
+
+        inTransaction(kind, status -> {
+            afterwards(kind, sendTwo);
+            inTransaction(kind, TransactionStatus::setRollbackOnly);
+            status.setRollbackOnly();
+        });
+        assertThat(database.emailsTo(ANN)).isEqualTo(6);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"JDBC", "JPA"})
+    void the_end_of_an_inner_transaction_on_another_resource_does_not_commit_the_outer_one(Kind kind) {
+        inTransaction(kind, outer -> {
+            insertOrder(kind);
+            inTransaction(Kind.JTA, inner -> afterwards(kind, () -> send(kind)));
+            outer.setRollbackOnly();
+        });
+
+        assertThat(isOrderCommitted()).isFalse();
+        assertThat(database.emailsTo(ANN)).isZero();
+    }
+
+    @Test
+    void a_transaction_that_has_not_written_yet_keeps_its_savepoint() {
+        MailOutbox library = MailOutbox.builder(new TransactionAwareDataSourceProxy(hosts.get(Kind.JDBC).pool))
+                .build();
+
+        inTransaction(Kind.JDBC, status -> {
+            Object savepoint = status.createSavepoint();
+            library.findByReference("order");
+            insertOrder(Kind.JDBC);
+            status.rollbackToSavepoint(savepoint);
+        });
+
+        assertThat(isOrderCommitted()).isFalse();
+    }
+
+    @Test
+    void a_call_that_would_move_to_another_tenants_database_is_refused() {
+        ThreadLocal<DataSource> tenant = ThreadLocal.withInitial(() -> new DriverManagerDataSource("jdbc:h2:mem:"));
+        DataSource routed = new DelegatingDataSource() {
+            @Override
+            public DataSource getTargetDataSource() {
+                return tenant.get();
+            }
+        };
+        tenant.set(hosts.get(Kind.JTA).pool);
+        JdbcMailOutbox library = MailOutbox.builder(routed).build();
+
+        inTransaction(
+                Kind.JTA,
+                status -> assertThatThrownBy(library::pause).hasStackTraceContaining("outside the transaction"));
+        assertThat(library.stats().paused()).isFalse();
+    }
+
+    /** Unlike Agroal, Atomikos enlists a connection at its first statement, and may enlist several. */
+    @Test
+    void with_atomikos_enqueue_can_come_first_and_other_calls_keep_no_connection() throws Exception {
+        AtomikosDataSourceBean pool = new AtomikosDataSourceBean();
+        pool.setUniqueResourceName(UUID.randomUUID().toString());
+        pool.setXaDataSourceClassName(DatabaseDriver.fromJdbcUrl(database.url).getXaDataSourceClassName());
+        pool.getXaProperties().setProperty("url", database.url);
+        pool.setLocalTransactionMode(true);
+        pool.setMaxPoolSize(3);
+        UserTransactionManager manager = new UserTransactionManager();
+        manager.init();
+        try (MailOutbox onXa = MailOutbox.builder(pool).from(ANN).build()) {
+            for (boolean commits : List.of(false, true)) {
+                new TransactionTemplate(new JtaTransactionManager(manager, manager)).executeWithoutResult(status -> {
+                    IntStream.range(0, 5).forEach(call -> onXa.findByReference("order"));
+                    UUID id = new JdbcTemplate(pool)
+                            .execute((Connection connection) -> onXa.enqueue(connection, welcome(ANN)));
+                    assertThat(onXa.status(id)).isEmpty();
+                    if (!commits) {
+                        status.setRollbackOnly();
+                    }
+                });
+                assertThat(database.emailsTo(ANN)).isEqualTo(commits ? 1 : 0);
+            }
+        } finally {
+            pool.close();
+            manager.close();
+        }
     }
 
     /** This is what docs/transactions.md says about JDBC. */

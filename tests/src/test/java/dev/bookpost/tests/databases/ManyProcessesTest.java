@@ -115,7 +115,7 @@ class ManyProcessesTest {
                         errors.size(),
                         cleanedUp.get(),
                         TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start));
-                System.out.println(workers.log());
+                System.out.println(workers.log()); // it explains any repeat
                 check(sent);
                 assertThat(workers.log()).doesNotContainIgnoringCase("lock wait timeout");
                 return sent;

@@ -46,6 +46,9 @@ class RollingUpgradeTest {
                 ExecutorService threads = Executors.newCachedThreadPool();
                 Connection report = Jdbc.begin(pool)) {
             IdleEmails.insert(pool, "SENT", 300_000);
+            running.enqueue(
+                    report, StoreFixture.welcome(StoreFixture.ANN)); // loads its classes before any request is timed
+            report.commit();
             Jdbc.query(report, "select count(*) from bookpost_email");
 
             Future<?> upgrade =

@@ -96,7 +96,7 @@ final class TransactionHost implements AutoCloseable {
                         "bookpost.outbox.from=hello@shop.example")
                 .applyTo(context);
         context.getBeanFactory().registerSingleton("dataSource", pool);
-        context.getBeanFactory().registerSingleton("transactionManager", manager);
+        context.registerBean(PlatformTransactionManager.class, () -> manager);
         context.registerBean(MailOutboxCustomizer.class, () -> builder -> builder.gateway(gateway));
         context.register(MailOutboxAutoConfiguration.class);
         context.refresh();

@@ -21,6 +21,9 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.mail.javamail.JavaMailSender;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Mail methods that run on another thread than their caller's transaction. */
@@ -163,5 +166,23 @@ class AsyncAfterCommitTest extends SpringHost {
         transaction.executeWithoutResult(status -> mailer.welcome(ANN));
 
         assertThat(log.messages()).anyMatch(line -> line.contains("provided.welcome, so its email is lost"));
+    }
+
+    @Test
+    void a_call_from_a_listener_for_the_rollback_is_not_dropped() {
+        AsyncSignUps.Mailer mailer = startWith(started::add, ON);
+
+        transaction.executeWithoutResult(status -> {
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void afterCompletion(int result) {
+                    transaction.executeWithoutResult(joined -> mailer.welcome(ANN));
+                }
+            });
+            transaction.executeWithoutResult(TransactionStatus::setRollbackOnly);
+            status.setRollbackOnly();
+        });
+
+        assertThat(started).hasSize(1);
     }
 }

@@ -140,7 +140,13 @@ abstract class ContractServer {
         MailGateway open(Composer composer, Duration deadline) {
             ProviderUrl url = ProviderUrl.parse("smtp://resend:key@" + server.relay() + "?security=none");
             return SmtpProviders.gateway(
-                    url, Emails.SENDER, composer, deadline, SmtpOptions.DEFAULT, new SmtpFeatures(pipelines, false), UnaryOperator.identity());
+                    url,
+                    Emails.SENDER,
+                    composer,
+                    deadline,
+                    SmtpOptions.DEFAULT,
+                    new SmtpFeatures(pipelines, false),
+                    UnaryOperator.identity());
         }
 
         @Override

@@ -2,6 +2,8 @@ package dev.bookpost.tests.providers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -29,7 +31,11 @@ import java.util.stream.Stream;
 /** A provider's API on loopback. It checks the credentials, counts what it accepts, and signs events. */
 public abstract class StandIn implements AutoCloseable {
 
-    static final JsonMapper JSON = new JsonMapper();
+    static final JsonMapper JSON = new JsonMapper(JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxStringLength(Integer.MAX_VALUE)
+                    .build())
+            .build());
 
     static {
         System.setProperty("sun.net.httpserver.nodelay", "true"); // or each reply waits 40 ms

@@ -1,5 +1,6 @@
 package dev.bookpost.persistence.jdbc.internal;
 
+import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.Callable;
@@ -38,16 +39,27 @@ public final class OwnConnections {
 
     /** Runs the work on a connection that is not part of the calling thread's transaction. */
     public static <T extends @Nullable Object> T call(DataSource dataSource, Work<T> work) throws SQLException {
+        String callersUrl;
         try (Connection connection = dataSource.getConnection()) {
             if (!mayBelongToCaller(connection)) {
                 return work.run(connection);
             }
+            callersUrl = urlOf(connection);
         }
         return onNewThread(() -> {
             try (Connection connection = dataSource.getConnection()) {
+                if (!urlOf(connection).equals(callersUrl)) {
+                    throw new SQLException(
+                            "The data source routes this thread's transaction to another database than a new"
+                                    + " connection. Call the outbox outside the transaction, or build it on the target's own pool");
+                }
                 return work.run(connection);
             }
         });
+    }
+
+    private static String urlOf(Connection connection) throws SQLException {
+        return String.valueOf(connection.getMetaData().getURL());
     }
 
     /** Runs work that borrows its own connections, such as a migration, outside the calling thread's transaction. */
@@ -63,13 +75,16 @@ public final class OwnConnections {
         if (connection.getClass().getName().startsWith("com.zaxxer.hikari.")) {
             return false; // HikariCP never lends a connection twice, so most applications are spared the checks
         }
+        if (Atomikos.mayHaveTransaction()) {
+            return true;
+        }
         try {
             connection.createStatement().close(); // some pools enlist a connection only when it is used
             // JDBC forbids setAutoCommit(true) and rollback() in a JTA transaction. Otherwise, neither changes anything
             // here.
             if (connection.getAutoCommit()) {
                 connection.setAutoCommit(true);
-            } else if (new SessionProbe(connection).isIdle()) {
+            } else if (!isTransactionAwareProxy(connection) && new SessionProbe(connection).isIdle()) {
                 connection.rollback();
             } else {
                 return true;
@@ -78,6 +93,12 @@ public final class OwnConnections {
         } catch (SQLException refused) {
             return true;
         }
+    }
+
+    /** Spring's proxy refuses nothing, and the database does not know yet of a transaction that has only just begun. */
+    private static boolean isTransactionAwareProxy(Connection connection) {
+        return Proxy.isProxyClass(connection.getClass())
+                && Proxy.getInvocationHandler(connection).getClass().getName().contains("TransactionAware");
     }
 
     /** Waits for the work even if it is interrupted, as a JDBC call would, and throws what the work throws. */

@@ -56,7 +56,7 @@ record FlywayConnections(boolean isH2) {
 
     /** Retries the statement and not its script, so that Flyway records no failure, which other processes would see. */
     private boolean executeWhenUnlocked(Statement statement, String sql) throws SQLException {
-        MigrationPauses pauses = new MigrationPauses(PrefixedMigrations.class);
+        MigrationBackoff backoff = new MigrationBackoff(PrefixedMigrations.class);
         while (true) {
             try {
                 return isH2 ? statement.execute(sql) : executeWithShortTimeout(statement, sql); // H2's is short already
@@ -64,7 +64,7 @@ record FlywayConnections(boolean isH2) {
                 if (e.getErrorCode() != (isH2 ? H2_LOCK_TIMEOUT : MYSQL_LOCK_TIMEOUT)) {
                     throw e;
                 }
-                pauses.pause();
+                backoff.pause();
             }
         }
     }

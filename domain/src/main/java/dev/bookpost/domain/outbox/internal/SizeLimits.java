@@ -29,17 +29,17 @@ public record SizeLimits(long heapBytes) {
     }
 
     /** Returns the limit for a complete message, with its attachments encoded. */
-    public int messageBytes() {
-        return Math.max(BASE_MESSAGE_BYTES, attachmentBytes());
+    public int maxMessageBytes() {
+        return Math.max(BASE_MESSAGE_BYTES, maxAttachmentBytes());
     }
 
     /** Returns the limit for all attachments of an email that the outbox composes. */
-    public int attachmentBytes() {
+    public int maxAttachmentBytes() {
         return Math.clamp(heapBytes / HEAP_DIVISOR / MIB * MIB, BASE_ATTACHMENT_BYTES, MAX_BYTES);
     }
 
     /** Returns the size of the largest stored contents that a dispatcher loads. */
-    public int storedBytes() {
+    public int maxStoredBytes() {
         return Math.clamp(heapBytes / 8, ALWAYS_LOADABLE, NEVER_LOADABLE);
     }
 
@@ -48,7 +48,7 @@ public record SizeLimits(long heapBytes) {
         String size = "at most " + limit / MIB + " MiB";
         return limit == MAX_BYTES
                 ? size + ". Send a link to larger files instead"
-                : "%s with a heap of %d MiB. Raise -Xmx: each MiB takes %d MiB of heap, up to a limit of %d MiB"
+                : "%s with a heap of %d MiB. Raise -Xmx by %d MiB for each further MiB. No heap allows more than %d MiB"
                         .formatted(size, heapBytes / MIB, HEAP_DIVISOR, MAX_BYTES / MIB);
     }
 }

@@ -20,22 +20,22 @@ import org.springframework.mail.javamail.JavaMailSender;
 import org.springframework.scheduling.annotation.AsyncAnnotationAdvisor;
 
 /**
- * Finds the beans whose {@code @Async} methods can send email, and puts {@link AsyncMailCalls} in front of those methods. It
+ * Finds the beans whose {@code @Async} methods can send email, and puts {@link AsyncMailInterceptor} in front of those methods. It
  * has no order, so that it runs after the post-processor that creates their proxies.
  */
 @NullMarked
-final class AsyncMailBeans implements BeanPostProcessor, SmartInitializingSingleton {
+final class AsyncMailPostProcessor implements BeanPostProcessor, SmartInitializingSingleton {
 
-    private static final Logger log = LoggerFactory.getLogger(AsyncMailBeans.class);
+    private static final Logger log = LoggerFactory.getLogger(AsyncMailPostProcessor.class);
 
     private final ConfigurableListableBeanFactory beans;
     private final OutboxProperties properties;
     private final BeanUsage usage;
-    private final Map<String, AsyncMailCalls> interceptors = new ConcurrentHashMap<>();
+    private final Map<String, AsyncMailInterceptor> interceptors = new ConcurrentHashMap<>();
     private final Set<String> unrelated = ConcurrentHashMap.newKeySet();
     private volatile boolean hasStarted;
 
-    AsyncMailBeans(ConfigurableListableBeanFactory beans, OutboxProperties properties) {
+    AsyncMailPostProcessor(ConfigurableListableBeanFactory beans, OutboxProperties properties) {
         this.beans = beans;
         this.properties = properties;
         usage = new BeanUsage(beans);
@@ -87,11 +87,11 @@ final class AsyncMailBeans implements BeanPostProcessor, SmartInitializingSingle
         return properties.asyncAfterCommit() && (properties.asyncBeans().isEmpty() || isListed(name));
     }
 
-    private AsyncMailCalls interceptorFor(String name) {
+    private AsyncMailInterceptor interceptorFor(String name) {
         if (hasStarted && waitsForCommit(name)) { // a lazy bean
             announce(List.of(name));
         }
-        return new AsyncMailCalls(name, waitsForCommit(name));
+        return new AsyncMailInterceptor(name, waitsForCommit(name));
     }
 
     @Override

@@ -7,7 +7,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** The growing pauses of a migration that is blocked by a lock. The application's queries run during them. */
 @NullMarked
-public final class MigrationPauses {
+public final class MigrationBackoff {
 
     private static final int MAX_SECONDS = 30;
 
@@ -15,7 +15,7 @@ public final class MigrationPauses {
     private int seconds = 1;
 
     /** Takes the class in whose name the warnings are logged. */
-    public MigrationPauses(Class<?> logger) {
+    public MigrationBackoff(Class<?> logger) {
         this.logger = logger;
     }
 

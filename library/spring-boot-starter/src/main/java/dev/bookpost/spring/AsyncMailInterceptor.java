@@ -16,7 +16,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * transaction, the call waits for the commit, or else is logged once, because a rollback would not stop its email.
  */
 @NullMarked
-final class AsyncMailCalls implements MethodInterceptor {
+final class AsyncMailInterceptor implements MethodInterceptor {
 
     private static final Logger log = LoggerFactory.getLogger(NonAtomicSends.class);
 
@@ -24,7 +24,7 @@ final class AsyncMailCalls implements MethodInterceptor {
     private final boolean waitsForCommit;
     private final Set<Method> reported = ConcurrentHashMap.newKeySet();
 
-    AsyncMailCalls(String bean, boolean waitsForCommit) {
+    AsyncMailInterceptor(String bean, boolean waitsForCommit) {
         this.bean = bean;
         this.waitsForCommit = waitsForCommit;
     }
@@ -32,7 +32,8 @@ final class AsyncMailCalls implements MethodInterceptor {
     @Override
     public @Nullable Object invoke(MethodInvocation call) throws Throwable {
         if (!TransactionalOutbox.isTransactionOpen()
-                || TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
+                || TransactionSynchronizationManager.isCurrentTransactionReadOnly()
+                || TransactionStates.haveAllEnded()) {
             return call.proceed();
         }
         Method method = call.getMethod();
@@ -46,8 +47,9 @@ final class AsyncMailCalls implements MethodInterceptor {
         }
         if (reported.add(method)) {
             log.warn(
-                    "A transaction has called the @Async method {}. An email that it sends is not atomic with that"
-                            + " transaction, and is sent even after a rollback. {}",
+                    "A transaction has called the @Async method {}. An email that it sends from another thread is not atomic with that"
+                            + " transaction, and is sent even after a rollback. {} Or make a void method wait for the commit,"
+                            + " with bookpost.outbox.async-after-commit=true. See docs/transactions.md.",
                     name,
                     NonAtomicSends.ADVICE);
         }
