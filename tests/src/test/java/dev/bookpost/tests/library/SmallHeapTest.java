@@ -36,8 +36,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Anything that enqueue accepts can be sent by {@code serve} in a small heap. */
-@Tag("full")
-@Tag("backlogs")
 class SmallHeapTest {
 
     private static final int MIB = 1024 * 1024;
@@ -79,6 +77,8 @@ class SmallHeapTest {
     }
 
     @ParameterizedTest
+    @Tag("full")
+    @Tag("backlogs")
     @EnumSource
     void a_backlog_of_the_largest_emails_is_sent_in_154_megabytes(Largest shape, @TempDir Path folder)
             throws IOException, MessagingException, SQLException, GeneralSecurityException {
@@ -104,6 +104,8 @@ class SmallHeapTest {
 
     /** Postmark refuses the emails with control characters, whose JSON is over its limit. */
     @ParameterizedTest
+    @Tag("full")
+    @Tag("limits")
     @CsvSource({
         "ses, ENCRYPTED_CONTROL_CHARACTERS_AND_ATTACHMENT",
         "ses, COMPLETE_MESSAGE",
