@@ -128,9 +128,10 @@ class ClassMovesTest extends StudioFixture {
     @Test
     void nothing_is_suggested_for_a_time_that_could_have_become_either_of_two_sessions() {
         book(guest, group, 41);
-
         edit(group, "'hours': {'tue': '16:40-18:40'}");
+        assertThat(suggestions()).containsExactly("17:00 TUESDAY 17:40");
 
+        edit(group, "'hours': {'tue': '16:20-19:20'}");
         assertThat(suggestions()).containsExactly("17:00 null");
     }
 

@@ -3,7 +3,6 @@ package dev.bookpost.application.timetable.internal;
 import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.internal.ChangedSessions;
 import dev.bookpost.application.timetable.internal.ClassMoves.Result;
-import dev.bookpost.application.timetable.internal.ClassMoves.WeeklyTime;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
@@ -38,7 +37,7 @@ record ClassMove(BookingLocks locks, Resource resource, MoveDecision decision, I
         moveSubstitutes();
         List<WaitlistEntry> entries = takeOffWaitlists();
         decision.releaseSeats();
-        Set<Slot> vacated = new HashSet<>();
+        Set<Instant> vacated = new HashSet<>();
         int total = remaining.size();
         int before;
         // A session can be in the way of the previous one until it has moved itself.
@@ -47,7 +46,7 @@ record ClassMove(BookingLocks locks, Resource resource, MoveDecision decision, I
             for (Booking booking : List.copyOf(remaining)) {
                 move(booking, found).ifPresent(moved -> {
                     remaining.remove(booking);
-                    vacated.add(booking.slot());
+                    vacated.add(booking.slot().start());
                     emails.computeIfAbsent(booking.memberId(), id -> new ClassMoveEmail())
                             .add(booking.slot(), moved);
                 });
@@ -56,11 +55,13 @@ record ClassMove(BookingLocks locks, Resource resource, MoveDecision decision, I
         decision.holdSeats(remaining);
         int members = emails.size();
         remaining.stream()
-                .filter(booking -> !locks.isErased(booking.memberId()))
+                .filter(booking -> !locks.isErased(booking.memberId()) && resource.isCalledOff(booking.slot()))
                 .forEach(booking -> emails.computeIfAbsent(booking.memberId(), id -> new ClassMoveEmail())
                         .addStayed(booking));
         for (WaitlistEntry entry : entries) {
-            Slot slot = vacated.contains(entry.slot()) ? target(entry.slot()).orElseThrow() : entry.slot();
+            Slot slot = vacated.contains(entry.slot().start())
+                    ? target(entry.slot()).orElseThrow()
+                    : entry.slot();
             waitlists().add(resource.id(), entry.memberId(), slot, entry.note());
             if (!slot.equals(entry.slot())) {
                 emails.computeIfAbsent(entry.memberId(), id -> new ClassMoveEmail())
@@ -119,9 +120,8 @@ record ClassMove(BookingLocks locks, Resource resource, MoveDecision decision, I
      */
     private List<WaitlistEntry> takeOffWaitlists() {
         List<WaitlistEntry> entries = waitlists().ofResources(List.of(resource.id())).stream()
-                .filter(entry -> resource.rules().isScheduled(entry.slot())
-                        ? decision.moves().containsValue(WeeklyTime.of(entry.slot(), resource))
-                        : target(entry.slot()).isPresent())
+                .filter(entry -> target(entry.slot()).isPresent()
+                        || (resource.rules().isScheduled(entry.slot()) && decision.affects(entry.slot())))
                 .filter(entry -> !locks.isErased(entry.memberId()))
                 .toList();
         entries.forEach(entry -> waitlists().remove(entry.id()));

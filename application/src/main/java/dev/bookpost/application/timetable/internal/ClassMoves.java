@@ -15,17 +15,16 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.studio.internal.ScheduleRepository;
 import java.time.Clock;
 import java.time.DayOfWeek;
-import java.time.Duration;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.TemporalAdjusters;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
@@ -65,10 +64,15 @@ public record ClassMoves(Transactions transactions, BookingLifecycle lifecycle, 
         }
     }
 
-    /** A time that still has bookings, with the class's current times and the one that it has probably become. */
+    /**
+     * A time that still has bookings, with the class's current times and the one that it has probably become.
+     *
+     * @param atRisk how many of the bookings are not sure of a seat at a new time
+     */
     public record OldTime(
             WeeklyTime from,
             int bookings,
+            int atRisk,
             List<WeeklyTime> choices,
             @Nullable WeeklyTime suggested) {}
 
@@ -82,14 +86,14 @@ public record ClassMoves(Transactions transactions, BookingLifecycle lifecycle, 
             Resource resource = tx.resources().get(resourceId);
             List<WeeklyTime> choices = weeklyTimes(resource);
             Map<Slot, Integer> left = leftBehind(tx, resource);
-            Map<WeeklyTime, Integer> groups =
+            Map<WeeklyTime, List<Slot>> groups =
                     new TreeMap<>(Comparator.comparing(WeeklyTime::day).thenComparing(WeeklyTime::time));
-            left.forEach((slot, bookings) -> groups.merge(WeeklyTime.of(slot, resource), bookings, Integer::sum));
-            Map<WeeklyTime, WeeklyTime> suggested = new MoveSuggestions(
-                            choices, Duration.ofMinutes(resource.rules().shortestLength()))
-                    .forTimes(groups.keySet());
+            left.keySet()
+                    .forEach(slot -> groups.computeIfAbsent(WeeklyTime.of(slot, resource), time -> new ArrayList<>())
+                            .add(slot));
             List<ScheduleRepository.Successor> guessed =
                     MoveDecision.of(tx, resource, Map.of(), clock.instant()).guessed();
+            SeatHolds holds = SeatHolds.read(tx, resource, guessed, clock.instant());
             return groups.entrySet().stream()
                     .map(group -> {
                         List<WeeklyTime> open = choices.stream()
@@ -99,9 +103,15 @@ public record ClassMoves(Transactions transactions, BookingLifecycle lifecycle, 
                                 .toList();
                         return new OldTime(
                                 group.getKey(),
-                                group.getValue(),
+                                group.getValue().stream()
+                                        .mapToInt(date -> left.getOrDefault(date, 0))
+                                        .sum(),
+                                group.getValue().stream()
+                                        .filter(date -> !holds.isSafe(date))
+                                        .mapToInt(date -> left.getOrDefault(date, 0))
+                                        .sum(),
                                 open,
-                                Optional.ofNullable(suggested.get(group.getKey()))
+                                holds.suggestion(group.getValue())
                                         .filter(open::contains)
                                         .orElse(null));
                     })

@@ -11,6 +11,7 @@ import dev.bookpost.domain.studio.internal.ScheduleRepository.Successor;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,20 +93,47 @@ record MoveDecision(
                 .map(start -> new Successor(start, start, true));
     }
 
-    /** Frees the seats at the new times for the bookings that are about to move. */
+    /** Whether the move can free or take seats in a current session. */
+    boolean affects(Slot session) {
+        return moves.containsValue(WeeklyTime.of(session, resource))
+                || holds().anyMatch(hold -> resource.sessionAt(hold.newStart()).overlaps(session));
+    }
+
+    /** Frees the seats of the bookings that are about to move. Other groups give up theirs only in exchange. */
     void releaseSeats() {
-        store(undecided()
-                .filter(guess -> !moves.containsValue(WeeklyTime.of(resource.sessionAt(guess.newStart()), resource))));
+        store(undecided().filter(guess -> inExchangeFor(guess).findAny().isEmpty()));
     }
 
     /** Holds seats again for the bookings that had to stay, and for the times that staff left for later. */
     void holdSeats(List<Booking> stayed) {
-        store(Stream.concat(
-                undecided(),
-                stayed.stream()
-                        .map(booking -> booking.slot().start())
-                        .map(start ->
-                                new Successor(start, target(start).orElseThrow().start(), false))));
+        List<Successor> kept = new ArrayList<>(undecided().toList());
+        for (Instant start : stayed.stream()
+                .map(booking -> booking.slot().start())
+                .distinct()
+                .toList()) {
+            List<Successor> own =
+                    holds().filter(hold -> hold.oldStart().equals(start)).toList();
+            kept.addAll(
+                    own.isEmpty()
+                            ? List.of(new Successor(
+                                    start, target(start).orElseThrow().start(), false))
+                            : own);
+        }
+        store(Stream.concat(kept.stream(), kept.stream().flatMap(this::inExchangeFor)));
+    }
+
+    /** If the 9:00 group moves to the session held for the 18:00 group, the latter gets the seats held for the former. */
+    private Stream<Successor> inExchangeFor(Successor given) {
+        return holds().filter(other -> !given.cancelled() && !other.oldStart().equals(given.oldStart()))
+                .filter(other -> target(other.oldStart())
+                        .filter(slot -> slot.start().equals(given.newStart()))
+                        .isPresent())
+                .map(other -> new Successor(given.oldStart(), other.newStart(), false));
+    }
+
+    private Stream<Successor> holds() {
+        return guessed.stream()
+                .filter(guess -> !guess.cancelled() && !guess.newStart().equals(guess.oldStart()));
     }
 
     private Stream<Successor> undecided() {
