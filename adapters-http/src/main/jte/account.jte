@@ -14,6 +14,7 @@
 
     @template.part(account = account, name = "profile", fields = @`
       @template.field(id = "name", label = page.text("name"), value = profile.typedOr("name", member.name()), autocomplete = "name", fault = profile.fault("name"))
+      @template.field(id = "phone", label = page.text("group.phone.optional"), type = "tel", value = profile.typedOr("phone", member.phone()), autocomplete = "tel", hint = page.text("account.phone.hint"), fault = profile.fault("phone"))
       <div class="field"><label for="locale">${page.text("account.locale")}</label>
         <select id="locale" name="locale">
           @for(var locale : Texts.LANGUAGES)

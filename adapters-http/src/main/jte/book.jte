@@ -21,8 +21,8 @@
     @if(lacksPass && !gone)
       <div class="panel wait stack tight">
         <p>${page.text(page.member().isEmpty() ? "book.pass.visitor" : "book.pass.none")}</p>
-        !{var contact = page.join(page.letterhead().phone(), page.letterhead().address());}
-        @if(!contact.isEmpty())<p><strong>${contact}</strong></p>@endif
+        !{var studio = page.letterhead();}
+        @if(!(studio.phone() + studio.address()).isEmpty())<p><strong>@template.phone(number = studio.phone()) ${studio.address()}</strong></p>@endif
       </div>
     @endif
     @if(!lacksPass || page.member().isEmpty())

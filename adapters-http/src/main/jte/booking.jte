@@ -34,7 +34,7 @@
         </div>
         <dl class="facts">
           @if(!own)
-            <div><dt>${page.text("group.member")}</dt><dd><a href="${page.link(member)}"><strong>${page.name(member)}</strong></a><br>${member.emailText()}<br>${member.phone()}</dd></div>
+            <div><dt>${page.text("group.member")}</dt><dd><a href="${page.link(member)}"><strong>${page.name(member)}</strong></a><br>${member.emailText()}<br>@template.phone(number = member.phone())</dd></div>
           @endif
           @if(state.isLive())
             !{var place = resource.place(page.texts().locale());}

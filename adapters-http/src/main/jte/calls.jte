@@ -2,33 +2,22 @@
 @param Page page
 @param Filter filter
 @param String back
+@param int unfolded = Integer.MAX_VALUE
 !{var calls = page.reach().toCall(filter);}
+!{int count = calls.shown().size();}
+!{int open = count - 1 > unfolded ? unfolded : count;}
 @if(!calls.shown().isEmpty())
   <section class="panel wait stack calls">
     <div class="stack tight">
       <h2>${page.text(calls.hasMore() ? "calls.first" : "calls", calls.shown().size())}</h2>
       <p class="small">${page.text("calls.text")}</p>
     </div>
-    <ul class="rows">
-      @for(var call : calls.shown())
-        !{var member = call.member();}
-        !{var id = member.id().toString();}
-        <li>
-          <div>
-            <a class="name" id="call-${id}" href="${page.link(member)}">${page.name(member)}</a>
-            <p><strong>${member.phone().isEmpty() ? page.text("calls.noPhone") : member.phone()}</strong> <span class="soft small">${page.text(member.hasEmail() ? "calls.undelivered" : "group.noEmail")}</span></p>
-            @for(var line : call.news())<p class="small">${line}</p>@endfor
-          </div>
-          @if(page.runsDesk())
-            <form method="post" action="${page.base()}/studio/calls">
-              <input type="hidden" name="member" value="${id}">
-              <input type="hidden" name="entries" value="${call.ids()}">
-              <input type="hidden" name="back" value="${back}">
-              <button class="small-btn" id="told-${id}" aria-label="${page.text("calls.done")}: ${page.name(member)}">${page.text("calls.done")}</button>
-            </form>
-          @endif
-        </li>
-      @endfor
-    </ul>
+    @template.callrows(page = page, calls = calls.shown().subList(0, open), back = back)
+    @if(open < count)
+      <details id="more-calls">
+        <summary class="plain" id="show-calls">${page.text("calls.more", count - open)}</summary>
+        @template.callrows(page = page, calls = calls.shown().subList(open, count), back = back)
+      </details>
+    @endif
   </section>
 @endif

@@ -5,6 +5,7 @@
 <form class="panel stack" method="post" action="${group.link()}">
   <h2>${page.text(ahead > 0 ? "group.cancel" : "group.close")}</h2>
   <p>@if(ahead > 0)${page.text("group.cancel.text", ahead)}@endif ${page.text("group.cancel.open")}</p>
+  @if(!group.waiting().isEmpty())<p class="panel wait">${page.text("warning.waitlist", group.waiting().size())}</p>@endif
   @if(group.held() > 0)<p class="panel wait">${page.text("group.cancel.held", group.held())}</p>@endif
   @template.unreachable(page = page, filter = group.filter())
   @template.input(form = form, id = "reason", label = page.text("group.cancel.reason"))

@@ -4,7 +4,7 @@
 !{var reason = group.closure().map(closure -> closure.reason()).orElse("");}
 <form class="panel wait stack" method="post" action="${group.link()}">
   <h2>${group.calledOffTitle()}</h2>
-  <p>${page.text("group.cancel.text", group.closedBookings())} ${page.text("group.closed.text")}</p>
+  <p>${page.text("group.cancel.text", group.closedBookings())} ${page.text("group.closed.text")} ${page.text("untold.text")}</p>
   @template.unreachable(page = page, filter = group.filter(), times = group::isCalledOff)
   @template.field(id = "closure-reason", name = "reason", label = page.text("group.cancel.reason"), css = "mid",
       value = form.typedOr("reason", reason), autocomplete = "off", fault = form.fault("reason"))

@@ -8,7 +8,7 @@
 !{var date = day.date();}
 !{var hours = day.hours();}
 !{var title = times.format("day", date);}
-@template.layout(page = page, title = title, live = true, content = @`
+@template.layout(page = page, title = title, live = true, script = "calls.js", content = @`
   <div class="stack loose">
     <div class="line">
       <nav class="line" aria-label="${page.text("schedule.days")}"><a class="btn small-btn" href="?day=${date.minusDays(1).toString()}" aria-label="${page.text("schedule.before")}">@template.icon(name = "left")</a><a class="btn small-btn" href="?day=${date.plusDays(1).toString()}" aria-label="${page.text("schedule.after")}">@template.icon(name = "right")</a></nav>
@@ -22,7 +22,7 @@
         </details>
       @endif
     </div>
-    <div id="calls">@template.calls(page = page, filter = Reach.anyTime(null), back = "/studio/day?day=" + date)</div>
+    <div id="calls">@template.calls(page = page, filter = Reach.anyTime(null), back = "/studio/day?day=" + date, unfolded = 2)</div>
     <section class="stack" id="requests">
       @if(!day.requests().shown().isEmpty())
         <h2>${day.requests().title()}</h2>
@@ -33,7 +33,7 @@
             <div class="panel wait stack">
               <div><h3><a id="request-${booking.id().toString()}" href="${base}/bookings/${booking.id().toString()}">${page.name(request.member())}</a></h3><p>${times.near(booking.slot().start(), page.now())}<br>${page.text(request.resource().name())}, ${page.text("minutes", booking.slot().length().toMinutes())}</p>
                 @if(!request.seriesText().isEmpty())<p>${request.seriesText()}</p>@endif
-                @if(booking.details().offered())@template.state(booked = request, css = "small")<p>${request.member().phone()}</p>@endif
+                @if(booking.details().offered())@template.state(booked = request, css = "small")<p>@template.phone(number = request.member().phone(), id = "phone-" + booking.id())</p>@endif
                 <p class="soft small">@if(!booking.note().isEmpty())“${booking.note()}”<br>@endif${request.deadlineText()}</p></div>
               @if(request.canBeApproved())
                 @template.decide(booked = request, query = "?day=" + date)

@@ -19,11 +19,11 @@
         <p class="panel ok" role="status">${page.text("group.cancelled", Integer.valueOf(group.form().typed("cancelled")))}</p>
       @endif
     </div>
-    @template.calls(page = page, filter = group.filter(), back = group.path())
     @if(group.closedBookings() > 0 && page.runsDesk())@template.closedoffer(group = group)@endif
     @if(group.wasRescheduled())
       <p class="panel wait">${page.text("moves.title")}. <a href="${page.base()}/studio/resources/${resource.id().toString()}">${page.text("moves.open")}</a></p>
     @endif
+    @template.calls(page = page, filter = group.filter(), back = group.path())
     @if(group.isOpenLesson())@template.classadd(group = group)@endif
     @if(group.rows().isEmpty())
       <p>${page.text("group.none")}</p>
@@ -40,7 +40,7 @@
                 <small>${page.join(booking.slot().equals(group.span()) ? "" : times.near(booking.slot().start(), page.now()),
                     resource == null ? page.text(booked.resource().name()) : "")}</small>
                 @if(!booked.member().hasEmail())<small>${page.text("group.noEmail")}</small>@endif
-                <small>${booked.member().phone()}</small>
+                <small>@template.phone(number = booked.member().phone())</small>
                 @if(row.balance() != null)
                   <small>${row.balanceText()}</small>
                   @if(row.isRunningOut())

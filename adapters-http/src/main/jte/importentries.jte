@@ -2,6 +2,7 @@
 @param ImportPreview view
 !{var page = view.form().page();}
 !{var answers = view.input().choices().byLine();}
+!{var passes = view.input().choices().passes();}
 !{int pageCount = view.pageCount();}
 <ul class="rows">
   @for(var entry : view.shown())
@@ -14,6 +15,9 @@
         @endif
         @for(var pass : entry.passes())<p class="small">${view.describe(pass)}</p>@endfor
         @for(var note : entry.notes())<p class="state wait small">${page.texts().fault(note)}</p>@endfor
+        @for(var line : entry.passQuestions())
+          <label class="check small"><input type="checkbox" name="pass${line.number()}" value="${String.valueOf(line.objectsToPass())}" checked="${passes.containsKey(line.number())}">${page.text(line.objectsToPass() ? "import.pass.add" : "import.pass.omit", String.valueOf(line.number()))}</label>
+        @endfor
         @if(entry.question() != null)
           <select id="line${entry.line()}" name="line${entry.line()}" aria-label="${page.text("import.line", String.valueOf(entry.line()))}">
             <option value="">${page.text("import.answer.default." + entry.question())}</option>

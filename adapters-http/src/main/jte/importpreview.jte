@@ -9,6 +9,9 @@
     @for(var answer : view.answersElsewhere().entrySet())
       <input type="hidden" name="line${answer.getKey()}" value="${answer.getValue()}">
     @endfor
+    @for(var answer : view.passesElsewhere().entrySet())
+      <input type="hidden" name="pass${answer.getKey()}" value="${answer.getValue().toString()}">
+    @endfor
     @if(view.unsaved())<p class="panel wait" role="alert">${page.text("import.unsaved")}</p>@endif
     @if(!view.errors().isEmpty())
       <div class="panel bad stack tight" role="alert">

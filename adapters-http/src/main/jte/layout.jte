@@ -66,7 +66,7 @@
       @endif
       ${content}
     </main>
-    <footer class="foot"><div class="${width} line"><span>${studio.address()}</span><span>${studio.phone()}</span>
+    <footer class="foot"><div class="${width} line"><span>${studio.address()}</span><span>@template.phone(number = studio.phone())</span>
       @if(page.isOfStudio() && !page.consoleOnly())
         <a href="${base}/account">${page.member().get().name()}</a>
       @endif

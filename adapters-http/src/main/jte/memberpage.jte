@@ -12,7 +12,7 @@
 `, content = @`
   <div class="pair">
     <div class="stack loose">
-      <p class="soft">${page.join(page.text("role." + member.role()), member.emailText(), member.phone())}</p>
+      <p class="soft">${page.join(page.text("role." + member.role()), member.emailText())}@if(!member.phone().isEmpty()) · @template.phone(number = member.phone())@endif</p>
       @template.waitlist(page = page, waiting = view.waiting())
       @template.visits(title = page.text("bookings.ahead"), visits = history.upcoming())
       @template.visits(title = page.text("bookings.past"), visits = history.past())

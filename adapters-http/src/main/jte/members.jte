@@ -41,7 +41,7 @@
         @for(var member : view.members())
           <tr>
             <td><a href="${page.link(member)}">${member.name()}</a><small>${member.emailText()}</small></td>
-            <td>${member.phone()}</td>
+            <td>@template.phone(number = member.phone())</td>
           </tr>
         @endfor
       </tbody>

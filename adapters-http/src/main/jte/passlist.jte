@@ -12,7 +12,7 @@
           <tr>
             <td>
               <a href="${page.link(row.member())}?pass=${row.pass().id()}#pass-${row.pass().id()}">${row.member().name()}</a>
-              <small>${row.member().phone()}</small>
+              <small>@template.phone(number = row.member().phone())</small>
             </td>
             <td>${row.pass().balance()}<small>${row.pass().terms()}</small></td>
           </tr>

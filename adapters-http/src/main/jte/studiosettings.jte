@@ -8,6 +8,8 @@
   <div class="line"><h1>${page.text("nav.resources")}</h1>@if(page.isForOperator())<a class="btn go end" href="${path}new">${page.text("settings.add")}</a>@endif</div>
   <p class="line"><a href="#studio">${page.text("settings.studio.link")}</a><a href="#closures">${page.text("setting.closures")}</a></p>
 `, list = @`
+  @if("announced".equals(settings.saved()))<p class="panel" role="status">${page.text("done.announced")}</p>@endif
+  @template.newdetails(page = page, action = "/studio/details")
   @if(!settings.resources().isEmpty())
     <ul class="rows">
       @for(var resource : settings.resources())

@@ -11,7 +11,7 @@
     <p class="state wait">@template.icon(name = "alert")${page.text("unreachable", members.size())} ${page.text(outcome)}</p>
     <ul class="small">
       @for(var member : members)
-        <li><b>${page.name(member)}</b> · ${page.join(member.phone(), page.text(member.hasEmail() ? "unreachable.bounced" : "group.noEmail"))}</li>
+        <li><b>${page.name(member)}</b> · @if(!member.phone().isEmpty())@template.phone(number = member.phone()) · @endif${page.text(member.hasEmail() ? "unreachable.bounced" : "group.noEmail")}</li>
       @endfor
     </ul>
   </div>

@@ -19,7 +19,7 @@
             <p class="soft small">${page.join(when, page.text("waitlist.position", entry.position()))}</p>
             !{var skipped = page.whySkipped(row);}
             @if(skipped.isPresent())<p class="state wait small">@template.icon(name = "alert")${skipped.get()}</p>@endif
-            @if(byName && !row.member().hasEmail())<p class="soft small">${page.text("group.noEmail")}<br>${row.member().phone()}</p>@endif
+            @if(byName && !row.member().hasEmail())<p class="soft small">${page.text("group.noEmail")}<br>@template.phone(number = row.member().phone())</p>@endif
           </div>
           @if(page.runsDesk() || !page.isForStaff())
             <form method="post">

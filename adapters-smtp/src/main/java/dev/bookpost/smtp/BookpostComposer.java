@@ -29,6 +29,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Date;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.simplejavamail.api.email.CalendarMethod;
@@ -83,21 +84,25 @@ public record BookpostComposer(
                     Notice.SERIES_CANCELLED, Notice.TEACHER_CHANGED, Notice.STAFF_BOOKING,
                     Notice.STAFF_LATE_CANCELLATION, Notice.STAFF_LATE_MOVE -> message(
                     mail, texts.notice(mail.kind(), JSON.readValue(mail.contents(), Notice.class), mail.locale()));
-            case SummaryNotice.SERIES_FAILED, SummaryNotice.CLASS_MOVED, SummaryNotice.CANCELLATION_EXCUSED,
-                    DetailsNotice.KIND ->
-                summary(mail, texts, JSON.readValue(mail.contents(), SummaryNotice.class));
+            case SummaryNotice.SERIES_FAILED, SummaryNotice.CLASS_MOVED, SummaryNotice.CANCELLATION_EXCUSED -> {
+                SummaryNotice summary = JSON.readValue(mail.contents(), SummaryNotice.class);
+                yield summary(mail, texts.notice(mail.kind(), summary.notice(), mail.locale()), summary.calendar());
+            }
+            case DetailsNotice.KIND -> {
+                DetailsNotice details = JSON.readValue(mail.contents(), DetailsNotice.class);
+                yield summary(mail, DetailsText.of(details, texts, mail.locale()), details.calendar());
+            }
             default -> throw new IOException("There is no text for mails of kind " + mail.kind());
         };
         return message;
     }
 
-    private EmailPopulatingBuilder summary(Mail mail, MailTexts texts, SummaryNotice summary) {
-        MailText text = texts.notice(mail.kind(), summary.notice(), mail.locale());
-        if (summary.calendar().isEmpty()) {
+    private EmailPopulatingBuilder summary(Mail mail, MailText text, List<CalendarEntry> calendar) {
+        if (calendar.isEmpty()) {
             return message(mail, text);
         }
         text.facts().put(text.texts().get("mail.calendar"), text.texts().get("class-moved.attached"));
-        String file = CalendarEntry.file(summary.calendar().stream()
+        String file = CalendarEntry.file(calendar.stream()
                 .map(entry -> new CalendarEntry(
                         entry.bookingId(), entry.revision(), entry.state(), entry.slot(), entry.title(),
                         entry.location(), publicUrl + entry.link()))

@@ -9,7 +9,6 @@ import dev.bookpost.domain.booking.MailWords;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.MemberMails;
 import dev.bookpost.domain.notice.Notice;
-import dev.bookpost.domain.notice.internal.DetailsNotice;
 import dev.bookpost.domain.notice.internal.SummaryNotice;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.domain.text.Times;
@@ -63,7 +62,7 @@ record MailTexts(String publicUrl) {
                 "{before}", booking.before() == null ? "" : times.dayAndSpan(booking.before()),
                 "{until}", until == null ? "" : times.dayAndClock(until)));
         return new MailText(
-                texts, booking.studio(), look, words,
+                texts, booking.studio(), look, withReason(words, booking.state().reason(), texts),
                 (booking.resource() + ", " + booking.location()).replaceFirst(", $", ""), texts.get(text + ".state"),
                 List.of(times.format("day.headline", slot.start().atZone(booking.zone())), times.span(slot)),
                 booking.resource(),
@@ -74,6 +73,11 @@ record MailTexts(String publicUrl) {
                 facts(look == Look.GONE, kind, booking, texts, times),
                 texts.get(kind.equals(BookingMails.TO_APPROVE) ? "mail.why.operator" : why(look)),
                 kind.equals(BookingMails.REMINDER) ? publicUrl + "/unsubscribe?token=" + booking.token() : null);
+    }
+
+    private static MailWords withReason(MailWords words, String reason, Texts texts) {
+        return reason == null || reason.isEmpty() ? words : new MailWords(
+                words.subject(), words.first() + "\n\n" + texts.get("remark.reason", reason), words.second());
     }
 
     /** Someone whose booking is pending, declined or cancelled does not have one. */
@@ -100,7 +104,8 @@ record MailTexts(String publicUrl) {
         }
         if (!gone && booking.freeCancelUntil().isAfter(state.fixedAt())) {
             String until = texts.get("mail.until", times.dayAndClock(booking.freeCancelUntil()));
-            facts.put(texts.get("mail.cancel"), texts.get("mail.zoned", until, zone));
+            facts.put(texts.get("mail.cancel"), atHome.agree(times, booking.freeCancelUntil())
+                    ? until : texts.get("mail.zoned", until, zone));
         }
         if (calendarMethod(kind, booking) == CalendarMethod.REQUEST) {
             facts.put(texts.get("mail.calendar"), texts.get("mail.attached"));
@@ -110,9 +115,6 @@ record MailTexts(String publicUrl) {
             facts.put(texts.get("mail.status." + requireNonNullElse(state.failure(), state.status())), when);
         } else {
             facts.put(texts.get("mail.cancelled"), texts.get("mail.cancelled.by." + state.cancelledBy(), when));
-        }
-        if (state.reason() != null) {
-            facts.put(texts.get("mail.reason"), state.reason());
         }
         return facts;
     }
@@ -130,23 +132,26 @@ record MailTexts(String publicUrl) {
 
     MailText notice(String kind, Notice notice, Locale locale) {
         Texts texts = new Texts(locale);
-        Times times = new Times(texts, notice.zone());
-        Slot first = notice.slots().getFirst();
         Look look = switch (kind) {
             case Notice.WAITLIST_OFFER, Notice.SERIES_REQUESTED -> Look.WAIT;
-            case Notice.TEACHER_CHANGED, Notice.STAFF_LATE_MOVE, SummaryNotice.CLASS_MOVED, DetailsNotice.KIND ->
-                Look.NEW;
+            case Notice.TEACHER_CHANGED, Notice.STAFF_LATE_MOVE, SummaryNotice.CLASS_MOVED -> Look.NEW;
             case Notice.WAITLIST_ENDED, Notice.SERIES_CANCELLED, Notice.STAFF_LATE_CANCELLATION,
                     SummaryNotice.SERIES_FAILED, SummaryNotice.CANCELLATION_EXCUSED -> Look.GONE;
             default -> Look.DONE;
         };
+        return notice(kind, notice, texts, look, texts.get(kind + ".title"), texts.get(kind + ".text", notice.detail()));
+    }
+
+    MailText notice(String kind, Notice notice, Texts texts, Look look, String title, String text) {
+        Times times = new Times(texts, notice.zone());
+        Slot first = notice.slots().getFirst();
         String why = texts.has(kind + ".why") ? kind + ".why" : why(look);
-        String title = texts.get(kind + ".title");
+        String reason = kind.equals(Notice.WAITLIST_ENDED) ? notice.detail() : null;
         MailWords words = new MailWords(
-                title + ": " + times.dayAndClock(first.start()) + " · " + notice.resource(), texts.get(kind + ".text", notice.detail()).strip(),
+                title + ": " + times.dayAndClock(first.start()) + " · " + notice.resource(), text.strip(),
                 texts.has(kind + ".more") ? texts.get(kind + ".more") : "");
         return new MailText(
-                texts, notice.studio(), look, words, notice.resource(), title,
+                texts, notice.studio(), look, withReason(words, reason, texts), notice.resource(), title,
                 List.of(times.format("day.headline", first.start().atZone(notice.zone())), times.span(first)),
                 notice.resource(), texts.get(kind + ".button"), publicUrl + notice.path(),
                 facts(kind, notice, texts, times),
@@ -163,12 +168,10 @@ record MailTexts(String publicUrl) {
                 case Notice.SERIES_CANCELLED -> "mail.cancelled";
                 case SummaryNotice.SERIES_FAILED -> "mail.status.FAILED";
                 case SummaryNotice.CLASS_MOVED -> "mail.status.moved";
-                default -> "mail.status.CONFIRMED";
+                case Notice.SERIES_BOOKED -> "mail.status.CONFIRMED";
+                default -> "mail.status.decided";
             };
             facts.put(texts.get(label), exactTime(notice.statusFixedAt(), texts, times));
-        }
-        if (kind.equals(Notice.WAITLIST_ENDED) && !notice.detail().isEmpty()) {
-            facts.put(texts.get("mail.reason"), notice.detail());
         }
         return facts;
     }

@@ -79,7 +79,8 @@ public record AccountPages(Pages pages, LimitedMembers limited) {
         try {
             switch (part) {
                 case "profile" -> limited.change(ctx, member, new Profile(
-                        form.typed("name"), null, form.typed("locale"), form.typed("timeZone"), null));
+                        form.typed("name"), form.typedOr("phone", null), form.typed("locale"),
+                        form.typed("timeZone"), null));
                 case "reminders" -> limited.change(ctx, member, new Profile(
                         null, null, null, null, !form.typed("reminders").isEmpty()));
                 case "email" -> limited.changeEmail(ctx, member, form.typed("email"), password);

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.timetable.internal.ClassMoves;
 import dev.bookpost.application.timetable.internal.ClassMoves.WeeklyTime;
+import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.member.Member;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
@@ -22,6 +23,7 @@ record ClassMoveForm(Pages pages) {
     void addTo(RoutesConfig routes) {
         routes.post("/studio/resources/{id}/moves", this::move);
         routes.post("/studio/resources/{id}/details", this::announce);
+        routes.post("/studio/details", this::announceAll);
     }
 
     private void move(Context ctx) {
@@ -45,6 +47,12 @@ record ClassMoveForm(Pages pages) {
         pages.go(ctx, "/studio/resources/" + id + (form.has("send") ? "?done=announced" : ""));
     }
 
+    private void announceAll(Context ctx) {
+        Form form = Form.of(pages.page(ctx), ctx);
+        pages.detailsEmails().decide(pages.member(form.page()), null, form.has("send"));
+        pages.go(ctx, "/studio/resources" + (form.has("send") ? "?saved=announced" : ""));
+    }
+
     /** Describes the move or email that redirected to this page, or returns an empty string. */
     static String result(Form query) {
         if (!query.has("moved")) {
@@ -57,5 +65,11 @@ record ClassMoveForm(Pages pages) {
 
     static String text(Page page, WeeklyTime time) {
         return time.day().getDisplayName(TextStyle.FULL, page.texts().locale()) + " " + time.time();
+    }
+
+    static String choice(Page page, Resource resource, WeeklyTime from, WeeklyTime to) {
+        return from.equals(to)
+                ? page.text("moves.length", resource.rules().shortestLength())
+                : page.text("moves.to", text(page, to));
     }
 }

@@ -3,11 +3,11 @@ package dev.bookpost.http.pages;
 import dev.bookpost.application.booking.Agenda;
 import dev.bookpost.application.booking.Bookings.Visit;
 import dev.bookpost.application.waitlist.Waitlists.WaitingMember;
-import dev.bookpost.domain.booking.BookingWindow;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +49,7 @@ record DayCell(Page page, Agenda agenda, Agenda.Piece piece, List<WaitingMember>
                 .count();
         return page.join(
                 isStranded() ? page.text("schedule.stranded") : "",
+                isOffSchedule() ? page.text("schedule.stays") : "",
                 teacher(),
                 inLine == 0 ? "" : page.text("waitlist.count", inLine),
                 isUnconfirmed() ? page.text("schedule.waits") : "",
@@ -79,16 +80,19 @@ record DayCell(Page page, Agenda agenda, Agenda.Piece piece, List<WaitingMember>
         return piece.visits().stream().anyMatch(visit -> visit.booking().state().holdUntil() != null);
     }
 
-    /** Whether an upcoming booking is in a closure or no longer fits the opening hours. */
     private boolean isStranded() {
+        return upcomingTimes().anyMatch(resource()::isCalledOff);
+    }
+
+    private boolean isOffSchedule() {
+        return !isStranded() && !upcomingTimes().allMatch(resource().rules()::isScheduled);
+    }
+
+    private Stream<Slot> upcomingTimes() {
         return piece.visits().stream()
                 .map(visit -> visit.booking().slot())
                 .distinct()
-                .filter(slot -> slot.start().isAfter(page.now()))
-                .anyMatch(slot -> resource()
-                        .rules()
-                        .objectionTo(slot, page.now(), BookingWindow.OVERRIDDEN)
-                        .isPresent());
+                .filter(slot -> slot.start().isAfter(page.now()));
     }
 
     boolean isOutsideHours() {

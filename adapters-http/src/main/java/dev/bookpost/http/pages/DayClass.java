@@ -76,8 +76,9 @@ record DayClass(Resource resource, Slot slot, String details, String status, Str
                 && (resource.isCalledOff(slot) || !resource.rules().isScheduled(slot));
         boolean unconfirmed =
                 visits.stream().anyMatch(visit -> visit.booking().state().holdUntil() != null);
+        String advice = page.text(resource.isCalledOff(slot) ? "schedule.stranded" : "schedule.stays");
         String notes = page.join(
-                stranded ? page.text("schedule.stranded") : seats(page, lesson, visits.size()),
+                stranded ? advice : seats(page, lesson, visits.size()),
                 lesson.waiting() == 0 ? "" : page.text("waitlist.count", lesson.waiting()),
                 unconfirmed ? page.text("schedule.waits") : "");
         return new DayClass(

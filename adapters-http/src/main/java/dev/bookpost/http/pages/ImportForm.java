@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 record ImportForm(Form form, CsvTable table) {
     private static final Pattern LINE_FIELD = Pattern.compile("line(\\d{1,9})");
 
+    private static final Pattern PASS_FIELD = Pattern.compile("pass(\\d{1,9})");
+
     ColumnMeaning meaning(CsvTable.Column column) {
         return option("column" + column.number(), List.of(ColumnMeaning.values()))
                 .orElse(column.guess());
@@ -45,7 +47,12 @@ record ImportForm(Form form, CsvTable table) {
 
     ImportChoices choices() {
         Map<Long, Answer> byLine = new TreeMap<>();
+        Map<Long, Boolean> passes = new TreeMap<>();
         for (String field : form.fields().keySet()) {
+            Matcher pass = PASS_FIELD.matcher(field);
+            if (pass.matches() && form.has(field)) {
+                passes.put(Long.valueOf(pass.group(1)), Boolean.valueOf(form.typed(field)));
+            }
             Matcher line = LINE_FIELD.matcher(field);
             if (line.matches()) {
                 option(field, List.of(Answer.values()))
@@ -53,7 +60,7 @@ record ImportForm(Form form, CsvTable table) {
             }
         }
         Answer names = option("names", Question.NAME.answers()).orElse(Answer.FAMILY);
-        return new ImportChoices(names, form.has("replace"), byLine);
+        return new ImportChoices(names, form.has("replace"), byLine, passes);
     }
 
     /** Identifies the choices that a preview was made with. */

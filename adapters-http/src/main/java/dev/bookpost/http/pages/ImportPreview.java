@@ -75,6 +75,13 @@ record ImportPreview(
         return answers;
     }
 
+    /** Like {@link #answersElsewhere}, for the questions about passes. */
+    Map<Long, Boolean> passesElsewhere() {
+        Map<Long, Boolean> answers = new TreeMap<>(input.choices().passes());
+        shown().forEach(entry -> entry.passQuestions().forEach(line -> answers.remove(line.number())));
+        return answers;
+    }
+
     /** Counts the members who get neither a change nor a pass. */
     long untouched() {
         return entries()

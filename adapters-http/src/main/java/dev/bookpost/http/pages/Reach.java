@@ -3,8 +3,10 @@ package dev.bookpost.http.pages;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.notice.internal.Calls;
+import dev.bookpost.application.timetable.internal.DetailsEmails;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
+import dev.bookpost.domain.booking.CalendarEntry;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
@@ -12,6 +14,7 @@ import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailFlow;
 import dev.bookpost.domain.studio.internal.CallRepository;
 import dev.bookpost.domain.studio.internal.CallRepository.Topic;
+import dev.bookpost.domain.studio.internal.ChangePolicy;
 import dev.bookpost.domain.text.Times;
 import dev.bookpost.http.UseCases;
 import java.util.ArrayList;
@@ -31,7 +34,7 @@ record Reach(UseCases useCases, Page page) {
     private static final int MAX_CALLS = 100;
 
     /** A member to call, what to tell them, and the ids of those entries, separated by commas. */
-    record Call(Member member, List<String> news, String ids) {}
+    record Call(Member member, @Nullable Member relative, List<String> news, String ids) {}
 
     /** The first calls to make. */
     record CallList(List<Call> shown, boolean hasMore) {}
@@ -66,7 +69,11 @@ record Reach(UseCases useCases, Page page) {
             case RELAY_SLOW, KAFKA_BEHIND, DATABASE_BEHIND, KEY_MISSING -> "outage.delayed";
             default -> "outage.stopped";
         };
-        return Optional.ofNullable(key).map(state -> page.text(state) + " " + page.text("outage.text"));
+        return Optional.ofNullable(key)
+                .or(() -> !page.consoleOnly() && calls(useCases).isAnyDelayed(reader())
+                        ? Optional.of("outage.delayed")
+                        : Optional.empty())
+                .map(state -> page.text(state) + " " + page.text("outage.text"));
     }
 
     List<Member> withoutWorkingAddress(Filter filter, Predicate<Slot> wanted) {
@@ -82,11 +89,15 @@ record Reach(UseCases useCases, Page page) {
     CallList toCall(Filter filter) {
         List<CallRepository.Call> open = calls(useCases).open(reader(), filter, MAX_CALLS + 1);
         Map<UUID, Resource> resources = new HashMap<>();
+        Map<UUID, Member> relatives = calls(useCases)
+                .familyContacts(
+                        reader(), open.stream().map(call -> call.member().id()).toList());
         return new CallList(
                 open.stream()
                         .limit(MAX_CALLS)
                         .map(call -> new Call(
                                 call.member(),
+                                relatives.get(call.member().id()),
                                 news(call.changes(), resources),
                                 call.ids().stream().map(String::valueOf).collect(Collectors.joining(","))))
                         .toList(),
@@ -99,7 +110,7 @@ record Reach(UseCases useCases, Page page) {
             Resource resource = resources.computeIfAbsent(change.resourceId(), useCases.resources()::get);
             Times times = page.times(resource.rules().zone());
             String before = change.movedFrom() == null ? "" : times.near(change.movedFrom(), page.now());
-            String news = page.text("call." + change.topic(), before);
+            String news = describe(change, resource, before);
             boolean endedAfterMove =
                     !before.isEmpty() && (change.topic() == Topic.CANCELLED || change.topic() == Topic.DECLINED);
             lines.add(page.join(
@@ -109,6 +120,30 @@ record Reach(UseCases useCases, Page page) {
                     endedAfterMove ? page.text("call.originally", before) : ""));
         }
         return lines.stream().distinct().toList();
+    }
+
+    private String describe(CallRepository.Change change, Resource resource, String before) {
+        if (change.topic() == Topic.NOT_MOVED && resource.rules().isClosed(change.slot())) {
+            return page.text("call.CLOSED");
+        }
+        String value = switch (change.topic()) {
+            case LENGTH ->
+                page.times(resource.rules().zone())
+                        .clock(ChangePolicy.currentTime(resource, change.slot()).end());
+            case PLACE ->
+                CalendarEntry.place(
+                        resource.place(page.texts().locale()), page.letterhead().address());
+            case REGULAR_TEACHER -> resource.requirements().teacher();
+            default -> before;
+        };
+        return page.text("call." + change.topic(), value.isEmpty() ? "–" : value);
+    }
+
+    /** Returns what staff can email about a resource or, with null, about all of them. */
+    DetailsEmails.Offer newDetails(@Nullable UUID resourceId) {
+        return new DetailsEmails(
+                        useCases.bookings().transactions(), useCases.approvals().lifecycle(), useCases.clock())
+                .offer(reader(), resourceId);
     }
 
     static Calls calls(UseCases useCases) {

@@ -10,6 +10,7 @@ import dev.bookpost.application.booking.Resources;
 import dev.bookpost.application.booking.Resources.Closed;
 import dev.bookpost.application.booking.StudioForm;
 import dev.bookpost.application.booking.StudioForm.ClosureForm;
+import dev.bookpost.application.member.Access;
 import dev.bookpost.application.timetable.internal.ClassMoves;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Refusal;
@@ -39,6 +40,7 @@ import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The studio and what can be booked there, as operators set them up. */
@@ -60,12 +62,10 @@ public record SettingsPages(Pages pages) {
      * @param visits the first of them
      * @param times the old weekly times of a class, whose bookings can be moved together
      * @param result of the move that was just made; empty if none was
-     * @param toTell how many members booked before its place or teacher changed, and have not been emailed
      */
     record LeftBehind(
-            List<Bookings.Visit> visits, int total, List<ClassMoves.OldTime> times, String result,
-            int toTell) {
-        static final LeftBehind NOTHING = new LeftBehind(List.of(), 0, List.of(), "", 0);
+            List<Bookings.Visit> visits, int total, List<ClassMoves.OldTime> times, String result) {
+        static final LeftBehind NOTHING = new LeftBehind(List.of(), 0, List.of(), "");
 
         /** The period of those bookings that can be cancelled together. */
         Optional<Slot> calledOff(Resource resource) {
@@ -145,8 +145,7 @@ public record SettingsPages(Pages pages) {
         return new LeftBehind(
                 pages.useCases().timetable().offSchedule(reader, resource),
                 pages.useCases().timetable().countOffSchedule(reader, resource),
-                pages.classMoves().list(reader, resource.id()), ClassMoveForm.result(query),
-                pages.detailsEmails().count(reader, resource.id()));
+                pages.classMoves().list(reader, resource.id()), ClassMoveForm.result(query));
     }
 
     /** @param save does it, and returns the address of the result */
@@ -163,15 +162,23 @@ public record SettingsPages(Pages pages) {
     }
 
     private String saveStudio(Context ctx, Form form) {
-        Studio saved = resources().changeStudio(pages.member(form.page()), present -> new StudioForm(
+        Member operator = pages.member(form.page());
+        Access.toChange(operator);
+        UnaryOperator<StudioForm> edit = present -> new StudioForm(
                 parts(form, "names", LANGUAGES), parts(form, "intro", LANGUAGES), parts(form, "address", LANGUAGES),
                 form.typed("phone"), given(form, "privacyUrl"), given(form, "timeZone"),
-                new ClosureFields(form).applyTo(seen(form, present).closures())));
+                new ClosureFields(form).applyTo(seen(form, present).closures()));
+        new SaveWarnings(form).check(form.page().studio(), edit.apply(StudioForm.of(form.page().studio())));
+        Studio saved = resources().changeStudio(operator, edit);
         return afterSaving(form, PATH, null, saved.closures(), saved.zone());
     }
 
     private String saveResource(Context ctx, Form form) {
         Member operator = pages.member(form.page());
+        Access.toChange(operator);
+        Resource before = isNew(ctx) ? example(form.page().studio()) : resources().get(ResourcePages.id(ctx));
+        new SaveWarnings(form).check(
+                before, read(form, isNew(ctx) ? List.of() : seen(form, ResourceForm.of(before)).closures()));
         Resource saved = isNew(ctx)
                 ? resources().add(operator, form.key(), read(form, List.of()))
                 : resources().change(

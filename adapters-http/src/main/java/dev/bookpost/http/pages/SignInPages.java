@@ -59,7 +59,8 @@ public record SignInPages(Pages pages, LimitedMembers limited) {
         if (form.isOfNewMember()) {
             String locale = form.page().texts().locale().toLanguageTag();
             try {
-                limited.signUp(ctx, email, password, new Profile(form.typed("name"), null, locale, null, null));
+                limited.signUp(ctx, email, password, new Profile(
+                        form.typed("name"), form.typedOr("phone", null), locale, null, null));
             } catch (Refusal refusal) {
                 if (refusal.code() != Code.EMAIL_TAKEN) {
                     throw refusal;

@@ -130,7 +130,9 @@ record TimetablePages(Pages pages) {
                         time.resource(),
                         time.slot(),
                         "",
-                        page.text("timetable.offSchedule", time.bookings()),
+                        time.resource().isCalledOff(time.slot())
+                                ? page.text("timetable.offSchedule", time.bookings())
+                                : page.join(page.text("schedule.count", time.bookings()), page.text("schedule.stays")),
                         "wait",
                         classLink(page, time.resource(), time.slot())))
                 .toList();
@@ -159,6 +161,7 @@ record TimetablePages(Pages pages) {
                                 "timetable.booked",
                                 lesson.booked(),
                                 lesson.resource().capacity()),
+                        lesson.free() == 0 ? page.text("full") : "",
                         lesson.waiting() == 0 ? "" : page.text("waitlist.count", lesson.waiting()),
                         lesson.clashes() ? page.text("timetable.clash") : "");
         return entry(page, lesson, status, classLink(page, lesson.resource(), lesson.slot()));
@@ -166,19 +169,22 @@ record TimetablePages(Pages pages) {
 
     private static Entry forStaff(Page page, Rosters.Appointment time, String teacher) {
         Visit visit = time.visit();
+        String who = visit == null ? page.text("schedule.count", time.booked()) : page.name(visit.member());
         return new Entry(
                 time.resource(),
                 time.slot(),
                 teacher,
-                visit == null ? page.text("schedule.count", time.booked()) : page.name(visit.member()),
-                "private",
+                page.join(who, time.pending() ? page.text("schedule.waits") : ""),
+                time.pending() ? "wait" : "private",
                 visit == null
                         ? classLink(page, time.resource(), time.slot())
                         : page.base() + "/bookings/" + visit.booking().id());
     }
 
     private static Entry entry(Page page, Lesson lesson, String status, @Nullable String link) {
-        String tone = lesson.free() == 0 ? "wait" : "";
+        // For staff, amber means that they have something to decide.
+        String fullTone = page.isOfStudio() ? "filled" : "wait";
+        String tone = lesson.free() == 0 ? fullTone : "";
         return new Entry(
                 lesson.resource(),
                 lesson.slot(),

@@ -1,6 +1,7 @@
 package dev.bookpost.persistence.member;
 
 import static dev.bookpost.persistence.generated.Tables.*;
+import static dev.bookpost.persistence.generated.Tables.FAMILY_CONTACT;
 import static dev.bookpost.persistence.jdbc.SqlTemplate.SQL;
 import static dev.bookpost.persistence.jdbc.SqlTemplate.parameter;
 import static dev.bookpost.persistence.jdbc.SqlTemplate.parameters;
@@ -176,6 +177,9 @@ public record JooqMemberRepository(DSLContext db) implements MemberRepository {
                 member.id(), nowhere, false, "", "", member.locale(), member.zone(), Role.MEMBER, false);
         db.executeUpdate(toRow(nobody, null));
         db.deleteFrom(CALENDAR_FEED).where(CALENDAR_FEED.OWNER_ID.eq(member.id())).execute();
+        db.deleteFrom(FAMILY_CONTACT)
+                .where(FAMILY_CONTACT.MEMBER_ID.eq(member.id()).or(FAMILY_CONTACT.CONTACT_ID.eq(member.id())))
+                .execute();
         db.deleteFrom(MEMBER_CALL).where(MEMBER_CALL.MEMBER_ID.eq(member.id())).execute();
         db.deleteFrom(MEMBER_PASS).where(MEMBER_PASS.MEMBER_ID.eq(member.id())).execute();
         db.deleteFrom(STAFF_SUBSCRIPTION).where(STAFF_SUBSCRIPTION.MEMBER_ID.eq(member.id())).execute();

@@ -6,16 +6,19 @@ import static dev.bookpost.persistence.generated.Tables.EMAIL_BOUNCE;
 import static dev.bookpost.persistence.generated.Tables.EMAIL_DELIVERY;
 import static dev.bookpost.persistence.generated.Tables.EMAIL_OUTBOX;
 import static dev.bookpost.persistence.generated.Tables.EMAIL_SUPPRESSION;
+import static dev.bookpost.persistence.generated.Tables.FAMILY_CONTACT;
 import static dev.bookpost.persistence.generated.Tables.MEMBER;
 import static dev.bookpost.persistence.generated.Tables.MEMBER_CALL;
 import static dev.bookpost.persistence.generated.Tables.SESSION_SUCCESSOR;
 import static dev.bookpost.persistence.generated.Tables.WAITLIST_ENTRY;
+import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.BookingState.Status;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.BounceType;
+import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.studio.internal.CallRepository;
 import dev.bookpost.domain.studio.internal.CallRepository.Change;
@@ -24,6 +27,8 @@ import dev.bookpost.persistence.generated.tables.records.MemberCallRecord;
 import dev.bookpost.persistence.member.JooqMemberRepository;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,6 +39,7 @@ import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
+import org.jooq.JSONB;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jooq.types.DayToSecond;
@@ -42,6 +48,8 @@ import org.jspecify.annotations.Nullable;
 
 @NullMarked
 record JooqCallRepository(DSLContext db) implements CallRepository {
+    private static final Set<Topic> TOPICS_OF_EVERY_RELEASE = EnumSet.range(Topic.CANCELLED, Topic.DETAILS);
+
     private static final Condition HAS_NO_ADDRESS = MEMBER.EMAIL.endsWith("@" + Member.NO_EMAIL_DOMAIN);
 
     /** An earlier release erases members without knowing this table. */
@@ -51,6 +59,13 @@ record JooqCallRepository(DSLContext db) implements CallRepository {
     private static final Field<Boolean> FAILED = DSL.coalesce(
             DSL.field(DSL.select(DSL.field(emailFailed())).from(EMAIL).where(EMAIL.ID.eq(MEMBER_CALL.EMAIL_ID))),
             MEMBER_CALL.FAILED);
+
+    private static final Condition IS_DELAYED = DSL.or(
+            EMAIL_OUTBOX.LOG.ne(JSONB.valueOf("[]")),
+            EMAIL_OUTBOX.ENQUEUED_AT.lt(DSL.currentInstant().minus(DayToSecond.valueOf(Duration.ofMinutes(1)))));
+
+    static final Condition CALLED_OFF_WITHOUT_EMAIL =
+            MEMBER_CALL.TOPIC.eq(Topic.NOT_MOVED.name()).and(MEMBER_CALL.EMAIL_ID.isNull());
 
     private static final Table<?> CALL_AND_BOOKING =
             MEMBER_CALL.leftJoin(BOOKING).on(BOOKING.ID.eq(MEMBER_CALL.BOOKING_ID));
@@ -64,7 +79,7 @@ record JooqCallRepository(DSLContext db) implements CallRepository {
             SESSION_SUCCESSOR.RESOURCE_ID.eq(MEMBER_CALL.RESOURCE_ID),
             SESSION_SUCCESSOR.OLD_START.eq(MEMBER_CALL.STARTS_AT));
 
-    private static final Condition STILL_APPLIES = DSL.or(Stream.of(Topic.values())
+    private static final Condition STILL_APPLIES = DSL.or(TOPICS_OF_EVERY_RELEASE.stream()
             .map(topic -> MEMBER_CALL.TOPIC.eq(topic.name()).and(stillApplies(topic)))
             .toList());
 
@@ -73,19 +88,64 @@ record JooqCallRepository(DSLContext db) implements CallRepository {
         Condition live = BOOKING.STATUS.in(Status.PENDING.name(), Status.CONFIRMED.name());
         Condition atThatTime = live.and(BOOKING.STARTS_AT.eq(MEMBER_CALL.STARTS_AT));
         return switch (topic) {
-            case CANCELLED, DECLINED, WAITLIST_ENDED -> DSL.trueCondition();
-            case APPROVED, PROMOTED, DETAILS -> live;
-            case MOVED, TEACHER -> atThatTime;
-            case NOT_MOVED ->
-                atThatTime.andExists(DSL.selectOne().from(SESSION_SUCCESSOR).where(IS_SUCCESSOR));
-            case WAITLIST_MOVED ->
-                DSL.exists(DSL.selectOne()
-                        .from(WAITLIST_ENTRY)
-                        .where(
-                                WAITLIST_ENTRY.RESOURCE_ID.eq(MEMBER_CALL.RESOURCE_ID),
-                                WAITLIST_ENTRY.MEMBER_ID.eq(MEMBER_CALL.MEMBER_ID),
-                                WAITLIST_ENTRY.STARTS_AT.eq(MEMBER_CALL.STARTS_AT)));
+            case CANCELLED, DECLINED -> DSL.not(hasBookedAgain());
+            case WAITLIST_ENDED -> DSL.not(hasBookedAgain().or(isWaiting()));
+            case APPROVED, PROMOTED, DETAILS, RESTORED, LENGTH, ZONE, PLACE, REGULAR_TEACHER -> live;
+            case MOVED, TEACHER, NOT_MOVED -> atThatTime;
+            case WAITLIST_MOVED -> isWaiting();
         };
+    }
+
+    private static Condition isWaiting() {
+        return DSL.exists(DSL.selectOne()
+                .from(WAITLIST_ENTRY)
+                .where(
+                        WAITLIST_ENTRY.RESOURCE_ID.eq(MEMBER_CALL.RESOURCE_ID),
+                        WAITLIST_ENTRY.MEMBER_ID.eq(MEMBER_CALL.MEMBER_ID),
+                        WAITLIST_ENTRY.STARTS_AT.eq(MEMBER_CALL.STARTS_AT)));
+    }
+
+    /** A second seat that the member already had does not count. */
+    private static Condition hasBookedAgain() {
+        var again = BOOKING.as("again");
+        return DSL.exists(DSL.selectOne()
+                .from(again)
+                .where(
+                        again.MEMBER_ID.eq(MEMBER_CALL.MEMBER_ID),
+                        again.RESOURCE_ID.eq(MEMBER_CALL.RESOURCE_ID),
+                        again.STARTS_AT.eq(MEMBER_CALL.STARTS_AT),
+                        again.STATUS.in(Status.PENDING.name(), Status.CONFIRMED.name()),
+                        BOOKING.ID.isNull().or(again.STATUS_FIXED_AT.ge(BOOKING.STATUS_FIXED_AT))));
+    }
+
+    private static Condition isUntold(Urgency urgency) {
+        return DSL.or(
+                DSL.condition(FAILED),
+                isNear(urgency.ifDelayed()).and(isQueued(IS_DELAYED.or(isNear(urgency.always())))));
+    }
+
+    /** A member must hear of a move before the earlier of its two times. */
+    private static Condition isNear(Instant startsBy) {
+        return DSL.least(MEMBER_CALL.STARTS_AT, MEMBER_CALL.MOVED_FROM).le(startsBy);
+    }
+
+    private static Condition isQueued(Condition condition) {
+        return DSL.exists(DSL.selectOne()
+                .from(EMAIL_OUTBOX)
+                .where(EMAIL_OUTBOX.ID.eq(MEMBER_CALL.EMAIL_ID), EMAIL_OUTBOX.DEAD.isFalse(), condition));
+    }
+
+    @Override
+    public boolean isAnyDelayed(Instant startsBy) {
+        return db.fetchExists(MEMBER_CALL, isNear(startsBy), isQueued(IS_DELAYED));
+    }
+
+    /** A later release may have stored a topic that this one does not know. */
+    static Topic toTopic(String name) {
+        return Stream.of(Topic.values())
+                .filter(topic -> topic.name().equals(name))
+                .findFirst()
+                .orElse(Topic.DETAILS);
     }
 
     private static Condition emailFailed() {
@@ -121,6 +181,18 @@ record JooqCallRepository(DSLContext db) implements CallRepository {
                         .orderBy(EMAIL_OUTBOX.SEQ.desc())
                         .limit(1)
                         .fetchOne(EMAIL_OUTBOX.ID);
+        List<UUID> calledOff = changes.stream()
+                .filter(change -> change.topic() == Topic.NOT_MOVED)
+                .map(Change::bookingId)
+                .toList();
+        if (email != null && !calledOff.isEmpty()) { // the email takes the place of a call
+            db.deleteFrom(MEMBER_CALL)
+                    .where(
+                            MEMBER_CALL.MEMBER_ID.eq(member.id()),
+                            MEMBER_CALL.BOOKING_ID.in(calledOff),
+                            CALLED_OFF_WITHOUT_EMAIL)
+                    .execute();
+        }
         db.insertInto(MEMBER_CALL)
                 .set(changes.stream()
                         .map(change -> new MemberCallRecord(
@@ -128,22 +200,24 @@ record JooqCallRepository(DSLContext db) implements CallRepository {
                                 change.resourceId(),
                                 member.id(),
                                 change.bookingId(),
-                                change.topic().name(),
+                                (TOPICS_OF_EVERY_RELEASE.contains(change.topic()) ? change.topic() : Topic.DETAILS)
+                                        .name(),
                                 change.slot().start(),
                                 change.slot().end(),
                                 change.movedFrom(),
                                 email,
-                                email == null))
+                                email == null,
+                                change.topic().name()))
                         .toList())
                 .execute();
     }
 
     @Override
-    public List<Call> open(Filter filter, int limit) {
+    public List<Call> open(Filter filter, Urgency urgency) {
         Field<Instant> earliest = DSL.field(DSL.select(DSL.min(START))
                 .from(CALL_AND_BOOKING)
                 .where(MEMBER_CALL.MEMBER_ID.eq(MEMBER.ID), STILL_APPLIES)
-                .and(FAILED));
+                .and(isUntold(urgency)));
         List<Member> members = db.selectFrom(MEMBER)
                 .where(MEMBER.ID.in(DSL.select(MEMBER_CALL.MEMBER_ID)
                         .from(MEMBER_CALL)
@@ -152,12 +226,11 @@ record JooqCallRepository(DSLContext db) implements CallRepository {
                                 .orExists(DSL.selectOne()
                                         .from(SESSION_SUCCESSOR)
                                         .where(IS_SUCCESSOR, startsWithin(filter, SESSION_SUCCESSOR.NEW_START))))
-                        .and(FAILED)))
+                        .and(isUntold(urgency))))
                 .and(earliest.isNotNull())
                 .andNot(IS_ERASED)
                 .and(isWanted(filter))
                 .orderBy(earliest, MEMBER.NAME, MEMBER.ID)
-                .limit(limit)
                 .fetch(JooqMemberRepository::toMember);
         if (members.isEmpty()) {
             return List.of();
@@ -167,14 +240,15 @@ record JooqCallRepository(DSLContext db) implements CallRepository {
                 .select(START, END, applies)
                 .from(CALL_AND_BOOKING)
                 .where(MEMBER_CALL.MEMBER_ID.in(members.stream().map(Member::id).toList()))
-                .and(FAILED)
+                .and(isUntold(urgency))
                 .orderBy(START, MEMBER_CALL.ID)
                 .fetchGroups(
                         MEMBER_CALL.MEMBER_ID,
                         row -> new Entry(
                                 row.get(MEMBER_CALL.ID),
                                 new Change(
-                                        Topic.valueOf(row.get(MEMBER_CALL.TOPIC)),
+                                        toTopic(requireNonNullElse(
+                                                row.get(MEMBER_CALL.EXACT_TOPIC), row.get(MEMBER_CALL.TOPIC))),
                                         row.get(MEMBER_CALL.RESOURCE_ID),
                                         row.get(MEMBER_CALL.BOOKING_ID),
                                         new Slot(row.get(START), row.get(END)),
@@ -214,7 +288,7 @@ record JooqCallRepository(DSLContext db) implements CallRepository {
     public void close(UUID memberId, List<Long> ids) {
         db.deleteFrom(MEMBER_CALL)
                 .where(MEMBER_CALL.MEMBER_ID.eq(memberId), MEMBER_CALL.ID.in(ids))
-                .and(FAILED)
+                .and(isQueued(DSL.noCondition()).or(FAILED))
                 .execute();
     }
 
@@ -255,7 +329,40 @@ record JooqCallRepository(DSLContext db) implements CallRepository {
                 .toList();
     }
 
-    private static Condition matches(Filter filter, Field<UUID> resource, Field<Instant> start, Field<Instant> end) {
+    @Override
+    public void addFamilyContacts(Map<UUID, EmailAddress> addresses) {
+        Map<String, UUID> contacts = db.select(MEMBER.EMAIL, MEMBER.ID)
+                .from(MEMBER)
+                .where(MEMBER.EMAIL.in(
+                        addresses.values().stream().map(EmailAddress::value).toList()))
+                .fetchMap(MEMBER.EMAIL, MEMBER.ID);
+        var rows = addresses.entrySet().stream()
+                .filter(link -> contacts.containsKey(link.getValue().value()))
+                .map(link -> DSL.row(link.getKey(), contacts.get(link.getValue().value())))
+                .toList();
+        if (!rows.isEmpty()) {
+            db.insertInto(FAMILY_CONTACT, FAMILY_CONTACT.MEMBER_ID, FAMILY_CONTACT.CONTACT_ID)
+                    .valuesOfRows(rows)
+                    .onConflict(FAMILY_CONTACT.MEMBER_ID)
+                    .doUpdate()
+                    .setAllToExcluded()
+                    .execute();
+        }
+    }
+
+    @Override
+    public Map<UUID, Member> familyContacts(Collection<UUID> memberIds) {
+        return db.select(MEMBER.fields())
+                .select(FAMILY_CONTACT.MEMBER_ID)
+                .from(FAMILY_CONTACT)
+                .join(MEMBER)
+                .on(MEMBER.ID.eq(FAMILY_CONTACT.CONTACT_ID))
+                .where(FAMILY_CONTACT.MEMBER_ID.in(memberIds))
+                .andNot(IS_ERASED)
+                .fetchMap(FAMILY_CONTACT.MEMBER_ID, row -> JooqMemberRepository.toMember(row.into(MEMBER)));
+    }
+
+    static Condition matches(Filter filter, Field<UUID> resource, Field<Instant> start, Field<Instant> end) {
         return DSL.and(
                 filter.resourceId() == null ? DSL.trueCondition() : resource.eq(filter.resourceId()),
                 filter.from() == null ? DSL.noCondition() : end.gt(filter.from()),

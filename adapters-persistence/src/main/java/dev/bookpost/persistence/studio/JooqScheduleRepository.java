@@ -2,6 +2,7 @@ package dev.bookpost.persistence.studio;
 
 import static dev.bookpost.persistence.generated.Tables.RESOURCE_REVISION;
 import static dev.bookpost.persistence.generated.Tables.SESSION_SUCCESSOR;
+import static dev.bookpost.persistence.generated.Tables.WAITLIST_ENTRY;
 
 import dev.bookpost.domain.studio.internal.ScheduleRepository;
 import dev.bookpost.domain.studio.internal.ScheduleRepository.Successor;
@@ -10,12 +11,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 @NullMarked
 record JooqScheduleRepository(DSLContext db) implements ScheduleRepository {
@@ -69,16 +68,10 @@ record JooqScheduleRepository(DSLContext db) implements ScheduleRepository {
     }
 
     @Override
-    public void setUnannounced(UUID resourceId, @Nullable Instant changedAt) {
-        db.update(RESOURCE_REVISION)
-                .set(RESOURCE_REVISION.UNANNOUNCED_AT, changedAt)
-                .where(RESOURCE_REVISION.RESOURCE_ID.eq(resourceId))
+    public void resizeWaitlistEntry(UUID entryId, Instant end) {
+        db.update(WAITLIST_ENTRY)
+                .set(WAITLIST_ENTRY.ENDS_AT, end)
+                .where(WAITLIST_ENTRY.ID.eq(entryId))
                 .execute();
-    }
-
-    @Override
-    public Optional<Instant> unannounced(UUID resourceId) {
-        return db.fetchOptional(RESOURCE_REVISION, RESOURCE_REVISION.RESOURCE_ID.eq(resourceId))
-                .map(row -> row.getUnannouncedAt());
     }
 }

@@ -8,6 +8,7 @@ import dev.bookpost.domain.pass.PassRepository;
 import dev.bookpost.domain.report.ReportRepository;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.CallRepository;
+import dev.bookpost.domain.studio.internal.NoticeRepository;
 import dev.bookpost.domain.studio.internal.ScheduleRepository;
 import dev.bookpost.domain.studio.internal.TermsRepository;
 import dev.bookpost.domain.timetable.SubstitutionRepository;
@@ -19,7 +20,11 @@ import org.jspecify.annotations.NullMarked;
 /** The studio repositories in PostgreSQL. */
 @NullMarked
 record JooqStudioRepositories(DSLContext db)
-        implements StudioRepositories, TermsRepository.Provider, ScheduleRepository.Provider, CallRepository.Provider {
+        implements StudioRepositories,
+                TermsRepository.Provider,
+                ScheduleRepository.Provider,
+                CallRepository.Provider,
+                NoticeRepository.Provider {
 
     @Override
     public DirectoryRepository directory() {
@@ -74,5 +79,10 @@ record JooqStudioRepositories(DSLContext db)
     @Override
     public CallRepository calls() {
         return new JooqCallRepository(db);
+    }
+
+    @Override
+    public NoticeRepository notices() {
+        return new JooqNoticeRepository(db);
     }
 }

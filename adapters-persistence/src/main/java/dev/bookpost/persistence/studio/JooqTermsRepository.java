@@ -118,4 +118,20 @@ record JooqTermsRepository(DSLContext db) implements TermsRepository {
                 .set(CLOSURE_CHECK.CHECKED_AT, now)
                 .execute();
     }
+
+    @Override
+    public void recordReleased(UUID bookingId, Instant start) {
+        db.insertInto(BOOKING_TERMS, BOOKING_TERMS.BOOKING_ID, BOOKING_TERMS.RELEASED_START)
+                .values(bookingId, start)
+                .onConflict(BOOKING_TERMS.BOOKING_ID)
+                .doUpdate()
+                .set(BOOKING_TERMS.RELEASED_START, start)
+                .execute();
+    }
+
+    @Override
+    public Optional<Instant> releasedStart(UUID bookingId) {
+        return db.fetchOptional(BOOKING_TERMS, BOOKING_TERMS.BOOKING_ID.eq(bookingId))
+                .map(row -> row.getReleasedStart());
+    }
 }

@@ -120,6 +120,9 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
         if (policy.isChangedByStudio()) {
             new PassExtension(locks.tx()).keepUsable(before, policy.resource());
         }
+        if (before.state().status() == Status.CONFIRMED && moved.state().status() == Status.PENDING) {
+            terms.recordReleased(before.id(), before.slot().start());
+        }
         terms.unmark(before.id(), BookingTerms.Mark.MOVED_BY_STUDIO);
         terms.unmark(before.id(), BookingTerms.Mark.RETAKEN);
         return moved.withDetails(

@@ -72,7 +72,7 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
         return edit(tx -> {
             Studio present = tx.resources().lockStudio();
             Studio studio = change.apply(StudioForm.of(present)).toStudio(present.brand(), clock.instant());
-            tx.resources().save(studio);
+            new StudioAddress(lifecycle).save(tx, present, studio);
             if (!studio.closures().equals(present.closures())) { // first, because resources are locked before the rest
                 closuresChanged(tx, tx.resources().all(), present.closures(), studio.closures());
             }
@@ -84,6 +84,16 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
             }
             return studio;
         });
+    }
+
+    /** Returns the studio as a form describes it, without saving anything. */
+    public Studio preview(Studio present, StudioForm form) {
+        return form.toStudio(present.brand(), clock.instant());
+    }
+
+    /** Returns a resource as a form describes it, without saving anything. */
+    public Resource preview(Resource present, ResourceForm form) {
+        return form.toResource(present.id(), present.studio(), clock.instant());
     }
 
     /** Operators created before the studio had a time zone got the default one. */

@@ -47,7 +47,8 @@ public record MemberImport(Transactions transactions, Clock clock) {
                             row.email(),
                             row.phone(),
                             row.locale(),
-                            List.of()))
+                            List.of(),
+                            ""))
                     .toList();
             return new ImportFile(lines, nameColumn, emailColumn, true);
         }

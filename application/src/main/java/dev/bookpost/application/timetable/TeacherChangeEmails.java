@@ -8,6 +8,7 @@ import dev.bookpost.domain.notice.Notice;
 import dev.bookpost.domain.studio.internal.CallRepository;
 import dev.bookpost.domain.studio.internal.CallRepository.Change;
 import dev.bookpost.domain.studio.internal.CallRepository.Topic;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -16,9 +17,15 @@ import org.jspecify.annotations.NullMarked;
 public record TeacherChangeEmails() implements BookingListener {
 
     /** These emails have their own group, so that they do not supersede the booking's confirmation. */
-    static void send(BookingLocks locks, Booking booking, String teacher) {
+    static void send(BookingLocks locks, Booking booking, String teacher, Instant now) {
         String group = Notice.TEACHER_CHANGED + ":" + booking.id();
-        Notice.Draft.about(Notice.TEACHER_CHANGED, booking, locks.resource(booking.resourceId()))
+        new Notice.Draft(
+                        Notice.TEACHER_CHANGED,
+                        booking.id(),
+                        locks.resource(booking.resourceId()),
+                        List.of(booking.slot()),
+                        "/bookings/" + booking.id(),
+                        now)
                 .send(locks.tx().outbox(), locks.member(booking.memberId()), teacher, group);
         CallRepository.follow(
                 locks.tx(), locks.member(booking.memberId()), booking.id(), List.of(Change.of(Topic.TEACHER, booking)));

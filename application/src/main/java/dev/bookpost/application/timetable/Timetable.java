@@ -147,7 +147,7 @@ public record Timetable(Transactions transactions, BookingLifecycle lifecycle, C
     /** A time that still has bookings although it is closed or no longer in the opening hours. */
     public record OffScheduleTime(Resource resource, Slot slot, int bookings) {}
 
-    /** Returns the upcoming times in a period whose bookings staff have yet to move or cancel. */
+    /** Returns the upcoming times in a period that have bookings although they are no longer offered. */
     public List<OffScheduleTime> offScheduleTimes(Member reader, Slot period) {
         Access.toRead(reader);
         Instant now = clock.instant();
@@ -196,7 +196,7 @@ public record Timetable(Transactions transactions, BookingLifecycle lifecycle, C
             }
             assign(tx, resource, slot, teacher);
             for (Booking booking : lockResourceAndList(tx, resourceId, slot)) {
-                TeacherChangeEmails.send(locks, booking, teacher);
+                TeacherChangeEmails.send(locks, booking, teacher, clock.instant());
             }
             new Reminders(clock)
                     .remindAgain(

@@ -5,6 +5,7 @@ import dev.bookpost.application.booking.BookingListener;
 import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.Seats;
 import dev.bookpost.application.booking.internal.BookingFacts;
+import dev.bookpost.application.waitlist.internal.WaitlistTimes;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingDetails;
@@ -91,11 +92,13 @@ public record WaitlistPromotion(Clock clock) implements BookingListener {
     @Override
     public void onAvailabilityChanged(BookingLocks locks) {
         Set<Seat> full = new HashSet<>();
-        for (WaitlistEntry entry : waitlist(locks).ofResources(locks.resourceIds())) {
+        for (WaitlistEntry stored : waitlist(locks).ofResources(locks.resourceIds())) {
+            WaitlistEntry entry = WaitlistTimes.follow(locks.tx(), locks.resource(stored.resourceId()), stored);
             Seat seat = new Seat(entry.resourceId(), entry.slot());
             if (!entry.slot().start().isAfter(clock.instant()) || locks.isErased(entry.memberId())) {
                 waitlist(locks).remove(entry.id());
-            } else if (isCalledOff(locks.tx(), locks.resource(entry.resourceId()), entry.slot(), clock.instant())) {
+            } else if (WaitlistTimes.isCalledOff(
+                    locks.tx(), locks.resource(entry.resourceId()), entry.slot(), clock.instant())) {
                 end(entry, locks);
             } else if (!full.contains(seat) && locks.seats().isFree(entry.resourceId(), entry.slot())) {
                 promoteIfEligible(entry, locks);
@@ -103,21 +106,6 @@ public record WaitlistPromotion(Clock clock) implements BookingListener {
                 full.add(seat);
             }
         }
-    }
-
-    static boolean isCalledOff(Transaction tx, Resource resource, Slot slot, Instant now) {
-        return resource.archived()
-                || (resource.rules()
-                                .objectionTo(slot, now, BookingWindow.OVERRIDDEN)
-                                .isPresent()
-                        && !awaitsMove(tx, resource, slot));
-    }
-
-    /** After a class's time has changed, its waitlist stays as long as there are bookings that it could move with. */
-    private static boolean awaitsMove(Transaction tx, Resource resource, Slot slot) {
-        return resource.isClass()
-                && !resource.rules().isClosed(slot)
-                && !tx.bookings().liveAt(resource.id(), slot).isEmpty();
     }
 
     /** Staff who are waiting follow the same rules as members. */
@@ -160,7 +148,7 @@ public record WaitlistPromotion(Clock clock) implements BookingListener {
                 List.of(offer.slot()),
                 new Times(new Texts(locale), zone).dayAndClock(until),
                 "/bookings/" + offer.id(),
-                null);
+                offer.createdAt());
         return new NewMail(
                 Notice.WAITLIST_OFFER,
                 offer.id(),
@@ -172,7 +160,7 @@ public record WaitlistPromotion(Clock clock) implements BookingListener {
                 offer.slot().end());
     }
 
-    private static void end(WaitlistEntry entry, BookingLocks locks) {
+    private void end(WaitlistEntry entry, BookingLocks locks) {
         waitlist(locks).remove(entry.id());
         if (!locks.isErased(entry.memberId())) {
             new Notice.Draft(
@@ -180,7 +168,8 @@ public record WaitlistPromotion(Clock clock) implements BookingListener {
                             entry.memberId(),
                             locks.resource(entry.resourceId()),
                             List.of(entry.slot()),
-                            "/")
+                            "/",
+                            clock.instant())
                     .send(locks.tx().outbox(), locks.member(entry.memberId()), locks.closingReason());
             CallRepository.follow(
                     locks.tx(),

@@ -8,6 +8,7 @@ import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.booking.Seats;
 import dev.bookpost.application.member.Access;
+import dev.bookpost.application.waitlist.internal.WaitlistTimes;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
@@ -175,7 +176,7 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
         Instant now = clock.instant();
         return slots.stream()
                 .anyMatch(slot -> !slot.start().isAfter(now)
-                        || WaitlistPromotion.isCalledOff(tx, resource, slot, now)
+                        || WaitlistTimes.isCalledOff(tx, resource, slot, now)
                         || hasSeats(tx, resource, slot));
     }
 

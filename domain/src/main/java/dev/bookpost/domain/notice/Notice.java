@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param slots the times that it is about; the first is the headline
  * @param detail the one value that this kind's text mentions, such as a teacher's name
  * @param path where the button leads
- * @param statusFixedAt when the dates of a series got their status; null for other kinds
+ * @param statusFixedAt when it was decided; earlier releases left it out for most kinds
  */
 @NullMarked
 public record Notice(
@@ -55,7 +55,13 @@ public record Notice(
         }
 
         public static Draft about(String kind, Booking booking, Resource resource) {
-            return new Draft(kind, booking.id(), resource, List.of(booking.slot()), "/bookings/" + booking.id());
+            return new Draft(
+                    kind,
+                    booking.id(),
+                    resource,
+                    List.of(booking.slot()),
+                    "/bookings/" + booking.id(),
+                    booking.state().fixedAt());
         }
         /** Queues the email, unless the recipient has no address. */
         public void send(Outbox outbox, Member recipient, String detail) {

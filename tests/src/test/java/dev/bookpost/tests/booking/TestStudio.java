@@ -105,7 +105,7 @@ public final class TestStudio implements AutoCloseable {
         this(name, clock, 1);
     }
 
-    private TestStudio(String name, Clock clock, int throttleFactor) {
+    public TestStudio(String name, Clock clock, int throttleFactor) {
         this.throttleFactor = throttleFactor;
         pool = TestDatabase.pool(TestDatabase.create(name));
         db = DSL.using(pool, SQLDialect.POSTGRES);

@@ -6,6 +6,7 @@ import dev.bookpost.application.notice.internal.Calls;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.tests.Browser;
+import dev.bookpost.tests.booking.TestStudio;
 import dev.bookpost.tests.booking.TestStudio.Person;
 import java.util.List;
 import java.util.UUID;
@@ -92,7 +93,7 @@ class CallsTest extends StudioFixture {
         STUDIO.operator.submit(settings + "/details", "send=1");
         String id = values(OWNER, "/api/bookings?memberId=" + child, "id").getFirst();
         move(STUDIO.operator, id, 42 + WEEK).expect(200);
-        assertThat(toCall()).containsExactly("Child PROMOTED DETAILS MOVED");
+        assertThat(toCall()).containsExactly("Child PROMOTED PLACE MOVED");
         assertThat(List.of(classList(group, 40), classList(group, 42), settings, "/bookings/" + id))
                 .allSatisfy(path -> assertThat(STUDIO.operator.page(path)).contains("1 person to call", phone));
         OWNER.post("/api/bookings/" + id + "/cancel", "{'memberAsked': true}").expect(200);
@@ -222,5 +223,54 @@ class CallsTest extends StudioFixture {
         assertThat(STUDIO.operator.page("/bookings/" + bookChild("/api/bookings", "") + "/cancel"))
                 .contains("If you cancel as the studio")
                 .doesNotContain("They’ll be listed");
+    }
+
+    @Test
+    void members_can_give_a_phone_number_at_sign_up_and_in_their_account() {
+        Browser browser = new Browser(STUDIO.visitor);
+        browser.send(
+                "/sign-in",
+                "who=new",
+                "name=Ann",
+                "email=" + TestStudio.newEmail(),
+                "newPassword=" + TestStudio.PASSWORD,
+                "phone=" + phone);
+        assertThat(browser.send("/account", "part=profile", "name=Ann", "locale=en", "timeZone=UTC"))
+                .contains(phone);
+
+        adult.submit(
+                "/account",
+                "part=profile",
+                "name=Adult",
+                "locale=en",
+                "timeZone=UTC",
+                "phone=+44 (0)20 7946 0000 <work>");
+        STUDIO.db.execute("update email_outbox set dead = true, reason = 'REFUSED' where id = ?", cancelAdult());
+        assertThat(STUDIO.operator.page("/studio/resources/" + group))
+                .contains("href=\"tel:+442079460000\"", "&lt;work&gt;");
+    }
+
+    @Test
+    void an_imported_child_is_listed_with_the_familys_contact_until_that_is_erased() {
+        new ImportBrowser(
+                        OWNER,
+                        "Name,Email,Phone\nAdult,%1$s,010-2222-3333\nSon %2$s,%1$s,\n".formatted(adult.email(), group))
+                .save();
+        String son = STUDIO.column("select id from member where name = ?", "Son " + group)
+                .getFirst();
+        act(
+                        STUDIO.operator,
+                        OWNER.post("/api/bookings", request(group, 40, "'memberId': '" + son + "'"))
+                                .text("id"),
+                        "cancel")
+                .expect(200);
+        assertThat(STUDIO.operator.page(classList(group, 40)))
+                .contains("Family: Adult", "tel:01022223333")
+                .doesNotContain("No phone number");
+
+        OWNER.send("DELETE", path(adult), "").expect(204);
+        assertThat(STUDIO.operator.page(classList(group, 40))).contains("No phone number");
+        assertThat(STUDIO.column("select contact_id from family_contact where member_id = ?::uuid", son))
+                .isEmpty();
     }
 }

@@ -90,7 +90,7 @@ class ClassMovesTest extends StudioFixture {
         book(STUDIO.member("Last"), group, 64);
         edit(group, "'hours': {'wed': '16:00-17:00'}, 'closures': [{'from': '2027-03-10', 'to': '2027-03-10'}]");
         assertThat(move("TUESDAY 16:00", "WEDNESDAY 16:00")).isEqualTo(new Result(0, 0, 2));
-        assertThat(emails(regular)).containsOnly("booking-confirmed");
+        assertThat(emails(regular)).containsExactly("booking-confirmed", "booking-confirmed", "details-changed");
         assertThatThrownBy(() -> move("TUESDAY 16:00", "WEDNESDAY 17:00")).hasMessage("off-grid");
         assertThatThrownBy(() -> WeeklyTime.parse("TUESDAY")).hasMessage("invalid-request");
         assertThatThrownBy(() -> moves.move(guest.member(), group, Map.of())).hasMessage("forbidden");

@@ -312,12 +312,15 @@ class DeskPagesTest extends StudioFixture {
         book(holder(), yoga, CLASS);
         removeAddress(member, "030 445566");
         assertThat(desk.page(list))
-                .containsSubsequence("1 person can’t be emailed", "Joanna " + tag, "030 445566 · No email address")
+                .containsSubsequence("1 person can’t be emailed", "Joanna " + tag, "030 445566</a> · No email address")
                 .doesNotContain("email each member");
         edit(yoga, "'hours': {'tue': '09:30-11:30'}");
         assertThat(desk.page("/studio/resources/" + yoga))
                 .containsSubsequence(
-                        "1 person can’t be emailed", "Joanna " + tag, "030 445566 · No email address", "Move bookings")
+                        "1 person can’t be emailed",
+                        "Joanna " + tag,
+                        "030 445566</a> · No email address",
+                        "Move bookings")
                 .doesNotContain("Each member gets");
         assertThat(desk.submit(list, "reason=Illness"))
                 .contains("2 bookings were cancelled", "1 person to call", "No email address", "030 445566")

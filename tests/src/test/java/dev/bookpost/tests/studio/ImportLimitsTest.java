@@ -46,6 +46,9 @@ class ImportLimitsTest extends StudioFixture {
         "Refunded,Y",
         "환불 여부,O",
         "Active,N",
+        "Payment,Chargeback",
+        "Billing status,Bounced",
+        "결제,미납",
         "Pass status,In arrears",
         "Valid for,No such class"
     })
@@ -66,6 +69,14 @@ class ImportLimitsTest extends StudioFixture {
         "Status,Ａｃｔｉｖｅ.,5",
         "비고,만료 예정,5",
         "Refunded,N,5",
+        "Notes,Frozen shoulder,5",
+        "Notes,Transferred from the north branch,5",
+        "비고,중지 골절,5",
+        "강사,정지은,5",
+        "소개,양도현,5",
+        "상태,사용예정,5",
+        "Payment,Card,5",
+        "Payment,150000,5",
         "Birthday,1990-05-17,5",
         "Exp. Date,2026-01-31,5 until 2026-01-31",
         "Valid thru,2026-01-31,5 until 2026-01-31",
@@ -76,6 +87,16 @@ class ImportLimitsTest extends StudioFixture {
     void other_rows_get_their_pass(String heading, String cell, String pass) {
         upload(OWNER, file(heading, cell)).expect(200);
         assertThat(passes()).containsExactly(pass);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Notes,Frozen until further notice,true", "Status,Gold,true", "Notes,She was refunded,false"})
+    void staff_can_overrule_how_a_cell_was_read(String heading, String cell, boolean add) {
+        ImportBrowser page = new ImportBrowser(OWNER, file(heading, cell));
+        assertThat(page.text()).contains(add ? "Add the pass on line 2 anyway" : "Leave out the pass on line 2");
+
+        page.choose("pass2=" + add).save();
+        assertThat(passes()).hasSize(add ? 1 : 0);
     }
 
     @Test

@@ -238,11 +238,18 @@ class TimetableChangesTest extends StudioFixture {
         assertThat(email(regular, "class-moved"))
                 .contains("couldn’t move your booking for Tuesday 2 March", "Wednesday 10 March")
                 .doesNotContain("Your bookings have moved");
+        assertThat(email(newcomer, "details-changed")).contains("Not taking place", "Tuesday 2 March");
+        STUDIO.db.execute(
+                "update email_outbox set dead = true, reason = 'REFUSED' where recipient = ?", newcomer.email());
         assertThat(STUDIO.operator.page("/studio/resources/" + group))
                 .contains("1 person to call", "call-" + newcomer.member().id(), "Not moved", "Review and cancel")
                 .doesNotContain("Move bookings and email");
 
         edit(group, "'hours': {'tue': '16:00-17:00'}");
+        assertThat(STUDIO.operator.page("/studio/resources/" + group))
+                .as("the closure moved back with the class")
+                .contains("1 person to call", "Closed at this time");
+        edit(group, "'closures': []");
         assertThat(STUDIO.operator.page("/studio/resources/" + group)).doesNotContain("to call");
     }
 

@@ -92,7 +92,7 @@ public final class CsvTable {
         return mayLimit.contains(column.number());
     }
 
-    /** A column with an unknown heading counts as a status if any row says something like "refunded" in it. */
+    /** A column with an unknown heading is checked for a status if any row says something like "refunded" in it. */
     private List<Column> withEndedPasses(List<Column> found) {
         Set<Integer> unknown = found.stream()
                 .filter(column -> column.guess() == ColumnMeaning.IGNORED)
@@ -100,7 +100,8 @@ public final class CsvTable {
                 .collect(Collectors.toCollection(HashSet::new));
         read(new LineErrors(), line -> {
             IntStream.rangeClosed(1, Math.min(line.cells().size(), MAX_COLUMNS))
-                    .filter(number -> unknown.contains(number) && PassLimits.saysEnded(line.cell(number)))
+                    .filter(number -> unknown.contains(number)
+                            && PassLimits.mentionsEnd(headings().cell(number), line.cell(number)))
                     .forEach(unknown::remove);
             return !unknown.isEmpty();
         });

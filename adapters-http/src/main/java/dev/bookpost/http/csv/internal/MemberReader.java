@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
@@ -46,7 +47,8 @@ public final class MemberReader {
      *
      * @param lone the text of a row that has one filled cell, or none that is imported; otherwise empty
      */
-    private record Row(long number, Map<ColumnMeaning, String> cells, int phoneColumn, String lone, boolean extra) {
+    private record Row(
+            long number, Map<ColumnMeaning, String> cells, int phoneColumn, String lone, boolean extra, String doubt) {
         String get(ColumnMeaning meaning) {
             return cells.getOrDefault(meaning, "");
         }
@@ -153,19 +155,27 @@ public final class MemberReader {
                 ? Typed.line("%.100s".formatted(line.filled().findFirst().orElseThrow()), MAX_TEXT)
                         .orElse("")
                 : "";
-        statusColumns.stream()
-                .filter(number ->
-                        !cells.isEmpty() && PassLimits.rulesOut(table.headings().cell(number), line.cell(number)))
-                .findFirst()
-                .ifPresent(number ->
-                        cells.put(ColumnMeaning.STATUS, table.headings().cell(number) + ": " + line.cell(number)));
+        String objection = cells.isEmpty() ? "" : quote(line, PassLimits::rulesOut);
+        if (!objection.isEmpty()) {
+            cells.put(ColumnMeaning.STATUS, objection);
+        }
         boolean extra =
                 !line.cells().stream().skip(table.headings().cells().size()).allMatch(String::isBlank);
-        Row row = new Row(line.number(), cells, phoneColumn, lone, extra);
+        Row row = new Row(line.number(), cells, phoneColumn, lone, extra, quote(line, PassLimits::mentionsEnd));
         names.survey(row.get(ColumnMeaning.NAME), row.get(ColumnMeaning.LAST_NAME));
         balances.survey(row.number(), row::get);
         loneRows += lone.isEmpty() ? 0 : 1;
         return rows.add(row);
+    }
+
+    /** Returns the first status cell that passes a test, with its heading, or an empty string. */
+    private String quote(CsvLine line, BiPredicate<String, String> test) {
+        CsvLine headings = table.headings();
+        return statusColumns.stream()
+                .filter(number -> test.test(headings.cell(number), line.cell(number)))
+                .findFirst()
+                .map(number -> headings.cell(number) + ": " + line.cell(number))
+                .orElse("");
     }
 
     private ImportLine toLine(Row row, DateOrder order) {
@@ -175,7 +185,7 @@ public final class MemberReader {
         }
         if (row.cells().isEmpty()
                 || (SECTION.matcher(row.lone()).find() && !row.lone().contains("@"))) {
-            return new ImportLine(number, ImportLine.Kind.HEADING, row.lone(), null, "", null, List.of());
+            return new ImportLine(number, ImportLine.Kind.HEADING, row.lone(), null, "", null, List.of(), "");
         }
         String name = names.join(
                 row.get(ColumnMeaning.NAME), row.get(ColumnMeaning.FIRST_NAME), row.get(ColumnMeaning.LAST_NAME));
@@ -194,7 +204,8 @@ public final class MemberReader {
                 email,
                 phone(row),
                 locale(row),
-                balances.read(number, row::get, order, errors));
+                balances.read(number, row::get, order, errors),
+                row.doubt());
     }
 
     /** Some programs export 010-****-2222 or 김*수 unless the user has a special permission. */

@@ -10,10 +10,29 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class PassLimits {
     private static final String ENDED_EN =
-            "refund(ed)?|expired|cancell?ed|terminated|frozen|suspended|paused|inactive|void(ed)?|revoked|transferred";
+            "refund(ed)?|expired|cancell?ed|terminated|frozen|suspended|paused|inactive|void(ed)?|revoked|transferred|chargeback";
     private static final String ENDED_KO = "환불|만료|정지|해지|취소|휴회|양도|탈퇴|종료|홀딩|중지";
-    private static final Pattern ENDED = Pattern.compile(
+    /** A status word anywhere. It is a reason to ask, but not to withhold a pass. */
+    private static final Pattern MENTION = Pattern.compile(
             "(?i)(?<![\\w@.-])(" + ENDED_EN + "|on hold)(?![\\w@])|(" + ENDED_KO + ")(?! ?(예정|임박|일|불가))");
+
+    /** A clause that is about the pass: "Pass expired" or "Refunded in March", but not "Frozen shoulder" or 정지은. */
+    private static final Pattern STATEMENT = Pattern.compile(
+            "(?i)(^|[.,;:(\\n])[\\d /년월일-]{0,20}((the|pass|membership|account|payment|is|was|fully|이용권|수강권|회원권|결제|카드|전액|기간|일시) ?){0,4}"
+                    + "(" + ENDED_EN + "|on hold|(" + ENDED_KO
+                    + ") ?(완료|처리|됨|함|중)?)( ?($|[.,;:()\\n])| (in|on|since|until) | \\d+[./-]\\d)");
+
+    private static final Pattern PERSON_HEADING = Pattern.compile(
+            "(teacher|instructor|trainer|coach|guardian|parent)(name)?|(담당)?(강사|선생님|트레이너|코치|담당자?|보호자|추천인)(명|이름)?");
+    private static final Pattern PAYMENT_HEADING =
+            Pattern.compile("(payment|billing)(status|state)?|paid|(결제|납부|수납|입금)(상태|여부)?");
+
+    /** An amount, a date, a means of payment or a word for "done". */
+    private static final Pattern PAID = Pattern.compile(
+            "(?i)[^\\p{L}(-]*\\d\\P{L}*원?|((credit|debit) )?card|cash|(bank )?transfer|direct debit|monthly|yearly|completed?|succeeded|paid in full|(신용|체크)?카드|현금|(계좌|자동)? ?이체|(결제|납부|수납|입금)? ?완료|완납");
+
+    private static final Pattern STARTS_LATER =
+            Pattern.compile("(?i)upcoming|scheduled|not started|unused|미사용|(이용|사용|수강|시작) ?(예정|대기|전)");
     private static final Pattern ENDED_HEADING = Pattern.compile(
             "(is)?(" + ENDED_EN + "|onhold)|refund(ed)?(date|on|amount)|(" + ENDED_KO + ")여부|(환불|해지|탈퇴|양도)(일|일자|금액)?");
     private static final Pattern STATUS_HEADING =
@@ -33,14 +52,17 @@ final class PassLimits {
     static boolean isStatus(String heading) {
         String letters = letters(heading);
         return STATUS_HEADING.matcher(letters).matches()
+                || PAYMENT_HEADING.matcher(letters).matches()
                 || ENDED_HEADING.matcher(letters).matches();
     }
 
-    static boolean saysEnded(String cell) {
-        return ENDED.matcher(plain(cell)).find();
+    /** Whether a cell in a column of free text has a word such as "refunded", whatever it refers to. */
+    static boolean mentionsEnd(String heading, String cell) {
+        return MENTION.matcher(plain(cell)).find()
+                && !PERSON_HEADING.matcher(letters(heading)).matches();
     }
 
-    /** Under a heading such as Status, a value that is not known to mean "in use" also counts. */
+    /** Whether the pass is left out unless staff add it. Under a heading such as Status, an unknown value counts too. */
     static boolean rulesOut(String heading, String typed) {
         String cell = plain(typed);
         if (cell.isEmpty() || cell.equals("-")) {
@@ -50,7 +72,11 @@ final class PassLimits {
         if (ENDED_HEADING.matcher(letters).matches()) {
             return !NO.matcher(cell).matches();
         }
-        return STATUS_HEADING.matcher(letters).matches() ? !IN_USE.matcher(cell).matches() : saysEnded(cell);
+        if (!isStatus(heading)) {
+            return mentionsEnd(heading, cell) && STATEMENT.matcher(cell).find();
+        }
+        Pattern alsoUsable = PAYMENT_HEADING.matcher(letters).matches() ? PAID : STARTS_LATER;
+        return !IN_USE.matcher(cell).matches() && !alsoUsable.matcher(cell).matches();
     }
 
     /** Whether a column that was not recognised could be when the passes end. */

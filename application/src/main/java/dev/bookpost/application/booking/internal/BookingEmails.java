@@ -38,6 +38,7 @@ public record BookingEmails(Transaction tx) {
         if (moved) {
             sentences.add(texts.get(whoMoved(policy)));
         }
+        sentences.addAll(remarks.releasedTime(booking, policy.resource()));
         if (booking.state().isLive()) {
             String calledOff =
                     policy.resource().rules().isClosed(booking.slot()) ? "booking.CLOSED" : "booking.DROPPED";
@@ -129,11 +130,11 @@ public record BookingEmails(Transaction tx) {
                         last.state().holdUntil()));
     }
 
-    /** Tells staff what one decision covers. Returns an empty string for a single date. */
-    public static String describeRequest(List<Booking> dates, Resource resource, Texts texts) {
+    /** Tells staff what one decision covers. For a single date, that is only the time that it replaces, if any. */
+    public String describeRequest(List<Booking> dates, Resource resource, Texts texts) {
         Times times = new Times(texts, resource.rules().zone());
         return dates.size() == 1
-                ? ""
+                ? String.join(" ", new Remarks(new BookingFacts(tx), texts).releasedTime(dates.getFirst(), resource))
                 : texts.get(
                         "series.request",
                         dates.size(),

@@ -38,7 +38,7 @@ public record ExcuseEmail(Transaction tx, Instant now) {
                 List.of(booking.slot()),
                 String.join(" ", sentences),
                 "/bookings/" + booking.id(),
-                null);
+                now);
         // The booking's group keeps this email behind the cancellation that it corrects.
         return new NewMail(
                 SummaryNotice.CANCELLATION_EXCUSED,

@@ -2,15 +2,18 @@ package dev.bookpost.application.booking.internal;
 
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingState.Status;
+import dev.bookpost.domain.booking.CalendarEntry;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.pass.Pass;
+import dev.bookpost.domain.studio.internal.TermsRepository;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.domain.text.Times;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,10 +45,29 @@ public record Remarks(BookingFacts facts, Texts texts) {
 
     /** For the emails that list dates, which have no row for the place. */
     public List<String> teachersAndPlace(Resource resource, List<Slot> slots) {
-        String place = resource.place(texts.locale());
+        String place = place(resource, texts.locale());
         return Stream.concat(
                         teachers(resource, slots).stream(),
                         place.isEmpty() ? Stream.empty() : Stream.of(texts.get("remark.place", place)))
+                .toList();
+    }
+
+    static String place(Resource resource, Locale locale) {
+        return CalendarEntry.place(
+                resource.place(locale), resource.studio().address().in(locale));
+    }
+
+    /** Names the confirmed time that the member gave up for a request that is open or has failed. */
+    public List<String> releasedTime(Booking booking, Resource resource) {
+        Status status = booking.state().status();
+        if (booking.revision() == 0 || (status != Status.PENDING && status != Status.FAILED)) {
+            return List.of();
+        }
+        Times times = new Times(texts, resource.rules().zone());
+        return TermsRepository.of(facts.tx())
+                .releasedStart(booking.id())
+                .map(start -> texts.get("remark.released", times.dayAndClock(start)))
+                .stream()
                 .toList();
     }
 

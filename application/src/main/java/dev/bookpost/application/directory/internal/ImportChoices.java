@@ -10,12 +10,13 @@ import org.jspecify.annotations.NullMarked;
  * @param names what a different name at a known address means
  * @param replace whether stored phone numbers and languages are replaced
  * @param byLine answers for single lines, which take precedence
+ * @param passes whether to add the pass of a line that staff were asked about
  */
 @NullMarked
-public record ImportChoices(Answer names, boolean replace, Map<Long, Answer> byLine) {
+public record ImportChoices(Answer names, boolean replace, Map<Long, Answer> byLine, Map<Long, Boolean> passes) {
 
     /** For the API, where nobody can be asked. */
-    public static final ImportChoices UNATTENDED = new ImportChoices(Answer.AUTOMATIC, true, Map.of());
+    public static final ImportChoices UNATTENDED = new ImportChoices(Answer.AUTOMATIC, true, Map.of(), Map.of());
 
     /** An answer to a {@link Question}. */
     public enum Answer {
@@ -54,5 +55,9 @@ public record ImportChoices(Answer names, boolean replace, Map<Long, Answer> byL
             case NAME_ONLY -> answer != Answer.SKIP;
             case HEADING -> answer == Answer.ADD;
         };
+    }
+
+    boolean addsPass(ImportLine line) {
+        return !line.asksAboutPass() || passes.getOrDefault(line.number(), !line.objectsToPass());
     }
 }

@@ -7,7 +7,11 @@ import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** One validated line of a member list. An empty name or phone number, or a missing locale, keeps the stored value. */
+/**
+ * One validated line of a member list. An empty name or phone number, or a missing locale, keeps the stored value.
+ *
+ * @param doubt a cell with a status word that may not be about the pass, or an empty string
+ */
 @NullMarked
 public record ImportLine(
         long number,
@@ -16,7 +20,18 @@ public record ImportLine(
         @Nullable EmailAddress email,
         String phone,
         @Nullable Locale locale,
-        List<Balance> balances) {
+        List<Balance> balances,
+        String doubt) {
+    /** Whether the line says that its pass cannot be used. */
+    public boolean objectsToPass() {
+        return balances.stream().anyMatch(balance -> !balance.objection().isEmpty());
+    }
+
+    /** Whether staff are asked if the line's pass should be added. */
+    boolean asksAboutPass() {
+        return (objectsToPass() || !doubt.isEmpty())
+                && balances.stream().anyMatch(balance -> balance.visits() != null && balance.visits() > 0);
+    }
 
     /** How likely the line is to describe a person. */
     public enum Kind {

@@ -41,7 +41,12 @@ final class ImportMatcher {
             @Nullable EmailAddress address,
             @Nullable String holder,
             boolean doubtful,
-            @Nullable Member namesake) {}
+            @Nullable Member namesake) {
+        @Nullable
+        EmailAddress familyAddress() {
+            return holder == null ? null : lines.getFirst().email();
+        }
+    }
 
     private final ImportFile file;
     private final ImportChoices choices;

@@ -1,6 +1,7 @@
 package dev.bookpost.application.directory.internal;
 
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.pass.Pass;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -22,6 +23,8 @@ public record ImportPlan(List<Entry> entries, int lines) {
      * One person, at their first line. For a new person, before and after are the same.
      *
      * @param notes catalogue keys with their arguments, for everything that is not imported as the file has it
+     * @param passQuestions the lines whose pass staff can add or leave out
+     * @param familyAddress the address on their line, if a relative keeps it
      */
     public record Entry(
             long line,
@@ -30,7 +33,9 @@ public record ImportPlan(List<Entry> entries, int lines) {
             Member after,
             List<Pass> passes,
             List<String> notes,
-            ImportChoices.@Nullable Question question) {}
+            ImportChoices.@Nullable Question question,
+            List<ImportLine> passQuestions,
+            @Nullable EmailAddress familyAddress) {}
 
     public List<Entry> with(Status status) {
         return entries.stream().filter(entry -> entry.status() == status).toList();

@@ -69,7 +69,8 @@ final class ImportPlanner {
     private ImportPlan.Entry skipped(ImportLine line) {
         Member shown = newMember(line, null);
         List<String> notes = List.of(note("import.note." + line.kind(), line.name()));
-        return new ImportPlan.Entry(line.number(), Status.SKIPPED, shown, shown, List.of(), notes, Question.PERSON);
+        return new ImportPlan.Entry(
+                line.number(), Status.SKIPPED, shown, shown, List.of(), notes, Question.PERSON, List.of(), null);
     }
 
     private ImportPlan.Entry entry(Match match, ImportedPasses imported) {
@@ -90,7 +91,7 @@ final class ImportPlanner {
         Member namesake = match.namesake();
         // The namesake may be this person at a new address, so a balance that they already have is not added again.
         UUID owner = namesake != null && imported.wasImported(namesake.id()) ? namesake.id() : after.id();
-        List<Pass> passes = imported.toAdd(owner, match.lines(), notes);
+        List<Pass> passes = imported.toAdd(owner, match.lines(), choices, notes);
         return new ImportPlan.Entry(
                 line.number(),
                 match.known() == null ? Status.CREATED : changed,
@@ -98,7 +99,9 @@ final class ImportPlanner {
                 after,
                 passes,
                 notes,
-                question);
+                question,
+                match.lines().stream().filter(ImportLine::asksAboutPass).toList(),
+                match.familyAddress());
     }
 
     private static void noteDoubtfulMatch(Match match, List<String> notes) {

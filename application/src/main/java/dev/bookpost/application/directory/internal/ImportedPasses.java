@@ -39,13 +39,13 @@ final class ImportedPasses {
     }
 
     /** Returns the passes to add for a member's lines, and adds a note for each balance that is left out. */
-    List<Pass> toAdd(UUID memberId, List<ImportLine> lines, List<String> notes) {
+    List<Pass> toAdd(UUID memberId, List<ImportLine> lines, ImportChoices choices, List<String> notes) {
         Set<List<Balance>> seen = new HashSet<>();
         List<Pass> passes = new ArrayList<>(0);
         for (ImportLine line : lines) {
             if (!line.balances().isEmpty() && !seen.add(line.balances())) {
                 notes.add("import.note.repeated|" + line.number());
-            } else {
+            } else if (isWanted(line, choices, notes)) {
                 line.balances()
                         .forEach(balance -> toPass(id(memberId, passes.size()), memberId, balance, notes)
                                 .ifPresent(passes::add));
@@ -74,6 +74,15 @@ final class ImportedPasses {
                 .toList();
     }
 
+    private static boolean isWanted(ImportLine line, ImportChoices choices, List<String> notes) {
+        boolean wanted = choices.addsPass(line);
+        if (line.asksAboutPass()) {
+            String cell = line.objectsToPass() ? line.balances().getFirst().objection() : line.doubt();
+            notes.add((wanted ? "import.note.doubt|" : "import.note.ended|") + LineErrors.shown(cell));
+        }
+        return wanted;
+    }
+
     private Optional<Pass> toPass(UUID id, UUID memberId, Balance balance, List<String> notes) {
         Integer visits = balance.visits();
         Optional<String> unknown = balance.resources().stream()
@@ -81,8 +90,6 @@ final class ImportedPasses {
                 .findFirst();
         if (visits == null) {
             notes.add("import.note.unlimited");
-        } else if (visits > 0 && !balance.objection().isEmpty()) {
-            notes.add("import.note.ended|" + LineErrors.shown(balance.objection()));
         } else if (visits > 0 && unknown.isPresent()) {
             notes.add("import.note.resource|" + LineErrors.shown(unknown.get()));
         } else if (visits > 0) {

@@ -11,11 +11,16 @@ import dev.bookpost.domain.directory.DirectoryRepository;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.MemberMails;
 import dev.bookpost.domain.member.Token;
+import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.studio.StudioRepositories;
+import dev.bookpost.domain.studio.internal.CallRepository;
 import java.time.Clock;
 import java.time.ZoneId;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
@@ -53,6 +58,7 @@ public record Importer(Transactions transactions, Clock clock) {
                     .map(ImportPlan.Entry::after)
                     .toList();
             inBatches(updated, batch -> directory.updateAll(batch, clock.instant()));
+            inBatches(plan.entries(), batch -> linkFamilies(tx, batch));
             return plan;
         });
     }
@@ -64,6 +70,18 @@ public record Importer(Transactions transactions, Clock clock) {
         return new ImportPlanner(
                         file, choices, actor.locale(), zone, tx.members().withPassword(members))
                 .plan(members, tx.resources().all(), repositories.passes()::ofAll);
+    }
+
+    private static void linkFamilies(Transaction tx, List<ImportPlan.Entry> entries) {
+        Map<UUID, EmailAddress> addresses = new HashMap<>();
+        for (ImportPlan.Entry entry : entries) {
+            if (entry.familyAddress() != null && !entry.after().hasEmail()) {
+                addresses.put(entry.after().id(), entry.familyAddress());
+            }
+        }
+        if (!addresses.isEmpty()) {
+            CallRepository.of(tx).ifPresent(calls -> calls.addFamilyContacts(addresses));
+        }
     }
 
     private void invite(Transaction tx, List<Member> members) {

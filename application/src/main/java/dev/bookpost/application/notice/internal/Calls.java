@@ -1,5 +1,6 @@
 package dev.bookpost.application.notice.internal;
 
+import dev.bookpost.application.booking.internal.Untold;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
@@ -8,7 +9,9 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.studio.internal.CallRepository;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
@@ -18,17 +21,51 @@ import org.jspecify.annotations.NullMarked;
 public record Calls(Transactions transactions, Clock clock) {
     private static final Duration KEPT_AFTER_THE_END = Duration.ofDays(30);
 
-    /** Returns who missed a change in the filter's resource and period, with the earliest times first. */
+    /** Returns who missed a change in the filter's resource and period, with the most urgent first. */
     public List<CallRepository.Call> open(Member reader, Filter filter, int limit) {
         Access.toRead(reader);
-        return transactions.call(tx ->
-                CallRepository.of(tx).map(calls -> calls.open(filter, limit)).orElse(List.of()));
+        return transactions.call(tx -> CallRepository.of(tx)
+                .map(calls -> new OpenCalls(tx, calls, clock.instant()).list(filter, limit))
+                .orElse(List.of()));
     }
 
     /** Ticks off what staff saw of a member's call. Doing it again changes nothing. */
     public void close(Member actor, UUID memberId, List<Long> ids) {
         Access.toRunDesk(actor);
-        transactions.run(tx -> CallRepository.of(tx).ifPresent(calls -> calls.close(memberId, ids)));
+        transactions.run(tx -> {
+            Instant now = clock.instant();
+            Untold untold = new Untold(tx, now);
+            Filter near = new Filter(null, null, memberId, now, now.plus(Untold.LEAD));
+            List<UUID> resources = untold.find(near).stream()
+                    .map(news -> news.resource().id())
+                    .distinct()
+                    .toList();
+            if (!resources.isEmpty()) {
+                tx.resources().lockWithShared(resources);
+                untold.find(near).stream()
+                        .filter(news -> ids.contains(news.id()))
+                        .forEach(untold::settle);
+            }
+            CallRepository.of(tx).ifPresent(calls -> calls.close(memberId, ids));
+        });
+    }
+
+    /** Whether an email about a change to a session that is near has been delayed. */
+    public boolean isAnyDelayed(Member reader) {
+        Access.toRead(reader);
+        return transactions.call(tx -> CallRepository.of(tx)
+                .filter(calls -> calls.isAnyDelayed(clock.instant().plus(Untold.LEAD)))
+                .isPresent());
+    }
+
+    /** Returns, by member id, the relative at whose address each of these members was imported. */
+    public Map<UUID, Member> familyContacts(Member reader, List<UUID> memberIds) {
+        Access.toRead(reader);
+        return memberIds.isEmpty()
+                ? Map.of()
+                : transactions.call(tx -> CallRepository.of(tx)
+                        .map(calls -> calls.familyContacts(memberIds))
+                        .orElse(Map.of()));
     }
 
     /** Returns who is booked or waiting at the wanted times that have not ended, and has no working address. */

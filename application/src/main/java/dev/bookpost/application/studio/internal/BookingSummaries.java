@@ -12,6 +12,7 @@ import dev.bookpost.domain.pass.Pass;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
 import dev.bookpost.domain.text.Texts;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -32,11 +33,14 @@ public record BookingSummaries(Transactions transactions, Clock clock) {
     public Summary of(Booking booking, Resource resource, Texts texts) {
         return transactions.call(tx -> {
             BookingFacts facts = new BookingFacts(tx);
+            Remarks remarks = new Remarks(facts, texts);
+            List<String> sentences = new ArrayList<>(remarks.releasedTime(booking, resource));
+            sentences.addAll(remarks.cost(List.of(booking), resource, clock.instant()));
             return new Summary(
                     facts.policy(booking, resource),
                     facts.teacher(resource, booking.slot()),
                     facts.passes(List.of(booking)).stream().findFirst(),
-                    String.join(" ", new Remarks(facts, texts).cost(List.of(booking), resource, clock.instant())));
+                    String.join(" ", sentences));
         });
     }
 
@@ -44,14 +48,13 @@ public record BookingSummaries(Transactions transactions, Clock clock) {
         return transactions.call(tx -> new BookingFacts(tx).policy(booking, resource));
     }
 
-    /** Says which dates a decision on this booking covers. Returns an empty string if it covers no others. */
+    /** Says which dates a decision on this booking covers. For a request to move, names the old time. It may be empty. */
     public String request(Booking booking, Resource resource, Texts texts) {
-        if (booking.details().seriesId() == null) {
+        if (booking.details().seriesId() == null && booking.revision() == 0) {
             return "";
         }
-        List<Booking> dates =
-                transactions.call(tx -> new BookingFacts(tx).requestOf(booking, resource, clock.instant()));
-        return BookingEmails.describeRequest(dates, resource, texts);
+        return transactions.call(tx -> new BookingEmails(tx)
+                .describeRequest(new BookingFacts(tx).requestOf(booking, resource, clock.instant()), resource, texts));
     }
 
     public String teacher(Resource resource, Slot slot) {

@@ -2,7 +2,9 @@ package dev.bookpost.application.timetable.internal;
 
 import dev.bookpost.application.booking.internal.BookingEmails;
 import dev.bookpost.application.booking.internal.BookingFacts;
+import dev.bookpost.application.booking.internal.NewsEmails;
 import dev.bookpost.application.booking.internal.Remarks;
+import dev.bookpost.application.booking.internal.Untold;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingMails;
@@ -38,7 +40,7 @@ final class ClassMoveEmail {
     private final List<Slot> oldTimes = new ArrayList<>();
     private final List<Booking> bookings = new ArrayList<>();
     private final List<Slot> waitlists = new ArrayList<>();
-    private final List<Slot> stayed = new ArrayList<>();
+    private final List<Booking> stayed = new ArrayList<>();
     private final List<Change> changes = new ArrayList<>();
 
     void add(Slot before, Booking moved) {
@@ -48,7 +50,7 @@ final class ClassMoveEmail {
     }
 
     void addStayed(Booking booking) {
-        stayed.add(booking.slot());
+        stayed.add(booking);
         changes.add(Change.of(Topic.NOT_MOVED, booking));
     }
 
@@ -63,13 +65,20 @@ final class ClassMoveEmail {
         waitlists.add(after);
     }
 
-    /** A member for whom nothing has moved has no new time to be emailed, and is listed for a call. */
     void send(Transaction tx, Resource resource, Member member, Instant now) {
-        boolean emailed = member.hasEmail() && !oldTimes.isEmpty();
-        if (emailed) {
+        Untold untold = new Untold(tx, now);
+        List<Untold.News> calledOff = stayed.stream()
+                .flatMap(booking -> untold.about(booking).stream())
+                .toList();
+        if (oldTimes.isEmpty()) {
+            new NewsEmails(tx, now).send(member, calledOff);
+            return;
+        }
+        calledOff.forEach(untold::settle);
+        if (member.hasEmail()) {
             enqueue(tx, resource, member, now);
         }
-        CallRepository.follow(tx, member, emailed ? reference(member) : null, changes);
+        CallRepository.follow(tx, member, reference(member), changes);
     }
 
     private UUID reference(Member member) {
@@ -95,7 +104,10 @@ final class ClassMoveEmail {
         sentences.addAll(new Remarks(facts, texts).teachersAndPlace(resource, slots));
         String detail = String.join(" ", sentences);
         if (!stayed.isEmpty()) {
-            detail += "\n\n" + texts.get("class-moved.stayed", join(stayed, slot -> times.dayAndClock(slot.start())));
+            detail += "\n\n"
+                    + texts.get(
+                            "class-moved.stayed",
+                            join(stayed.stream().map(Booking::slot).toList(), slot -> times.dayAndClock(slot.start())));
         }
         Notice notice = new Notice(
                 resource.studio().letterhead(locale),
@@ -109,7 +121,7 @@ final class ClassMoveEmail {
                 .add(new NewMail(
                         SummaryNotice.CLASS_MOVED,
                         reference(member),
-                        null,
+                        NewsEmails.group(resource, member),
                         member.email(),
                         locale,
                         new SummaryNotice(notice, facts.emailedEntries(bookings, resource, locale)),

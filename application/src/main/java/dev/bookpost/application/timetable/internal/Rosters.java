@@ -7,6 +7,7 @@ import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
+import dev.bookpost.domain.booking.BookingState.Status;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
@@ -19,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -90,6 +92,7 @@ public record Rosters(Transactions transactions, Clock clock) {
             Resource resource,
             Slot slot,
             int booked,
+            boolean pending,
             @Nullable Visit visit) {}
 
     /** Returns the private lessons and other bookings outside classes in the seven days from the given one. */
@@ -108,12 +111,21 @@ public record Rosters(Transactions transactions, Clock clock) {
     private static Stream<Appointment> appointments(Transaction tx, Resource resource, Slot week) {
         Filter filter = new Filter(null, resource.id(), null, week.start(), week.end());
         if (resource.capacity() > 1) {
+            Set<Slot> pending = tx.bookings()
+                    .countLiveByTime(new Filter(Status.PENDING, resource.id(), null, week.start(), week.end()))
+                    .keySet();
             return tx.bookings().countLiveByTime(filter).entrySet().stream()
-                    .map(time -> new Appointment(resource, time.getKey(), time.getValue(), null));
+                    .map(time -> new Appointment(
+                            resource, time.getKey(), time.getValue(), pending.contains(time.getKey()), null));
         }
         return tx.bookings().withMembers(filter).entrySet().stream()
                 .filter(booked -> booked.getKey().state().isLive())
                 .map(booked -> new Visit(booked.getKey(), resource, booked.getValue()))
-                .map(visit -> new Appointment(resource, visit.booking().slot(), 1, visit));
+                .map(visit -> new Appointment(
+                        resource,
+                        visit.booking().slot(),
+                        1,
+                        visit.booking().state().status() == Status.PENDING,
+                        visit));
     }
 }

@@ -5,14 +5,22 @@ import dev.bookpost.domain.notice.Notice;
 import dev.bookpost.domain.outbox.internal.VersionedContents;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/** The payload of the email about a new place or teacher. It has the shape of a {@link SummaryNotice}. */
+/**
+ * The payload of the email about a change that leaves the bookings in place.
+ *
+ * @param topics what has changed, as names of the call list's topics; null in emails of release 0.5
+ */
 @NullMarked
-public record DetailsNotice(Notice notice, List<CalendarEntry> calendar) implements VersionedContents {
+public record DetailsNotice(
+        Notice notice,
+        List<CalendarEntry> calendar,
+        @Nullable List<String> topics) implements VersionedContents {
     public static final String KIND = "details-changed";
 
     @Override
     public int version() {
-        return 4;
+        return 5;
     }
 }

@@ -6,9 +6,12 @@ import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.studio.StudioRepositories;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
@@ -34,7 +37,7 @@ public interface CallRepository {
     enum Topic {
         CANCELLED,
         MOVED,
-        /** The booking is still at a time at which its class no longer meets. */
+        /** The booking is still at a time that is closed, or at which its class no longer meets. */
         NOT_MOVED,
         APPROVED,
         DECLINED,
@@ -42,8 +45,23 @@ public interface CallRepository {
         WAITLIST_MOVED,
         WAITLIST_ENDED,
         TEACHER,
-        DETAILS
+        /** A new place or teacher, as release 0.5 records it. That release knows none of the following topics. */
+        DETAILS,
+        /** The session takes place although the member was told that it would not. */
+        RESTORED,
+        LENGTH,
+        ZONE,
+        PLACE,
+        REGULAR_TEACHER
     }
+
+    /**
+     * Says when an email that is still unsent needs a call.
+     *
+     * @param ifDelayed for a session that starts by then, once the email has failed an attempt or waited for a minute
+     * @param always for a session that starts by then, at once
+     */
+    record Urgency(Instant ifDelayed, Instant always) {}
 
     /** One thing to tell a member, about a booking or else a place on a waitlist. */
     record Change(
@@ -87,9 +105,12 @@ public interface CallRepository {
     void add(Member member, @Nullable UUID reference, List<Change> changes);
 
     /** Returns the members who missed a change that matches the filter, with everything that they missed. */
-    List<Call> open(Filter filter, int limit);
+    List<Call> open(Filter filter, Urgency urgency);
 
-    /** Ticks off what a call showed. Other changes, and those whose email has not failed, are still followed. */
+    /** Whether an email about a session that starts by this moment is delayed. */
+    boolean isAnyDelayed(Instant startsBy);
+
+    /** Ticks off what a call showed. Other changes, and those whose email has been sent, are still followed. */
     void close(UUID memberId, List<Long> ids);
 
     /** Keeps each email's result beyond its history, and deletes the changes to times that ended before a moment. */
@@ -97,4 +118,10 @@ public interface CallRepository {
 
     /** Returns who is booked or waiting at the wanted times, and has no address or a suppressed one. */
     List<Member> withoutWorkingAddress(Filter filter, Predicate<Slot> wanted);
+
+    /** Records, by member id, the address of the relative through whom each of these members can be reached. */
+    void addFamilyContacts(Map<UUID, EmailAddress> addresses);
+
+    /** Returns the relatives of those of these members who have one. */
+    Map<UUID, Member> familyContacts(Collection<UUID> memberIds);
 }

@@ -86,4 +86,14 @@ public record ChangePolicy(Booking booking, Resource resource, BookingTerms term
         boolean excused = booking.details().waived() && booking.details().attendance() == null;
         return excused ? resource.isCalledOff(booking.slot()) : resource.isCalledOff(booking.slot(), now);
     }
+
+    /** Returns a booked time with the length that its class has now, if the class still starts then. */
+    public static Slot currentTime(Resource resource, Slot booked) {
+        Slot session = resource.sessionAt(booked.start());
+        boolean resized = resource.isClass()
+                && !session.equals(booked)
+                && !resource.ownRules().isScheduled(booked)
+                && resource.ownRules().isScheduled(session);
+        return resized ? session : booked;
+    }
 }

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** Stores what edits to a resource have left for staff to decide. Write only while the resource is locked. */
 @NullMarked
@@ -44,8 +43,6 @@ public interface ScheduleRepository {
 
     int revision(UUID resourceId);
 
-    /** Records when the place or teacher of a revised resource changed, or with null that staff have dealt with it. */
-    void setUnannounced(UUID resourceId, @Nullable Instant changedAt);
-
-    Optional<Instant> unannounced(UUID resourceId);
+    /** Changes the end of the time that someone waits for. They keep their place in line. */
+    void resizeWaitlistEntry(UUID entryId, Instant end);
 }

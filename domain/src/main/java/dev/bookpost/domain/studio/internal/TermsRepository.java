@@ -37,6 +37,11 @@ public interface TermsRepository {
 
     void unmark(UUID bookingId, Mark mark);
 
+    /** Records the confirmed time that a member gave up by asking to move the booking. */
+    void recordReleased(UUID bookingId, Instant start);
+
+    Optional<Instant> releasedStart(UUID bookingId);
+
     /** Records a deadline for the resource's upcoming bookings, except those that have a more lenient one. */
     void keepDeadline(UUID resourceId, int freeCancelHours, Instant now);
 

@@ -46,4 +46,12 @@ final class UnrecordedTerms implements TermsRepository {
 
     @Override
     public void recordClosureCheck(Instant now) {}
+
+    @Override
+    public void recordReleased(UUID bookingId, Instant start) {}
+
+    @Override
+    public Optional<Instant> releasedStart(UUID bookingId) {
+        return Optional.empty();
+    }
 }

@@ -1,0 +1,57 @@
+package dev.bookpost.http.pages;
+
+import dev.bookpost.application.booking.ResourceForm;
+import dev.bookpost.application.booking.Resources;
+import dev.bookpost.application.booking.StudioForm;
+import dev.bookpost.application.timetable.internal.EditWarnings;
+import dev.bookpost.domain.Faults;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Studio;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Gives a settings form back unsaved, with its warnings, until staff have accepted exactly those. */
+@NullMarked
+record SaveWarnings(Form form) {
+    private static final String FIELD = "accepted";
+
+    void check(Studio present, StudioForm edited) {
+
+        require(warnings().of(resources().preview(present, edited)));
+    }
+
+    /** A resource that is being added has no id. */
+    void check(Resource present, ResourceForm edited) {
+
+        Resource after = resources().preview(present, edited);
+        require(
+                present.id() == null
+                        ? EditWarnings.ofLocation(present, after)
+                        : warnings().of(present, after));
+    }
+
+    private void require(List<String> warnings) {
+        String all = String.join(",", warnings);
+        new Faults()
+                .unless(warnings.isEmpty() || form.typed(FIELD).equals(all), FIELD, all)
+                .refuse();
+    }
+
+    /** Returns the value that accepts the warnings of a form that was given back, or an empty string. */
+    String value() {
+        return form.faults().getOrDefault(FIELD, "");
+    }
+
+    List<String> texts() {
+        return Stream.of(value().split(",")).map(form.page().texts()::fault).toList();
+    }
+
+    private EditWarnings warnings() {
+        return new EditWarnings(resources().transactions(), resources().clock());
+    }
+
+    private Resources resources() {
+        return form.page().useCases().resources();
+    }
+}

@@ -1,0 +1,12 @@
+@param Page page
+@param java.util.UUID resourceId = null
+@param String action
+!{var offer = page.reach().newDetails(resourceId);}
+@if(offer.members() > 0 && page.isForOperator())
+  <form class="panel wait stack" method="post" action="${page.base()}${action}">
+    <h2>${page.join(offer.topics().stream().map(topic -> page.text("news." + topic)).toArray(String[]::new))}</h2>
+    <p>${page.text("details.text", offer.members())} ${page.text("untold.text")}</p>
+    @template.unreachable(page = page, filter = Reach.anyTime(resourceId))
+    <div class="line"><button name="send" value="1">${page.text("details.send")}</button><button class="plain">${page.text("details.skip")}</button></div>
+  </form>
+@endif

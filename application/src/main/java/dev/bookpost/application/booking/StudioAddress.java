@@ -1,0 +1,26 @@
+package dev.bookpost.application.booking;
+
+import dev.bookpost.application.booking.internal.ChangedDetails;
+import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Studio;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+
+/** Treats a new address of the studio as a new place for each of its resources. */
+@NullMarked
+record StudioAddress(BookingLifecycle lifecycle) {
+    /** Saves the locked studio. */
+    void save(Transaction tx, Studio before, Studio after) {
+        BookingLocks locks = new BookingLocks(tx, lifecycle);
+        if (!before.address().equals(after.address())) {
+            locks.lockResources(tx.resources().all().stream().map(Resource::id));
+        }
+        tx.resources().save(after);
+        for (UUID id : locks.resourceIds()) {
+            if (ChangedDetails.record(tx, locks.resource(id), tx.resources().get(id), lifecycle.now())) {
+                lifecycle.revise(locks, id);
+            }
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package dev.bookpost.application.notice.internal;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.bookpost.application.booking.internal.Untold;
+import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.booking.BookingRepository.Filter;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.studio.internal.CallRepository;
+import dev.bookpost.domain.studio.internal.CallRepository.Call;
+import dev.bookpost.domain.studio.internal.CallRepository.Change;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Builds the call list: changes whose email has not been accepted, and news about near sessions that has no email yet. */
+@NullMarked
+record OpenCalls(Transaction tx, CallRepository stored, Instant now) {
+    private static final Comparator<Change> BY_START =
+            Comparator.comparing(change -> change.slot().start());
+
+    List<Call> list(Filter filter, int limit) {
+        Map<UUID, Call> calls = new LinkedHashMap<>();
+        unreached(filter).forEach(call -> calls.put(call.member().id(), call));
+        Instant from = Collections.max(List.of(now, requireNonNullElse(filter.from(), now)));
+        Instant to = Collections.min(List.of(now.plus(Untold.LEAD), requireNonNullElse(filter.to(), Instant.MAX)));
+        for (Untold.News news :
+                new Untold(tx, now).find(new Filter(null, filter.resourceId(), filter.memberId(), from, to))) {
+            calls.merge(
+                    news.member().id(), new Call(news.member(), news.changes(), List.of(news.id())), OpenCalls::join);
+        }
+        return calls.values().stream()
+                .sorted(Comparator.comparing(this::nextStart))
+                .limit(limit)
+                .toList();
+    }
+
+    /** Calls about sessions that are over come last, so that they cannot hide an urgent one. */
+    private Instant nextStart(Call call) {
+        return call.changes().stream()
+                .filter(change -> change.slot().end().isAfter(now))
+                .flatMap(change -> Stream.concat(
+                        Stream.of(change.slot().start()),
+                        Stream.ofNullable(change.movedFrom()).filter(now::isBefore)))
+                .min(Comparator.naturalOrder())
+                .orElse(Instant.MAX);
+    }
+
+    private List<Call> unreached(Filter filter) {
+        CallRepository.Urgency urgency =
+                new CallRepository.Urgency(now.plus(Untold.LEAD), now.plus(Untold.TIME_TO_DECIDE));
+        Map<UUID, Resource> resources = new HashMap<>();
+        Predicate<Change> current =
+                change -> isStillTrue(change, resources.computeIfAbsent(change.resourceId(), tx.resources()::get));
+        return stored.open(filter, urgency).stream()
+                .map(call -> new Call(
+                        call.member(), call.changes().stream().filter(current).toList(), call.ids()))
+                .filter(call -> !call.changes().isEmpty())
+                .toList();
+    }
+
+    private static boolean isStillTrue(Change change, Resource resource) {
+        return switch (change.topic()) {
+            case NOT_MOVED -> resource.isCalledOff(change.slot());
+            case RESTORED -> !resource.isCalledOff(change.slot());
+            default -> true;
+        };
+    }
+
+    private static Call join(Call one, Call other) {
+        return new Call(
+                one.member(),
+                Stream.concat(one.changes().stream(), other.changes().stream())
+                        .distinct()
+                        .sorted(BY_START)
+                        .toList(),
+                Stream.concat(one.ids().stream(), other.ids().stream()).toList());
+    }
+}

@@ -1,0 +1,80 @@
+package dev.bookpost.application.timetable.internal;
+
+import dev.bookpost.application.booking.internal.ChangedDetails;
+import dev.bookpost.application.waitlist.internal.WaitlistTimes;
+import dev.bookpost.domain.Transactions;
+import dev.bookpost.domain.booking.BookingRepository.Filter;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Studio;
+import dev.bookpost.domain.studio.StudioRepositories;
+import dev.bookpost.domain.text.Texts;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Says what staff may not expect of an edit before it is saved. A warning is a catalogue key with its arguments. */
+@NullMarked
+public record EditWarnings(Transactions transactions, Clock clock) {
+    private static final Pattern LINK = Pattern.compile("(?i)https?://\\S+|\\w\\.[a-z]{2,}/\\S+");
+
+    public List<String> of(Resource before, Resource after) {
+        Instant now = clock.instant();
+        Filter upcoming = new Filter(null, after.id(), null, now, null);
+        return transactions.call(tx -> {
+            long waiting = StudioRepositories.of(tx).waitlists().list(upcoming).stream()
+                    .filter(entry -> WaitlistTimes.isCalledOff(tx, after, entry.slot(), now))
+                    .count();
+            long shifted = tx.bookings().countLiveByTime(upcoming).entrySet().stream()
+                    .filter(time -> ChangedDetails.showsOtherTime(before, after, time.getKey()))
+                    .mapToLong(Map.Entry::getValue)
+                    .sum();
+            return Stream.of(
+                            counted("warning.waitlist", waiting),
+                            counted("warning.zone", shifted),
+                            ofLocation(before, after))
+                    .flatMap(List::stream)
+                    .toList();
+        });
+    }
+
+    public List<String> of(Studio after) {
+        return transactions.call(tx -> {
+            Map<UUID, Resource> resources = new HashMap<>();
+            long waiting =
+                    StudioRepositories.of(tx)
+                            .waitlists()
+                            .list(new Filter(null, null, null, clock.instant(), null))
+                            .stream()
+                            .filter(entry -> resources
+                                    .computeIfAbsent(entry.resourceId(), tx.resources()::get)
+                                    .ownRules()
+                                    .withOnlyClosures(after.closures())
+                                    .isClosed(entry.slot()))
+                            .count();
+            return counted("warning.waitlist", waiting);
+        });
+    }
+
+    /** This is the only warning that a new resource can have. */
+    public static List<String> ofLocation(Resource before, Resource after) {
+        return links(before).containsAll(links(after)) ? List.of() : List.of("warning.link");
+    }
+
+    private static List<String> links(Resource resource) {
+        return Texts.LANGUAGES.stream()
+                .flatMap(locale -> LINK.matcher(resource.place(locale)).results())
+                .map(MatchResult::group)
+                .toList();
+    }
+
+    private static List<String> counted(String key, long count) {
+        return count == 0 ? List.of() : List.of(key + "|" + count);
+    }
+}
