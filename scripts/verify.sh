@@ -1,7 +1,7 @@
 # Part of the launcher: the verify command.
 
 # The parts of verify --full. "standard" is plain verify, and each other part runs the tests that have its name as a tag.
-all_parts=(standard simulation chaos crashes providers duplicates servers databases mysql load backlogs limits members studio spring packages)
+all_parts=(standard simulation chaos crashes providers duplicates servers databases mysql load backlogs limits members studio spring setups packages)
 logs=$work/logs
 
 verify() {

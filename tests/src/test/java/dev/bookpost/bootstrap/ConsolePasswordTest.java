@@ -62,7 +62,8 @@ class ConsolePasswordTest {
 
             assertThat(new Console().routes()).allSatisfy(route -> {
                 String path = "/console" + route.path().replace("{id}", id).replace("{number}", "1");
-                assertThat(stranger.send(route.method(), path, "").statusCode()).isEqualTo(401);
+                assertThat(stranger.send(route.method(), path, "").statusCode())
+                        .isEqualTo(route.path().isEmpty() ? 307 : 401);
                 assertThat(operator.send("GET", path, "").body()).doesNotContain("code-4711");
             });
             assertThat(operator.send("GET", "/console/inbox", "").body())

@@ -80,6 +80,7 @@ record ConsoleVisitor(HttpClient http, List<String> ready, Map<String, String> h
                         .filter(route -> route.method().equals(method))
                         .map(route -> "/shop/outbox"
                                 + route.path()
+                                        .replaceFirst("^$", "/")
                                         .replace("{id}", ready.get(route.path().startsWith("/inbox") ? 3 : 4))
                                         .replace("{number}", "1"))
                         .map(path -> send(ready.get(1), method, path, method.equals("GET") ? "" : "do=pause" + token))

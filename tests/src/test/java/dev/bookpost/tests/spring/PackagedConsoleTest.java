@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every route of the packaged console in Tomcat, under the context path {@code /shop}, for every kind of visitor. */
 @Tag("full")
-@Tag("spring")
+@Tag("setups")
 class PackagedConsoleTest {
 
     private static final String OLDEST = "3.2.12";
@@ -177,7 +177,9 @@ class PackagedConsoleTest {
     private static void checkPassword(ConsoleVisitor stranger, ConsoleVisitor strangerAtReadOnly) {
         assertRefused(stranger, 401);
         assertStatus(stranger.withPassword("operator:wrong").everything(), 401);
-        assertThat(stranger.get("/shop/outbox")
+        assertThat(stranger.get("/shop/outbox").headers().firstValue("Location"))
+                .contains("./outbox/");
+        assertThat(stranger.get("/shop/outbox/")
                         .headers()
                         .firstValue("WWW-Authenticate")
                         .orElseThrow())
@@ -200,7 +202,7 @@ class PackagedConsoleTest {
                 //shop/outbox/mails /shop//outbox/mails /shop/outbox//mails /shop/./outbox/mails /a/../shop/outbox/mails
                 /shop/open/../outbox/mails /shop/open/..;/outbox/mails /shop/open/%2e%2e/outbox/mails
                 /shop/outbox/assets/../mails /shop/outbox/mails/../../open/a
-                /shop/open/forward /shop/open/include /shop/open/async""".split("\\s+")).map(visitor::get);
+                /shop/outbox /shop/open/forward /shop/open/include /shop/open/async""".split("\\s+")).map(visitor::get);
         assertThat(Stream.concat(detours, managementPages(visitor))).noneMatch(PackagedConsoleTest::isConsole);
     }
 

@@ -35,7 +35,7 @@ import org.springframework.util.FileSystemUtils;
 
 /** The rule of {@link SpringSetupsTest}, with the packaged starter and the real libraries of each set-up. */
 @Tag("full")
-@Tag("spring")
+@Tag("setups")
 class PackagedSetupsTest {
 
     private static final String OLDEST = "3.2.12";
