@@ -49,6 +49,8 @@ class ImportLimitsTest extends StudioFixture {
         "Payment,Chargeback",
         "Billing status,Bounced",
         "결제,미납",
+        "Payment,Not paid",
+        "Paid,No",
         "Pass status,In arrears",
         "Valid for,No such class"
     })
@@ -76,6 +78,10 @@ class ImportLimitsTest extends StudioFixture {
         "소개,양도현,5",
         "상태,사용예정,5",
         "Payment,Card,5",
+        "Payment,PayPal,5",
+        "Billing,Quarterly,5",
+        "Paid,EUR 120,5",
+        "결제,카카오페이,5",
         "Payment,150000,5",
         "Birthday,1990-05-17,5",
         "Exp. Date,2026-01-31,5 until 2026-01-31",
@@ -90,7 +96,12 @@ class ImportLimitsTest extends StudioFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"Notes,Frozen until further notice,true", "Status,Gold,true", "Notes,She was refunded,false"})
+    @CsvSource({
+        "Notes,Frozen until further notice,true",
+        "Status,Gold,true",
+        "Notes,She was refunded,false",
+        "Payment,Ask Kim,false"
+    })
     void staff_can_overrule_how_a_cell_was_read(String heading, String cell, boolean add) {
         ImportBrowser page = new ImportBrowser(OWNER, file(heading, cell));
         assertThat(page.text()).contains(add ? "Add the pass on line 2 anyway" : "Leave out the pass on line 2");

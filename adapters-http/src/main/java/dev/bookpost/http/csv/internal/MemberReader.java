@@ -161,7 +161,7 @@ public final class MemberReader {
         }
         boolean extra =
                 !line.cells().stream().skip(table.headings().cells().size()).allMatch(String::isBlank);
-        Row row = new Row(line.number(), cells, phoneColumn, lone, extra, quote(line, PassLimits::mentionsEnd));
+        Row row = new Row(line.number(), cells, phoneColumn, lone, extra, quote(line, PassLimits::castsDoubt));
         names.survey(row.get(ColumnMeaning.NAME), row.get(ColumnMeaning.LAST_NAME));
         balances.survey(row.number(), row::get);
         loneRows += lone.isEmpty() ? 0 : 1;

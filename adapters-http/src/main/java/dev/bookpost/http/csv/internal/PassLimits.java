@@ -27,6 +27,12 @@ final class PassLimits {
     private static final Pattern PAYMENT_HEADING =
             Pattern.compile("(payment|billing)(status|state)?|paid|(결제|납부|수납|입금)(상태|여부)?");
 
+    /** These columns may hold a means of payment instead of a status, and no list of those is complete. */
+    private static final Pattern VAGUE_PAYMENT_HEADING = Pattern.compile("payment|billing|paid|결제|납부|수납|입금");
+
+    private static final Pattern UNPAID = Pattern.compile(
+            "(?i)^[(-]\\P{L}*\\d|\\b(not|unpaid|(over)?due|arrears|pending|failed|declined|bounced|disputed|reversed|charged back)\\b|미납|미수|미결제|미입금|연체|실패|대기");
+
     /** An amount, a date, a means of payment or a word for "done". */
     private static final Pattern PAID = Pattern.compile(
             "(?i)[^\\p{L}(-]*\\d\\P{L}*원?|((credit|debit) )?card|cash|(bank )?transfer|direct debit|monthly|yearly|completed?|succeeded|paid in full|(신용|체크)?카드|현금|(계좌|자동)? ?이체|(결제|납부|수납|입금)? ?완료|완납");
@@ -75,8 +81,29 @@ final class PassLimits {
         if (!isStatus(heading)) {
             return mentionsEnd(heading, cell) && STATEMENT.matcher(cell).find();
         }
-        Pattern alsoUsable = PAYMENT_HEADING.matcher(letters).matches() ? PAID : STARTS_LATER;
-        return !IN_USE.matcher(cell).matches() && !alsoUsable.matcher(cell).matches();
+        if (VAGUE_PAYMENT_HEADING.matcher(letters).matches() && !saysUnpaid(cell)) {
+            return false;
+        }
+        return !saysUsable(letters, cell);
+    }
+
+    /** Whether staff are asked about the pass even if the cell does not rule it out. */
+    static boolean castsDoubt(String heading, String cell) {
+        String letters = letters(heading);
+        return VAGUE_PAYMENT_HEADING.matcher(letters).matches()
+                ? !letters(cell).isEmpty() && !saysUsable(letters, plain(cell))
+                : mentionsEnd(heading, cell);
+    }
+
+    private static boolean saysUnpaid(String cell) {
+        return MENTION.matcher(cell).find()
+                || UNPAID.matcher(cell).find()
+                || NO.matcher(cell).matches();
+    }
+
+    private static boolean saysUsable(String headingLetters, String cell) {
+        Pattern alsoUsable = PAYMENT_HEADING.matcher(headingLetters).matches() ? PAID : STARTS_LATER;
+        return IN_USE.matcher(cell).matches() || alsoUsable.matcher(cell).matches();
     }
 
     /** Whether a column that was not recognised could be when the passes end. */

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One validated line of a member list. An empty name or phone number, or a missing locale, keeps the stored value.
  *
- * @param doubt a cell with a status word that may not be about the pass, or an empty string
+ * @param doubt a cell that might mean that the pass cannot be used, or an empty string
  */
 @NullMarked
 public record ImportLine(
