@@ -40,6 +40,13 @@ record JooqNoticeRepository(DSLContext db) implements NoticeRepository {
             .eq(BOOKING.STARTS_AT)
             .and(BOOKING_NOTICE.STATUS_FIXED_AT.eq(BOOKING.STATUS_FIXED_AT));
 
+    /** Announcing new details leaves a row that says no more than the booking does. */
+    private static final Condition IS_BLANK = DSL.and(
+            DSL.cardinality(BOOKING_NOTICE.CHANGED).eq(0),
+            BOOKING_NOTICE.CALLED_OFF.isFalse(),
+            BOOKING_NOTICE.NOTICED_AT.isNull(),
+            BOOKING_NOTICE.ENDS_AT.isNotDistinctFrom(BOOKING.ENDS_AT));
+
     /** Release 0.5 marks a new place or teacher on the resource, and does not say which it is. */
     private static final Condition IS_MARKED_ON_RESOURCE =
             RESOURCE_REVISION.UNANNOUNCED_AT.isNotNull().and(BOOKING.CREATED_AT.le(RESOURCE_REVISION.UNANNOUNCED_AT));
@@ -50,7 +57,11 @@ record JooqNoticeRepository(DSLContext db) implements NoticeRepository {
                         BOOKING.RESOURCE_ID,
                         BOOKING.STARTS_AT,
                         BOOKING.ENDS_AT,
-                        DSL.boolOr(BOOKING_NOTICE.BOOKING_ID.isNotNull().or(IS_MARKED_ON_RESOURCE)))
+                        DSL.boolOr(BOOKING_NOTICE
+                                .BOOKING_ID
+                                .isNotNull()
+                                .andNot(IS_BLANK)
+                                .or(IS_MARKED_ON_RESOURCE)))
                 .from(BOOKING_AND_RECORDS)
                 .where(
                         IS_LIVE,

@@ -2,6 +2,7 @@ package dev.bookpost.tests.studio;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bookpost.application.booking.internal.Untold;
 import dev.bookpost.application.notice.internal.Calls;
 import dev.bookpost.application.timetable.internal.DetailsEmails;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
@@ -182,6 +183,31 @@ class UntoldTest {
         assertThat(calls.isAnyDelayed(OWNER.member())).isTrue();
         tick(shownEntries());
         assertThat(toCall()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"'locations': {'en': '%s'}", "'teacher': '%s'", "'timeZone': 'Europe/%s'"})
+    void a_tick_does_not_cover_a_second_change_of_the_same_detail(String change) {
+        edit("'hours': {'tue': '12:00-22:00'}");
+        minutesBefore(120);
+        edit(change.formatted("Paris"));
+        String outdated = shownEntries();
+        edit(change.formatted("Sofia"));
+
+        tick(outdated);
+        assertThat(toCall()).hasSize(1);
+        tick(shownEntries());
+        assertThat(toCall()).isEmpty();
+    }
+
+    @Test
+    void bookings_are_not_loaded_again_once_their_new_details_are_announced() {
+        edit("'locations': {'en': 'Annex'}");
+        OWNER.submit(settings + "/details", "send=1");
+
+        List<Untold.News> loaded = STUDIO.transactions.call(
+                tx -> new Untold(tx, CLOCK.now).compare(new Filter(null, group, null, null, null)));
+        assertThat(loaded).isEmpty();
     }
 
     @Test

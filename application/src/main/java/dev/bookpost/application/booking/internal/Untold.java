@@ -60,8 +60,10 @@ public record Untold(Transaction tx, Instant now) {
 
         /** Identifies this news on the call list. It is negative, unlike the id of a stored entry. */
         public long id() {
-            String facts =
-                    List.of(booking.id(), booking.revision(), time(), topics).toString();
+            // Unlike a new place or teacher, a new time zone does not revise the booking.
+            String zone = resource.ownRules().zone().getId();
+            String facts = List.of(booking.id(), booking.revision(), time(), topics, zone)
+                    .toString();
             return UUID.nameUUIDFromBytes(facts.getBytes(UTF_8)).getMostSignificantBits() | Long.MIN_VALUE;
         }
     }
@@ -78,7 +80,7 @@ public record Untold(Transaction tx, Instant now) {
                 .findFirst();
     }
 
-    /** Like {@link #find}, but includes bookings whose change was announced or undone. They have no topics. */
+    /** Like {@link #find}, but includes bookings without topics, such as those whose change was undone. */
     public List<News> compare(Filter filter) {
         List<News> found = new ArrayList<>();
         Map<UUID, Resource> resources = new HashMap<>();
