@@ -15,6 +15,7 @@ import jakarta.mail.util.ByteArrayDataSource;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.springframework.core.io.ByteArrayResource;
@@ -116,7 +117,7 @@ final class GeneratedMessage {
                 () -> helper.setText(body()),
                 () -> helper.setText(body(), true),
                 () -> helper.setText(body(), "<p>" + body()));
-        ByteArrayResource file = new ByteArrayResource(body().getBytes(charset));
+        ByteArrayResource file = new ByteArrayResource(body().getBytes(Charset.forName(charset)));
         oneOf(
                 () -> helper.addAttachment(text() + ".txt", file),
                 () -> helper.addAttachment(text(), file, "application/pdf"),
@@ -179,8 +180,8 @@ final class GeneratedMessage {
                 () -> part.setText(body(), charset),
                 () -> part.setText(body(), charset, "html"),
                 () -> part.setContent(body(), "text/html; charset=" + charset),
-                () -> part.setDataHandler(
-                        new DataHandler(new ByteArrayDataSource(body().getBytes(charset), "application/pdf"))),
+                () -> part.setDataHandler(new DataHandler(
+                        new ByteArrayDataSource(body().getBytes(Charset.forName(charset)), "application/pdf"))),
                 () -> part.setDataHandler(new DataHandler(new ByteArrayDataSource(
                         ("Subject: " + text() + "\r\n\r\n" + body()).getBytes(UTF_8), "message/rfc822"))));
         oneOf(
