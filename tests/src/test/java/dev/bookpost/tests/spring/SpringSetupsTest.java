@@ -247,7 +247,7 @@ class SpringSetupsTest {
                     .run(context -> assertThat(context).hasNotFailed());
 
             assertThat(log.messages())
-                    .filteredOn(line -> line.contains("bypass"))
+                    .filteredOn(line -> !line.startsWith("No bean injects the queued mail sender 'orders'"))
                     .hasSize(named == null ? 0 : 1)
                     .allMatch(line -> line.contains(named + " bypass the outbox"));
         }
