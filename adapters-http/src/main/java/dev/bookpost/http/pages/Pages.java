@@ -100,8 +100,7 @@ public record Pages(UseCases useCases, HttpSettings settings, LimitedMembers lim
     }
 
     DetailsEmails detailsEmails() {
-        return new DetailsEmails(
-                useCases.bookings().transactions(), useCases.approvals().lifecycle(), useCases.clock());
+        return Reach.detailsEmails(useCases);
     }
 
     static String encode(String parameter) {

@@ -141,9 +141,12 @@ record Reach(UseCases useCases, Page page) {
 
     /** Returns what staff can email about a resource or, with null, about all of them. */
     DetailsEmails.Offer newDetails(@Nullable UUID resourceId) {
+        return detailsEmails(useCases).offer(reader(), resourceId);
+    }
+
+    static DetailsEmails detailsEmails(UseCases useCases) {
         return new DetailsEmails(
-                        useCases.bookings().transactions(), useCases.approvals().lifecycle(), useCases.clock())
-                .offer(reader(), resourceId);
+                useCases.bookings().transactions(), useCases.approvals().lifecycle(), useCases.clock());
     }
 
     static Calls calls(UseCases useCases) {

@@ -50,6 +50,8 @@ import org.jspecify.annotations.Nullable;
 record JooqCallRepository(DSLContext db) implements CallRepository {
     private static final Set<Topic> TOPICS_OF_EVERY_RELEASE = EnumSet.range(Topic.CANCELLED, Topic.DETAILS);
 
+    static final Condition IS_LIVE = BOOKING.STATUS.in(Status.PENDING.name(), Status.CONFIRMED.name());
+
     private static final Condition HAS_NO_ADDRESS = MEMBER.EMAIL.endsWith("@" + Member.NO_EMAIL_DOMAIN);
 
     /** An earlier release erases members without knowing this table. */
@@ -85,12 +87,11 @@ record JooqCallRepository(DSLContext db) implements CallRepository {
 
     /** Compares an entry with the present state, so that it does not matter who made a later change. */
     private static Condition stillApplies(Topic topic) {
-        Condition live = BOOKING.STATUS.in(Status.PENDING.name(), Status.CONFIRMED.name());
-        Condition atThatTime = live.and(BOOKING.STARTS_AT.eq(MEMBER_CALL.STARTS_AT));
+        Condition atThatTime = IS_LIVE.and(BOOKING.STARTS_AT.eq(MEMBER_CALL.STARTS_AT));
         return switch (topic) {
             case CANCELLED, DECLINED -> DSL.not(hasBookedAgain());
             case WAITLIST_ENDED -> DSL.not(hasBookedAgain().or(isWaiting()));
-            case APPROVED, PROMOTED, DETAILS, RESTORED, LENGTH, ZONE, PLACE, REGULAR_TEACHER -> live;
+            case APPROVED, PROMOTED, DETAILS, RESTORED, LENGTH, ZONE, PLACE, REGULAR_TEACHER -> IS_LIVE;
             case MOVED, TEACHER, NOT_MOVED -> atThatTime;
             case WAITLIST_MOVED -> isWaiting();
         };
@@ -306,7 +307,7 @@ record JooqCallRepository(DSLContext db) implements CallRepository {
         var seats = DSL.select(BOOKING.MEMBER_ID, BOOKING.STARTS_AT, BOOKING.ENDS_AT)
                 .from(BOOKING)
                 .where(matches(filter, BOOKING.RESOURCE_ID, BOOKING.STARTS_AT, BOOKING.ENDS_AT))
-                .and(BOOKING.STATUS.in(Status.PENDING.name(), Status.CONFIRMED.name()))
+                .and(IS_LIVE)
                 .unionAll(DSL.select(WAITLIST_ENTRY.MEMBER_ID, WAITLIST_ENTRY.STARTS_AT, WAITLIST_ENTRY.ENDS_AT)
                         .from(WAITLIST_ENTRY)
                         .where(matches(

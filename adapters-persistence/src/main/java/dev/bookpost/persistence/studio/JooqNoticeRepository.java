@@ -4,10 +4,10 @@ import static dev.bookpost.persistence.generated.Tables.BOOKING;
 import static dev.bookpost.persistence.generated.Tables.BOOKING_NOTICE;
 import static dev.bookpost.persistence.generated.Tables.MEMBER_CALL;
 import static dev.bookpost.persistence.generated.Tables.RESOURCE_REVISION;
+import static dev.bookpost.persistence.studio.JooqCallRepository.IS_LIVE;
 
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
-import dev.bookpost.domain.booking.BookingState.Status;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.studio.internal.CallRepository.Topic;
 import dev.bookpost.domain.studio.internal.NoticeRepository;
@@ -28,8 +28,6 @@ import org.jspecify.annotations.NullMarked;
 
 @NullMarked
 record JooqNoticeRepository(DSLContext db) implements NoticeRepository {
-    private static final Condition IS_LIVE = BOOKING.STATUS.in(Status.PENDING.name(), Status.CONFIRMED.name());
-
     private static final Table<?> BOOKING_AND_RECORDS = BOOKING.leftJoin(BOOKING_NOTICE)
             .on(BOOKING_NOTICE.BOOKING_ID.eq(BOOKING.ID))
             .leftJoin(RESOURCE_REVISION)

@@ -221,9 +221,9 @@ public final class OutgoingEmail {
         require(attachments.size() < EmailLimits.MAX_ATTACHMENTS, "An email can have at most 20 attachments");
         require(content.length > 0, "An attachment must not be empty");
         int limit = EmailLimits.SIZES.maxAttachmentBytes();
-        require(
-                attachmentBytes + content.length <= limit,
-                "Attachments must total " + EmailLimits.SIZES.describe(limit));
+        if (attachmentBytes + content.length > limit) {
+            throw new IllegalArgumentException("Attachments must total " + EmailLimits.SIZES.describe(limit));
+        }
         attachments.add(new MessageContent.Attachment(
                 EmailLimits.line("fileName", fileName, EmailLimits.MAX_KEY),
                 EmailLimits.contentType(contentType),
