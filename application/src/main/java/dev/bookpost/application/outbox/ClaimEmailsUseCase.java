@@ -1,5 +1,13 @@
 package dev.bookpost.application.outbox;
 
+import dev.bookpost.application.outbox.internal.claiming.ClaimReservations;
+import dev.bookpost.application.outbox.internal.claiming.DatabaseClock;
+import dev.bookpost.application.outbox.internal.claiming.MemoryBudget;
+import dev.bookpost.application.outbox.internal.payload.PayloadFields;
+import dev.bookpost.application.outbox.internal.routing.ProviderAssignments;
+import dev.bookpost.application.outbox.internal.writes.FailingClaims;
+import dev.bookpost.application.outbox.internal.writes.IsolatedWrites;
+import dev.bookpost.application.outbox.internal.writes.RowWriteException;
 import dev.bookpost.domain.outbox.ClaimLimits;
 import dev.bookpost.domain.outbox.ClaimLimits.Admission;
 import dev.bookpost.domain.outbox.Mail;
@@ -38,7 +46,7 @@ public final class ClaimEmailsUseCase {
     private final Supplier<MemoryBudget> budget;
     private final LongSupplier clock;
     private final DatabaseClock databaseClock;
-    private final RefusedClaims refused;
+    private final FailingClaims refused;
 
     /** Limits the memory of each claim separately. A {@link Dispatcher} limits it for all of its claims together. */
     public ClaimEmailsUseCase(
@@ -67,7 +75,7 @@ public final class ClaimEmailsUseCase {
         this.budget = budget;
         this.clock = clock;
         databaseClock = new DatabaseClock(clock);
-        refused = new RefusedClaims(clock);
+        refused = new FailingClaims(clock);
     }
 
     /**
@@ -90,7 +98,7 @@ public final class ClaimEmailsUseCase {
                     Set.of(),
                     providers,
                     (outbox, most) -> gateway.lockDue(outbox.skippingDomains(busyDomains), most));
-        } catch (RefusedWrite e) {
+        } catch (RowWriteException e) {
             refused.onAllRefused();
             throw e.error();
         }
@@ -115,14 +123,14 @@ public final class ClaimEmailsUseCase {
                     providers,
                     (outbox, most) -> gateway.lockLost(outbox).filter(mail -> !own.contains(mail.id())).stream()
                             .toList());
-        } catch (RefusedWrite e) {
+        } catch (RowWriteException e) {
             return new Batch(List.of(), 0); // the claim of due emails must still run, and tells whose fault it is
         }
     }
 
     /** Throws if emails were refused, and no other email could be claimed to show that the database works. */
-    private Batch claim(int limit, Set<UUID> own, ProviderAssignments providers, Lock lock) throws RefusedWrite {
-        RefusedWrite last = null;
+    private Batch claim(int limit, Set<UUID> own, ProviderAssignments providers, Lock lock) throws RowWriteException {
+        RowWriteException last = null;
         for (int tries = 1; ; tries++) {
             int most = refused.limit(limit);
             boolean isPassingOver = refused.isPassingOver();
@@ -136,7 +144,7 @@ public final class ClaimEmailsUseCase {
                 if (!isPassingOver) {
                     return batch;
                 }
-            } catch (RefusedWrite e) {
+            } catch (RowWriteException e) {
                 if (most > 1) {
                     refused.onRefusedTogether(most);
                 } else if (giveUp(e, skipped, lock)) {
@@ -157,11 +165,11 @@ public final class ClaimEmailsUseCase {
     }
 
     private Batch claimOnce(int limit, Set<UUID> skipped, ProviderAssignments providers, Lock lock)
-            throws RefusedWrite {
+            throws RowWriteException {
         Lease lease = Lease.begin(rules.leaseLength(), clock);
         long start = clock.getAsLong();
         try (ClaimReservations limits = new ClaimReservations(budget.get(), skipped)) {
-            List<Mail> claimed = RefusedWrite.attempt(transactions, clock, (outbox, reached) -> {
+            List<Mail> claimed = RowWriteException.attempt(transactions, clock, (outbox, reached) -> {
                 ClaimLimits watched = new Limits(skipped, limits::maxBytes, (id, bytes) -> {
                     reached.accept(id); // loading can fail too, as when max_allowed_packet was lowered
                     return limits.admit(id, bytes);
@@ -192,8 +200,9 @@ public final class ClaimEmailsUseCase {
     }
 
     private Mail decide(OutboxRepository outbox, Mail mail, Lease lease, ClaimReservations limits) {
-        boolean ignoresSuppression =
-                mail.suppressed() && Origin.retriesRefusedAddress(mail) && outbox.isOnlyRefused(mail.recipient());
+        boolean ignoresSuppression = mail.suppressed()
+                && PayloadFields.retriesRefusedAddress(mail)
+                && outbox.isOnlyRefused(mail.recipient());
         Mail decided = mail.with(rules.onClaim(mail, lease.id(), ignoresSuppression));
         return decided.isLeased() && limits.isTooLarge(mail.id())
                 ? decided.with(MailRules.onUnusable(decided), TOO_LARGE)
@@ -201,7 +210,7 @@ public final class ClaimEmailsUseCase {
     }
 
     /** Ends an email whose row is at fault, without loading large contents. Returns whether it did. */
-    private boolean giveUp(RefusedWrite refusal, Set<UUID> skipped, Lock lock) {
+    private boolean giveUp(RowWriteException refusal, Set<UUID> skipped, Lock lock) {
         boolean isHopeless = refused.isHopeless(refusal);
         if (!isHopeless && !refusal.isTypicalOfRow()) {
             return false;
@@ -223,7 +232,7 @@ public final class ClaimEmailsUseCase {
                 observer.claimed(ended, Duration.ofNanos(clock.getAsLong() - start));
             }
             return !ended.isEmpty();
-        } catch (RefusedWrite e) {
+        } catch (RowWriteException e) {
             return false;
         }
     }
@@ -235,7 +244,7 @@ public final class ClaimEmailsUseCase {
         }
         try {
             renewTogether(emails);
-        } catch (RefusedWrite together) {
+        } catch (RowWriteException together) {
             if (emails.size() == 1 || together.isTimeout() || !renewSeparately(emails)) {
                 throw together.error();
             }
@@ -249,7 +258,7 @@ public final class ClaimEmailsUseCase {
             try {
                 renewTogether(List.of(email));
                 isAnyRenewed = true;
-            } catch (RefusedWrite e) {
+            } catch (RowWriteException e) {
                 if (e.isTimeout()) {
                     throw e.error();
                 }
@@ -258,9 +267,9 @@ public final class ClaimEmailsUseCase {
         return isAnyRenewed;
     }
 
-    private void renewTogether(List<ClaimedEmail> emails) throws RefusedWrite {
+    private void renewTogether(List<ClaimedEmail> emails) throws RowWriteException {
         long newEnd = clock.getAsLong() + rules.leaseLength().toNanos();
-        List<ClaimedEmail> renewed = RefusedWrite.attempt(transactions, clock, (outbox, reached) -> {
+        List<ClaimedEmail> renewed = RowWriteException.attempt(transactions, clock, (outbox, reached) -> {
             Map<UUID, UUID> leases = outbox.lockLeased(
                     emails.stream().map(email -> email.mail().id()).toList());
             List<ClaimedEmail> leased =

@@ -1,5 +1,7 @@
 package dev.bookpost.application.outbox;
 
+import dev.bookpost.application.outbox.internal.claiming.MemoryBudget;
+import dev.bookpost.application.outbox.internal.routing.ProviderAssignments;
 import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.DeliveryRepository.Assignment;
 import dev.bookpost.domain.outbox.Mail;

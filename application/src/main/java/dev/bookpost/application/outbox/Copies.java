@@ -1,5 +1,6 @@
 package dev.bookpost.application.outbox;
 
+import dev.bookpost.application.outbox.internal.payload.PayloadFields;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
 import java.util.ArrayList;
@@ -44,7 +45,7 @@ final class Copies {
      */
     static Optional<String> keyOf(Mail mail, MailGateway gateway) {
         boolean mayCombine = !mail.progress().uncertain() && mail.progress().attempts() == 0 && gateway.combines(mail);
-        return mayCombine ? Origin.transactionOf(gateway.decrypted(mail)) : Optional.empty();
+        return mayCombine ? PayloadFields.transactionOf(gateway.decrypted(mail)) : Optional.empty();
     }
 
     /** A recipient who is sent the same message twice gets it twice. */

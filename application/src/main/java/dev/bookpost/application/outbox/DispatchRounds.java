@@ -1,5 +1,7 @@
 package dev.bookpost.application.outbox;
 
+import dev.bookpost.application.outbox.internal.claiming.MemoryBudget;
+import dev.bookpost.application.outbox.internal.routing.ProviderAssignments;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import java.time.Duration;
@@ -24,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a {@link Dispatcher} does in each round: it settles results, renews leases and claims emails for the senders. It
+ * What a {@link Dispatcher} does in each round: it settles results, renews leases and claims emails for the workers. It
  * starts no thread and never waits, so a simulation can drive it. One thread runs the rounds.
  */
 @NullMarked
@@ -40,7 +42,7 @@ final class DispatchRounds {
      *
      * @param clock monotonic, in nanoseconds; the only clock that sending reads, besides the database's
      * @param wallClock dates the reports for operators
-     * @param settler writes results while the senders are too fast for one thread to keep up with
+     * @param settler writes results while the workers are too fast for one thread to keep up with
      * @param afterPartialBatch may wait for more commits, so that one claim serves many
      * @param isIdle finds out cheaply that a claim would find nothing
      */
@@ -131,12 +133,12 @@ final class DispatchRounds {
         return schedule.nextWait(hasUnsettled(), !results.isEmpty());
     }
 
-    /** Takes a result from a sender's thread. */
+    /** Takes a result from a worker's thread. */
     void add(SendResult result) {
         results.add(result);
     }
 
-    /** Whether a round has work to do now that this email's sender is free. Any thread may call it. */
+    /** Whether a round has work to do now that this email's worker is free. Any thread may call it. */
     boolean isWaitingFor(ClaimedEmail email) {
         return lanes.of(email).queue().room() > 0 || lastAbandoned.contains(email);
     }
@@ -216,7 +218,7 @@ final class DispatchRounds {
         lastBatchWasEmpty = batch.found() == 0;
         List<ClaimedEmail> claimed = new ArrayList<>(batch.leased());
         try {
-            if (lastBatchWasFull && demand.lane().send().health().outage() == null) { // a probe is a single email
+            if (lastBatchWasFull && demand.lane().status().pauseCause() == null) { // a probe is a single email
                 claimFurtherCopies(claimed, demand.lane());
             }
         } finally {
@@ -296,7 +298,7 @@ final class DispatchRounds {
             return;
         }
         if (isDraining && queue.isFast()) {
-            settlements.writeInBackground(results); // the senders would run out of emails meanwhile
+            settlements.writeInBackground(results); // the workers would run out of emails meanwhile
         } else {
             settlements.write(results);
         }

@@ -1,6 +1,8 @@
 package dev.bookpost.application.outbox;
 
-import dev.bookpost.application.outbox.Route.Availability;
+import dev.bookpost.application.outbox.internal.blame.Decision;
+import dev.bookpost.application.outbox.internal.blame.FailurePolicy;
+import dev.bookpost.application.outbox.internal.routing.Route;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailRules;
@@ -66,23 +68,14 @@ final class ProviderLane implements Route {
         return queue.room();
     }
 
-    /** Whether it was paused for a reason that another provider could make up for, and has not answered since. */
-    boolean isCutOff() {
-        return switch (send.health().outage()) {
-            case UNREACHABLE, NOT_ENCRYPTED, PASSWORD_REFUSED, QUOTA_EXCEEDED, REJECTING -> true;
-            case null, default -> false;
-        };
-    }
-
-    /** Whether its emails should take another provider. */
-    boolean isDown() {
-        return isCutOff() || send.holds().isOutage();
+    FailurePolicy.Status status() {
+        return send.policy().status();
     }
 
     @Override
     public Availability availability() {
-        boolean isProbed = send.health().outage() != null && !unsettled.isEmpty();
-        if (isProbed || send.health().isPaused() || send.isPaused()) {
+        boolean isProbed = status().pauseCause() != null && !unsettled.isEmpty();
+        if (isProbed || status().isInPause() || send.isPaused()) {
             return Availability.FAILING;
         }
         return wanted() > 0 ? Availability.READY : Availability.BUSY;
@@ -98,10 +91,8 @@ final class ProviderLane implements Route {
         if (gateway().captures(mail)) {
             return Decision.SEND; // it must not take the turn of a probe
         }
-        if (canFailOver && isCutOff() && !Failure.attemptsOf(mail).isEmpty()) {
-            return Decision.FAIL_OVER; // on a quiet system, it would otherwise be the probe every time
-        }
-        return send.holds().admit(mail, hasLiveKey, canFailOver);
+
+        return send.policy().admit(mail, hasLiveKey, canFailOver);
     }
 
     /** Whether a send in flight, a pause or the pace explains why nothing has finished. */

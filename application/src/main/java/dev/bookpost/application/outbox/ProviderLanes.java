@@ -1,5 +1,7 @@
 package dev.bookpost.application.outbox;
 
+import dev.bookpost.application.outbox.internal.routing.FallbackUse;
+import dev.bookpost.application.outbox.internal.routing.Route;
 import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.ProviderStatus;
@@ -42,12 +44,20 @@ final class ProviderLanes {
 
     /** Returns the fallback while only the primary is down, and otherwise the primary. */
     ProviderLane active() {
-        return fallback != null && primary.isDown() && !fallback.isDown() ? fallback : primary;
+        return fallback != null
+                        && primary.status().isDown()
+                        && !fallback.status().isDown()
+                ? fallback
+                : primary;
     }
 
     /** Returns the provider that is offered an email first. It may pass the email on to the fallback. */
     ProviderLane target() {
-        return fallback != null && primary.isCutOff() && !fallback.isCutOff() ? fallback : primary;
+        return fallback != null
+                        && primary.status().isCutOff()
+                        && !fallback.status().isCutOff()
+                ? fallback
+                : primary;
     }
 
     /** How many emails to claim, and who is offered them first. */
@@ -55,17 +65,17 @@ final class ProviderLanes {
 
     /** While the primary is cut off, it gets one email after each pause, and the fallback gets the others. */
     Demand demand() {
-        if (fallback == null || !primary.isDown()) {
+        if (fallback == null || !primary.status().isDown()) {
             return new Demand(primary, primary.wanted());
         }
-        if (!primary.isCutOff()) { // it passes on the emails that it would fail
+        if (!primary.status().isCutOff()) { // it passes on the emails that it would fail
             boolean isFallbackFull = fallback.availability() == Route.Availability.BUSY;
             return new Demand(primary, isFallbackFull ? 0 : primary.wanted());
         }
         if (primary.availability() != Route.Availability.FAILING) {
             return new Demand(primary, 1);
         }
-        ProviderLane lane = fallback.isCutOff() && fallback.wanted() == 0 ? primary : fallback;
+        ProviderLane lane = fallback.status().isCutOff() && fallback.wanted() == 0 ? primary : fallback;
         return new Demand(lane, lane.wanted());
     }
 
@@ -87,7 +97,7 @@ final class ProviderLanes {
                     ? List.of()
                     : List.of(primary.report().status(false, primary.report().lastState(), true, now));
         }
-        fallbackUse.update(primary.isDown(), fallback.send().attempts());
+        fallbackUse.update(primary.status().isDown(), fallback.status().attempts());
         // An outage that no other email has met, such as one lost reply on an idle system, is soon forgotten.
         RelayState first = fallbackUse.isUsedInThisOutage()
                 ? primary.report().lastState()
@@ -102,10 +112,9 @@ final class ProviderLanes {
     /** Whether any provider is being left alone for now. */
     boolean hasPause() {
         return all.stream()
-                .anyMatch(lane -> lane.send().health().isPaused()
+                .anyMatch(lane -> lane.status().isInPause()
                         || lane.send().isPaused()
-                        || (lane.send().holds().trouble() != null
-                                && lane.send().holds().isRecent()));
+                        || lane.status().isHolding());
     }
 
     /** Ends all pauses, because an operator has asked for it. */

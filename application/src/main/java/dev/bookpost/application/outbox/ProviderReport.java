@@ -1,8 +1,10 @@
 package dev.bookpost.application.outbox;
 
-import static java.util.Objects.requireNonNullElse;
 import static java.util.Objects.requireNonNullElseGet;
 
+import dev.bookpost.application.outbox.internal.blame.FailurePolicy;
+import dev.bookpost.application.outbox.internal.pacing.Pacer;
+import dev.bookpost.application.outbox.internal.writes.IsolatedWrites;
 import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.RelayState;
@@ -17,15 +19,13 @@ import org.jspecify.annotations.Nullable;
 final class ProviderReport {
 
     private final String name;
-    private final ProviderHealth health;
-    private final Holds holds;
+    private final FailurePolicy policy;
     private final Pacer pacer;
     private @Nullable ProviderStatus lastStatus;
 
     ProviderReport(String name, SendEmailUseCase send) {
         this.name = name;
-        health = send.health();
-        holds = send.holds();
+        policy = send.policy();
         pacer = send.pacer();
     }
 
@@ -36,14 +36,15 @@ final class ProviderReport {
 
     /** Returns its state when it was last used, however long ago that was. */
     RelayState lastState() {
-        Failure shared = holds.trouble();
-        return requireNonNullElseGet(health.outage(), () -> shared == null ? recentState() : shared.state());
+
+        return requireNonNullElseGet(policy.status().lastFailure(), this::recentState);
     }
 
     /** Takes what a gateway knows of without having sent anything. */
     DispatcherReport forDispatcher(int slowSends, Optional<Unreachable> problem) {
-        RelayState state = stateAfterAttempts();
-        String error = lastError();
+        FailurePolicy.Status status = policy.status();
+        RelayState state = status.recentState();
+        String error = status.lastError();
         if (problem.isPresent() && problem.get().why().severity() >= state.severity()) {
             state = problem.get().why();
             error = problem.get().reply().text();
@@ -56,25 +57,11 @@ final class ProviderReport {
     ProviderStatus status(boolean isFallback, RelayState state, boolean isActive, Instant now) {
         ProviderStatus last = lastStatus;
         Instant since = last != null && last.state() == state && last.active() == isActive ? last.since() : now;
-        String error = state.isUp() || state == RelayState.UNKNOWN ? null : lastError();
+        String error = state.isUp() || state == RelayState.UNKNOWN
+                ? null
+                : policy.status().lastError();
         String storable = error == null ? null : IsolatedWrites.inAscii(error);
         lastStatus = new ProviderStatus(name, isFallback, state, isActive, since, storable);
         return lastStatus;
-    }
-
-    private RelayState stateAfterAttempts() {
-        Failure shared = holds.trouble();
-        RelayState named = health.trouble();
-        if (shared != null
-                && (holds.isRecent() || shared.kind() == Failure.Kind.REFUSED)
-                && (named == null || health.outage() == null)) {
-            return shared.state();
-        }
-        return requireNonNullElse(named, holds.refusesAllRecipients() ? RelayState.REJECTING : RelayState.REACHABLE);
-    }
-
-    private @Nullable String lastError() {
-        Failure shared = holds.trouble();
-        return shared != null && health.outage() == null ? shared.reply().text() : health.lastError();
     }
 }

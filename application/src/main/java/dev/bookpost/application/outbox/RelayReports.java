@@ -1,5 +1,7 @@
 package dev.bookpost.application.outbox;
 
+import dev.bookpost.application.outbox.internal.writes.IsolatedWrites;
+import dev.bookpost.application.outbox.internal.writes.RowWriteException;
 import dev.bookpost.domain.outbox.DeliveryRepository.ExhaustedQuota;
 import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.OutboxTransactions;
@@ -46,7 +48,7 @@ final class RelayReports {
         List<ProviderStatus> providers = lanes.statuses(now);
         RelayState state = report.state();
         // The console estimates from the rate, and emails are lost until a quota in an event is noticed.
-        long attempts = lanes.all().stream().mapToLong(lane -> lane.send().attempts()).sum();
+        long attempts = lanes.all().stream().mapToLong(lane -> lane.status().attempts()).sum();
         long interval = state == RelayState.THROTTLED || attempts != toldAttempts ? EVERY / 5 : EVERY;
         boolean unchanged = state == told && report.slowSends() == toldSlowSends && providers.equals(toldProviders);
         if (unchanged && clock.getAsLong() - toldAt < (lanes.hasPause() ? DURING_PAUSE : interval)) {
@@ -106,7 +108,7 @@ final class RelayReports {
         try {
             return store(report, providers);
         } catch (RuntimeException e) {
-            if (report.lastError() == null || !RefusedWrite.isTypicalOfRow(e)) {
+            if (report.lastError() == null || !RowWriteException.isTypicalOfRow(e)) {
                 throw e;
             }
             DispatcherReport inAscii = new DispatcherReport(

@@ -31,7 +31,7 @@ final class ReportedQuotas {
             if (left.isPositive() && (resumedAt == null || resumedAt.isBefore(quota.at()))) {
                 lanes.all().stream()
                         .filter(lane -> lane.name().equals(quota.provider()))
-                        .forEach(lane -> lane.send().onReportedOutage(RelayState.QUOTA_EXCEEDED, REPLY, left));
+                        .forEach(lane -> lane.send().policy().pauseFor(left, RelayState.QUOTA_EXCEEDED, REPLY));
             }
         }
     }

@@ -1,5 +1,6 @@
 package dev.bookpost.application.outbox;
 
+import dev.bookpost.application.outbox.internal.pacing.Pacer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -30,12 +31,12 @@ final class SendQueue {
     /** Longer than any gateway may wait for a reply. A gateway that hangs then loses its lease. */
     private static final long MAX_SEND_TIME = TimeUnit.MINUTES.toNanos(11);
 
-    private static final int EXTRA_CONNECTIONS_PER_SENDER = 2;
+    private static final int EXTRA_CONNECTIONS_PER_WORKER = 2;
 
-    /** Senders that finish a whole batch in this time would run out of emails while the dispatcher settles. */
+    /** Workers that finish a whole batch in this time would run out of emails while the dispatcher settles. */
     private static final long FAST_BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    private record Send(Thread sender, long startedAt) {}
+    private record Send(Thread worker, long startedAt) {}
 
     private final DispatcherSettings settings;
     private final Pacer pacer;
@@ -55,13 +56,13 @@ final class SendQueue {
     }
 
     int maxConnections() {
-        return settings.senders() * (1 + EXTRA_CONNECTIONS_PER_SENDER);
+        return settings.senders() * (1 + EXTRA_CONNECTIONS_PER_WORKER);
     }
 
     void add(List<ClaimedEmail> emails) {
         locked(() -> {
             waiting.addAll(emails);
-            return wakeSender();
+            return wakeWorker();
         });
     }
 
@@ -69,7 +70,7 @@ final class SendQueue {
     void addFirst(ClaimedEmail email) {
         locked(() -> {
             waiting.addFirst(email);
-            return wakeSender();
+            return wakeWorker();
         });
     }
 
@@ -78,7 +79,7 @@ final class SendQueue {
         return locked(waiting::isEmpty);
     }
 
-    /** Frees the connection of an email that was taken. Its sender is expected to take the next one. */
+    /** Frees the connection of an email that was taken. Its worker is expected to take the next one. */
     void finish(ClaimedEmail email) {
         locked(() -> sends.remove(email));
     }
@@ -91,11 +92,11 @@ final class SendQueue {
     ClaimedEmail take() throws InterruptedException {
         lock.lock();
         try {
-            sends.values().removeIf(send -> send.sender().equals(Thread.currentThread()));
+            sends.values().removeIf(send -> send.worker().equals(Thread.currentThread()));
             while (!closed) {
                 ClaimedEmail next = poll();
                 if (next != null) {
-                    wakeSender();
+                    wakeWorker();
                     return next;
                 }
                 changed.awaitNanos(nanosUntilTurn());
@@ -138,7 +139,7 @@ final class SendQueue {
         }
     }
 
-    private boolean wakeSender() {
+    private boolean wakeWorker() {
         boolean hasWork = nextToStart() != null;
         if (hasWork) {
             changed.signal();
@@ -218,13 +219,13 @@ final class SendQueue {
         return isFast() ? 2 * settings.batch() : settings.batch();
     }
 
-    /** Whether the senders work so fast that the dispatcher can barely keep them supplied. */
+    /** Whether the workers work so fast that the dispatcher can barely keep them supplied. */
     boolean isFast() {
         return locked(() -> latestStarts.size() == startsToCompare()
                 && clock.getAsLong() - latestStarts.getFirst() < FAST_BATCH_NANOS);
     }
 
-    /** Returns how many starts prove that a batch has finished, even if all senders started together. */
+    /** Returns how many starts prove that a batch has finished, even if all workers started together. */
     private int startsToCompare() {
         return settings.batch() + settings.senders();
     }
@@ -251,7 +252,7 @@ final class SendQueue {
 
     /** Looks again for an email to start. Call it regularly, because sends become slow by time alone. */
     void recheck() {
-        locked(this::wakeSender);
+        locked(this::wakeWorker);
     }
 
     void close() {

@@ -1,5 +1,8 @@
 package dev.bookpost.application.outbox;
 
+import dev.bookpost.application.outbox.internal.writes.IsolatedWrites;
+import dev.bookpost.application.outbox.internal.writes.RowWriteException;
+import dev.bookpost.application.outbox.internal.writes.UnwritableRows;
 import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.DeliveryRepository;
 import dev.bookpost.domain.outbox.Mail;
@@ -42,7 +45,7 @@ public final class SettleEmailsUseCase {
     private final OutboxTransactions transactions;
     private final DispatchObserver observer;
     private final LongSupplier clock;
-    private final RejectedRows rejectedRows;
+    private final UnwritableRows unwritableRows;
 
     private volatile boolean stopping;
 
@@ -53,7 +56,7 @@ public final class SettleEmailsUseCase {
     /** Takes a monotonic clock in nanoseconds. */
     SettleEmailsUseCase(OutboxTransactions transactions, DispatchObserver observer, LongSupplier clock) {
         this.clock = clock;
-        this.rejectedRows = new RejectedRows(clock);
+        this.unwritableRows = new UnwritableRows(clock);
         this.transactions = transactions;
         this.observer = new GuardedObserver(observer);
     }
@@ -66,15 +69,15 @@ public final class SettleEmailsUseCase {
     public List<SendResult> settle(List<SendResult> results) {
         Map<Boolean, List<SendResult>> wasRejected = results.stream()
                 .collect(Collectors.partitioningBy(
-                        result -> rejectedRows.contains(result.mail().id())));
+                        result -> unwritableRows.contains(result.mail().id())));
         List<SendResult> fresh = wasRejected.getOrDefault(false, List.of());
         List<SendResult> suspects = new ArrayList<>(wasRejected.getOrDefault(true, List.of()));
         Pass pass = new Pass();
         try {
             pass.writeTogether(fresh);
-        } catch (RefusedWrite e) {
+        } catch (RowWriteException e) {
             if (e.isTimeout()) { // the leases need renewing before another wait
-                fresh.forEach(result -> rejectedRows.add(result.mail().id()));
+                fresh.forEach(result -> unwritableRows.add(result.mail().id()));
                 throw e.error();
             }
             suspects.addAll(fresh);
@@ -89,8 +92,10 @@ public final class SettleEmailsUseCase {
      * another email to show whether their rows are at fault.
      */
     int rejectedResults() {
-        int all = rejectedRows.size();
-        return all >= MAX_REJECTED ? Integer.MAX_VALUE : rejectedRows.waiting().size();
+        int all = unwritableRows.size();
+        return all >= MAX_REJECTED
+                ? Integer.MAX_VALUE
+                : unwritableRows.waiting().size();
     }
 
     /** From now on, a rejected result is not kept for another try, because the email would be sent again. */
@@ -107,12 +112,12 @@ public final class SettleEmailsUseCase {
         private boolean hasTimedOut;
         private @Nullable RuntimeException outage;
 
-        void writeTogether(List<SendResult> results) throws RefusedWrite {
+        void writeTogether(List<SendResult> results) throws RowWriteException {
             if (results.isEmpty()) {
                 return;
             }
             long start = clock.getAsLong();
-            Map<UUID, UUID> leases = RefusedWrite.attempt(transactions, clock, (outbox, reached) -> {
+            Map<UUID, UUID> leases = RowWriteException.attempt(transactions, clock, (outbox, reached) -> {
                 Map<UUID, UUID> stored = outbox.lockLeased(
                         results.stream().map(result -> result.mail().id()).toList());
                 stored.keySet().forEach(reached);
@@ -127,12 +132,13 @@ public final class SettleEmailsUseCase {
 
         /** Writes what it can without harm. Then it gives up what it must of the results whose rows are at fault. */
         void writeSeparately(List<SendResult> results) {
-            Map<SendResult, RefusedWrite> refusals = new LinkedHashMap<>();
+            Map<SendResult, RowWriteException> refusals = new LinkedHashMap<>();
             results.sort(Comparator.comparingLong(
-                    result -> rejectedRows.retryAt(result.mail().id())));
+                    result -> unwritableRows.retryAt(result.mail().id())));
             for (SendResult result : results) {
                 if (hasTimedOut
-                        || (!stopping && rejectedRows.isPostponed(result.mail().id()))) {
+                        || (!stopping
+                                && unwritableRows.isPostponed(result.mail().id()))) {
                     pending.add(result);
                 } else {
                     write(result, IsolatedWrites.HARMLESS).ifPresent(refusal -> refusals.put(result, refusal));
@@ -149,36 +155,36 @@ public final class SettleEmailsUseCase {
         }
 
         /** Another email must have had the same kind of write, unless the error has long pointed to the row. */
-        private boolean isAtFault(SendResult result, RefusedWrite refusal) {
+        private boolean isAtFault(SendResult result, RowWriteException refusal) {
             return writtenStates.contains(result.mail().progress().state())
                     || writtenStates.contains(MailState.SENT)
-                    || (refusal.isTypicalOfRow() && rejectedRows.isOverdue(refusal.email()));
+                    || (refusal.isTypicalOfRow() && unwritableRows.isOverdue(refusal.email()));
         }
 
         /** Starts with the complete form again, because an outage may just have ended. False keeps the result. */
-        private boolean simplify(SendResult result, RefusedWrite first) {
-            RefusedWrite refusal =
+        private boolean simplify(SendResult result, RowWriteException first) {
+            RowWriteException refusal =
                     write(result, List.of(IsolatedWrites.Form.values())).orElse(null);
             if (refusal == null) {
                 return true;
             }
             UUID id = refusal.email();
             if (!stopping) {
-                rejectedRows.postpone(id, RETRY_AFTER);
+                unwritableRows.postpone(id, RETRY_AFTER);
                 return false;
             }
             if (refusal.isTimeout() || !(first.isTypicalOfRow() || isAtFault(result, first))) {
                 outage = refusal.error();
                 return false;
             }
-            rejectedRows.remove(id);
+            unwritableRows.remove(id);
             log.atError()
                     .addKeyValue("mail", id)
                     .log("Could not write the result of email {}. It may be sent again", EmailNames.of(result.mail()));
             return true;
         }
 
-        private Optional<RefusedWrite> write(SendResult result, List<IsolatedWrites.Form> forms) {
+        private Optional<RowWriteException> write(SendResult result, List<IsolatedWrites.Form> forms) {
             long start = clock.getAsLong();
             UUID id = result.mail().id();
             List<SendResult> alone = List.of(result);
@@ -192,10 +198,10 @@ public final class SettleEmailsUseCase {
                                         .findFirst(),
                                 outbox -> saveDeliveries(outbox, alone))
                         .ifPresentOrElse(mail -> onWritten(List.of(mail), start), () -> withoutLease.add(result));
-                rejectedRows.remove(id);
+                unwritableRows.remove(id);
                 return Optional.empty();
-            } catch (RefusedWrite e) {
-                if (rejectedRows.add(id)) {
+            } catch (RowWriteException e) {
+                if (unwritableRows.add(id)) {
                     log.atWarn()
                             .addKeyValue("mail", id)
                             .log(
@@ -205,7 +211,7 @@ public final class SettleEmailsUseCase {
                 }
                 if (e.isTimeout()) { // most of the time must be left for the other emails
                     hasTimedOut = true;
-                    rejectedRows.postpone(id, e.took().multipliedBy(3));
+                    unwritableRows.postpone(id, e.took().multipliedBy(3));
                 }
                 return Optional.of(e);
             }

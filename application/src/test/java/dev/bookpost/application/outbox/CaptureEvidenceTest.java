@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.outbox.internal.AllowListGateway;
 import dev.bookpost.application.outbox.internal.OutboxOptions;
+import dev.bookpost.application.outbox.internal.blame.Decision;
+import dev.bookpost.application.outbox.internal.pacing.Pacer;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailProgress;
@@ -53,7 +55,7 @@ class CaptureEvidenceTest {
         isAllowed.set(false);
 
         assertThat(attempt(lane)).isEqualTo(MailState.SENT);
-        assertThat(lane.isDown()).isTrue();
+        assertThat(lane.status().isDown()).isTrue();
     }
 
     @Test

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 
-final class ClaimedEmails {
+public final class ClaimedEmails {
 
     private ClaimedEmails() {}
 
     /** Returns a new email with a lease of one minute. */
-    static ClaimedEmail create() {
+    public static ClaimedEmail create() {
         UUID id = UUID.randomUUID();
         Instant time = Instant.EPOCH;
         MailProgress progress = new MailProgress(MailState.SENDING, null, id, Duration.ZERO, 0, null, false);

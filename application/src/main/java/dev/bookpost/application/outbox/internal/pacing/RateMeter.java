@@ -1,0 +1,48 @@
+package dev.bookpost.application.outbox.internal.pacing;
+
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullMarked;
+
+/** Counts the events of the last minute, in tenths of a second. It is not thread-safe. */
+@NullMarked
+final class RateMeter {
+
+    private static final int TICKS_PER_SECOND = 10;
+    private static final long TICK_NANOS = TimeUnit.SECONDS.toNanos(1) / TICKS_PER_SECOND;
+    private static final int WINDOW_TICKS = 60 * TICKS_PER_SECOND;
+
+    private final NavigableMap<Long, Integer> countByTick = new TreeMap<>();
+    private int total;
+
+    void add(long now) {
+        long tick = now / TICK_NANOS;
+        total++;
+        if (countByTick.merge(tick, 1, Integer::sum) == 1) {
+            forgetBefore(tick - WINDOW_TICKS);
+        }
+    }
+
+    int countInLastSecond(long now) {
+        return countByTick.tailMap(now / TICK_NANOS - TICKS_PER_SECOND).values().stream()
+                .mapToInt(Integer::intValue)
+                .sum();
+    }
+
+    /** Returns the average since the first event of the last minute. */
+    double perSecond(long now) {
+        long tick = now / TICK_NANOS;
+        forgetBefore(tick - WINDOW_TICKS);
+        if (countByTick.isEmpty()) {
+            return 0;
+        }
+        return (double) total * TICKS_PER_SECOND / Math.max(TICKS_PER_SECOND, tick - countByTick.firstKey());
+    }
+
+    private void forgetBefore(long tick) {
+        while (!countByTick.isEmpty() && countByTick.firstKey() < tick) {
+            total -= countByTick.pollFirstEntry().getValue();
+        }
+    }
+}

@@ -1,0 +1,195 @@
+package dev.bookpost.application.outbox.internal.routing;
+
+import dev.bookpost.application.outbox.internal.blame.Decision;
+import dev.bookpost.application.outbox.internal.routing.Route.Availability;
+import dev.bookpost.domain.outbox.Attempt;
+import dev.bookpost.domain.outbox.DeliveryRepository;
+import dev.bookpost.domain.outbox.DeliveryRepository.Assignment;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MailRules;
+import dev.bookpost.domain.outbox.OutboxRepository;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives each email of one claim a provider and an idempotency key, and stores both in the claim's transaction. An
+ * uncertain email keeps its key, and waits for its provider, which alone can recognise the repeat.
+ */
+@NullMarked
+public final class ProviderAssignments {
+
+    /** Providers keep a key for 24 hours. */
+    private static final Duration KEY_TRUSTED_FOR = Duration.ofHours(23);
+
+    private static final Duration STAY_WITH_PROVIDER_FOR = Duration.ofHours(1);
+
+    private final List<? extends Route> routes;
+    private final @Nullable Route target;
+    private final Map<UUID, Choice> chosen = new HashMap<>();
+
+    /**
+     * @param routes the primary first
+     * @param target is offered the emails that any provider may send; if it is unnamed, nothing is stored
+     */
+    public ProviderAssignments(List<? extends Route> routes, @Nullable Route target) {
+        this.routes = routes;
+        this.target = target;
+    }
+
+    /**
+     * What a claim decided for one email.
+     *
+     * @param movedFrom the assignment that an uncertain email has left for another provider
+     * @param hasLiveKey whether this attempt cannot cause a duplicate, and its provider would recognise the next
+     */
+    public record Choice(Assignment assignment, @Nullable Assignment movedFrom, boolean hasLiveKey) {}
+
+    /** The provider that was asked last, and its answer. */
+    private record Placement(Route route, Decision decision) {}
+
+    public static ProviderAssignments none() {
+        return new ProviderAssignments(List.of(), null);
+    }
+
+    /** Takes the emails as the rules have decided, and returns them with those put back that must wait. */
+    public List<Mail> assign(OutboxRepository outbox, List<Mail> decided) {
+        Route target = this.target;
+        if (target == null) {
+            return decided;
+        }
+        Optional<DeliveryRepository> records =
+                outbox.deliveries().filter(all -> !target.name().isEmpty());
+        List<UUID> retried = decided.stream()
+                .filter(mail -> mail.isLeased() && wasAttempted(mail))
+                .map(Mail::id)
+                .toList();
+        Map<UUID, Assignment> stored = retried.isEmpty() || records.isEmpty()
+                ? Map.of()
+                : records.get().findAssignments(retried);
+        Map<UUID, Assignment> changed = new HashMap<>();
+        List<Mail> result = new ArrayList<>();
+        for (Mail mail : decided) {
+            Assignment known = records.isEmpty() ? withoutRecord(mail, target) : stored.get(mail.id());
+            result.add(mail.isLeased() ? assign(mail, target, known, records.isPresent(), changed) : mail);
+        }
+        if (!changed.isEmpty()) {
+            records.orElseThrow().assign(changed);
+        }
+        return result;
+    }
+
+    /** Without records, an email keeps its first key, which it may have used ever since it was due. */
+    private static Assignment withoutRecord(Mail mail, Route target) {
+        return new Assignment(target.name(), 0, wasAttempted(mail) ? mail.dueAt() : mail.readAt());
+    }
+
+    private Mail assign(
+            Mail mail, Route target, @Nullable Assignment stored, boolean hasRecords, Map<UUID, Assignment> changed) {
+        Assignment before = stored == null ? new Assignment(routes.getFirst().name(), 0, mail.readAt()) : stored;
+        Placement placement = place(mail, target, before, hasRecords && routes.size() > 1);
+        if (placement.decision() instanceof Decision.Wait wait) {
+            if (stored == null && mail.progress().uncertain()) {
+                changed.put(mail.id(), before); // its hour starts now
+            }
+            return wait.applyTo(mail, MailRules.onHeld(mail, wait.delay()));
+        }
+        Assignment next = hasRecords ? next(mail, before, placement.route()) : before;
+        boolean isMoved = mail.progress().uncertain() && !next.equals(before);
+        chosen.put(mail.id(), new Choice(next, isMoved ? before : null, hasLiveKey(mail, before, placement.route())));
+        // A first attempt without a fallback needs no record, so it costs no extra statement.
+        if (!next.equals(stored) && (routes.size() > 1 || wasAttempted(mail))) {
+            changed.put(mail.id(), next);
+        }
+        return mail;
+    }
+
+    /** After a definite failure the key changes, or the provider could answer with that failure again. */
+    private static Assignment next(Mail mail, Assignment before, Route route) {
+        if (!mail.progress().uncertain()) {
+            return new Assignment(route.name(), wasAttempted(mail) ? before.keyGeneration() + 1 : 0, mail.readAt());
+        }
+        return route.name().equals(before.provider())
+                ? before
+                : new Assignment(route.name(), before.keyGeneration(), mail.readAt());
+    }
+
+    private static boolean wasAttempted(Mail mail) {
+        return mail.progress().uncertain() || !mail.log().stream().allMatch(Attempt::recordsNoAttempt);
+    }
+
+    private Placement place(Mail mail, Route target, Assignment before, boolean hasChoice) {
+        if (!hasChoice) {
+            return offer(mail, before, target, false);
+        }
+        Optional<? extends Route> own = routes.stream() // its provider may no longer be configured
+                .filter(route -> mail.progress().uncertain() && route.name().equals(before.provider()))
+                .findFirst();
+        if (own.isPresent()) {
+            return placeUncertain(mail, own.get(), target, before);
+        }
+        return offerToBoth(mail, before, target, target.equals(routes.getFirst()));
+    }
+
+    private Placement placeUncertain(Mail mail, Route own, Route target, Assignment before) {
+        Instant since = Collections.max(List.of(before.since(), mail.dueAt())); // a requeue starts a new wait
+        boolean mayMove = !mail.readAt().isBefore(since.plus(STAY_WITH_PROVIDER_FOR));
+        Availability availability = own.availability();
+        Placement placement = null;
+        if (availability == Availability.READY || (availability == Availability.BUSY && own.equals(target))) {
+            placement = offerToBoth(mail, before, own, mayMove);
+        } else if (availability == Availability.FAILING
+                && mayMove
+                && otherThan(own).availability() != Availability.FAILING) {
+            placement = offer(mail, before, otherThan(own), false);
+        }
+        if (placement != null && !(placement.decision() instanceof Decision.Wait)) {
+            return placement;
+        }
+        Duration delay = placement != null && placement.decision() instanceof Decision.Wait wait
+                ? wait.delay()
+                : Decision.lookAgainAfter(mail);
+        return new Placement(
+                own, new Decision.Wait(delay, () -> own.name() + ", which may already have accepted this email."));
+    }
+
+    /** If both providers are failing, the email may probe whichever has its turn. */
+    private Placement offerToBoth(Mail mail, Assignment before, Route first, boolean mayMove) {
+        Route other = otherThan(first);
+        Placement placement = offer(mail, before, first, mayMove && other.availability() == Availability.READY);
+        if (!placement.decision().equals(Decision.FAIL_OVER)) {
+            return placement;
+        }
+        Placement moved = offer(mail, before, other, false);
+        return moved.decision().equals(Decision.SEND) ? moved : offer(mail, before, first, false);
+    }
+
+    private static Placement offer(Mail mail, Assignment before, Route route, boolean canFailOver) {
+        return new Placement(route, route.admit(mail, hasLiveKey(mail, before, route), canFailOver));
+    }
+
+    private Route otherThan(Route route) {
+        return route.equals(routes.getFirst()) ? routes.getLast() : routes.getFirst();
+    }
+
+    private static boolean hasLiveKey(Mail mail, Assignment before, Route route) {
+        return route.recognisesRepeats()
+                && (!mail.progress().uncertain()
+                        || (route.name().equals(before.provider())
+                                && mail.readAt().isBefore(before.since().plus(KEY_TRUSTED_FOR))));
+    }
+
+    /** Returns what was decided for an email that the claim has leased. */
+    public Choice of(Mail mail) {
+        Choice choice = chosen.get(mail.id());
+        return choice != null ? choice : new Choice(new Assignment("", 0, mail.readAt()), null, false);
+    }
+}
