@@ -1,16 +1,10 @@
 package dev.bookpost.smtp.outbox;
 
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.Reason;
-import dev.bookpost.domain.outbox.RejectionCause;
-import dev.bookpost.domain.outbox.RelayState;
-import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
-import dev.bookpost.domain.outbox.SendOutcome.Delivered;
-import dev.bookpost.domain.outbox.SendOutcome.Rejected;
-import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
-import dev.bookpost.domain.outbox.internal.MailFrom;
 import dev.bookpost.smtp.outbox.Relay.Security;
+import dev.bookpost.smtp.outbox.SmtpOutcomes.Ending;
+import dev.bookpost.smtp.outbox.SmtpOutcomes.Stage;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
 import java.io.IOException;
@@ -19,7 +13,6 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.LongSupplier;
-import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import org.eclipse.angus.mail.smtp.SMTPTransport;
 import org.eclipse.angus.mail.util.SocketFetcher;
@@ -29,17 +22,6 @@ import org.eclipse.angus.mail.util.SocketFetcher;
  * exceptions of the mail client do not tell: after a failure it sends RSET, whose own failure can replace the first.
  */
 final class SmtpConnection extends SMTPTransport {
-
-    private enum Stage { CONNECT, EHLO, STARTTLS, AUTH, MAIL, RCPT, DATA, DOT }
-
-    /**
-     * Enhanced codes (RFC 3463) that blame the recipient's address, mailbox or domain. Only x.1.7 and x.1.8 speak of
-     * the sender, so of us.
-     */
-    private static final Pattern NAMES_RECIPIENT = Pattern.compile("\\d{3}[ -][45]\\.(1\\.(?![78]\\b)|2\\.|4\\.).*");
-
-    /** No such mailbox or domain, or moved without a trace. A full or disabled mailbox may open again. */
-    private static final Pattern NO_SUCH_ADDRESS = Pattern.compile("5\\d\\d[ -]5\\.1\\.(1|2|6|10)\\b.*");
 
     private final Relay relay;
     private final EmailAddress configuredSender;
@@ -186,75 +168,34 @@ final class SmtpConnection extends SMTPTransport {
     private SendOutcome outcome(EmailAddress recipient, Exception failure) {
         lastUsed = nanoTime.getAsLong();
         proved |= stage.compareTo(Stage.RCPT) >= 0;
-        if (stage == Stage.DOT && code / 100 == 2) {
-            boolean local = relay.user() == null && recipient.domain().equals(sender.domain());
-            return new Delivered(new Reply(code, reply), local);
-        }
-        boolean refused = code >= 400;
-        RejectionCause cause = refused
-                ? SmtpReplies.classify(new Reply(code, reply), sender, recipient)
-                : RejectionCause.OTHER;
-        if (stage.compareTo(Stage.RCPT) < 0) {
-            Reply explained = new Reply(refused ? code : 0, explain(failure));
-            if (stage == Stage.MAIL && cause == RejectionCause.SENDER) {
-                return Rejected.because(cause, explained);
-            }
-            return switch (cause) {
-                case RATE_LIMIT, CONNECTION_LIMIT, QUOTA -> Rejected.because(cause, explained);
-                case AUTHENTICATION -> new Unreachable(explained,
-                        reply.contains("STARTTLS") ? RelayState.NOT_ENCRYPTED : RelayState.PASSWORD_REFUSED);
-                case SENDER -> new Unreachable(explained, RelayState.SENDER_REFUSED);
-                default -> new Unreachable(explained, trouble(failure));
-            };
-        }
-        Reply said = refused ? new Reply(code, reply) : new Reply(0, explain(failure));
-        boolean namesRecipient = stage == Stage.RCPT && NAMES_RECIPIENT.matcher(reply).lookingAt();
-        boolean noSuchAddress = stage == Stage.RCPT && NO_SUCH_ADDRESS.matcher(reply).lookingAt();
-        Reason forGood = noSuchAddress ? Reason.NO_SUCH_ADDRESS : isFinal(said, namesRecipient) ? Reason.REFUSED : null;
-        return new Rejected(said, forGood, namesRecipient, stage == Stage.DOT && !refused, cause, stage == Stage.RCPT);
-    }
-
-    private boolean isFinal(Reply said, boolean namesRecipient) {
-        return code >= 500 && (namesRecipient || SmtpReplies.isFinal(said, stage == Stage.RCPT));
+        return SmtpOutcomes.of(ending(failure), relay, sender, recipient);
     }
 
     private boolean usesOAuth() {
         return "XOAUTH2".equals(session.getProperty("mail.smtp.auth.mechanisms"));
     }
 
-    private RelayState trouble(Exception failure) {
-        boolean forGood = code >= 500;
+    private Ending ending(Exception failure) {
+        if (code < 0 || code >= 400 || (stage == Stage.DOT && code / 100 == 2)) {
+            return new Ending(stage, code, reply.replace("[EOF]", SmtpOutcomes.CLOSED), false);
+        }
+        Throwable cause = causeOf(failure);
+        String why = aborted ? "timed out"
+                : cause instanceof GeneralSecurityException ? "certificate not accepted: " + cause.getMessage()
+                : String.valueOf(cause.getMessage());
+        return new Ending(stage, code, why, lacksEncryption(cause));
+    }
+
+    private boolean lacksEncryption(Throwable cause) {
         return switch (stage) {
-            case STARTTLS -> RelayState.NOT_ENCRYPTED;
-            case AUTH -> forGood ? RelayState.PASSWORD_REFUSED : RelayState.UNREACHABLE;
-            case MAIL -> forGood ? RelayState.SENDER_REFUSED : RelayState.UNREACHABLE;
-            case EHLO -> code / 100 != 2 ? RelayState.UNREACHABLE // else the relay does not offer what we need
-                    : relay.security() == Security.STARTTLS && !encrypts ? RelayState.NOT_ENCRYPTED
-                    : RelayState.PASSWORD_REFUSED;
-            default -> causeOf(failure) instanceof GeneralSecurityException || causeOf(failure) instanceof SSLException
-                    ? RelayState.NOT_ENCRYPTED
-                    : RelayState.UNREACHABLE;
+            case CONNECT -> cause instanceof GeneralSecurityException || cause instanceof SSLException;
+            case EHLO -> code / 100 == 2 && relay.security() == Security.STARTTLS && !encrypts;
+            default -> false;
         };
     }
 
     private static Throwable causeOf(Throwable failure) {
         return failure.getCause() == null ? failure : causeOf(failure.getCause());
-    }
-
-    /** For operators, to whom the name of an exception says nothing. */
-    private String explain(Exception failure) {
-        Throwable cause = causeOf(failure);
-        String why = code < 0 || code >= 400 ? reply.replace("[EOF]", "the mail server closed the connection")
-                : aborted ? "timed out"
-                : cause instanceof GeneralSecurityException ? "certificate not accepted: " + cause.getMessage()
-                : cause.getMessage();
-        return switch (stage) {
-            case CONNECT -> "Cannot connect to " + relay + ": " + why;
-            case STARTTLS -> "Cannot encrypt the connection to " + relay + ": " + why;
-            case AUTH -> "Cannot sign in to " + relay + ": " + relay.withoutPassword(why);
-            case MAIL -> MailFrom.describe(sender, why);
-            default -> stage + ": " + why;
-        };
     }
 
     /** Relays close connections between two mails, or take only so many on one. Then the mail in hand needs another. */

@@ -3,6 +3,7 @@ package dev.bookpost.smtp.outbox;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.RejectionCause;
 import dev.bookpost.domain.outbox.Reply;
+import dev.bookpost.domain.outbox.internal.ReplyStatus;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -68,14 +69,6 @@ final class SmtpReplies {
     /** Postfix puts this before what the recipient's own server said, which is never about our account. */
     private static final String QUOTES_ANOTHER_SERVER = " said: ";
 
-    /** RFC 5321 and RFC 3463: the message is too large, or its content is invalid. A bare 552 can also be about our account. */
-    private static final Pattern INVALID_MESSAGE = Pattern.compile(
-            "(?is)552\\b.*(too (large|big|long)|\\bsize\\b|message length)|5\\d\\d[ -]5\\.(2\\.3|3\\.4|6\\.\\d+)\\b");
-
-    /** For servers that send no enhanced code. */
-    private static final Pattern UNKNOWN_RECIPIENT = Pattern.compile(
-            "(?i)(unknown|no such|invalid) (user|recipient|mailbox)|(user|recipient|mailbox) (unknown|unavailable|not found)");
-
     private SmtpReplies() {}
 
     /** The mail client reads each byte as one character. Servers that reply in other scripts use UTF-8. */
@@ -86,12 +79,8 @@ final class SmtpReplies {
 
     /** Whether a 5xx reply clearly concerns the message or its recipient, so that another attempt is pointless. */
     static boolean isFinal(Reply reply, boolean atRecipient) {
-        return INVALID_MESSAGE.matcher(reply.text()).lookingAt()
-                || (atRecipient
-                        && (reply.code() == 552
-                                || UNKNOWN_RECIPIENT
-                                        .matcher(reply.withoutAddresses())
-                                        .find()));
+        return ReplyStatus.isInvalidMessage(reply)
+                || (atRecipient && (reply.code() == 552 || ReplyStatus.saysUnknownRecipient(reply)));
     }
 
     private static Rule rule(RejectionCause cause, String pattern) {
