@@ -2,7 +2,7 @@
 @param BulkPage check
 !{var visit = check.visit();}
 !{var words = visit.words();}
-!{var preview = check.preview();}
+!{var preview = check.plan();}
 !{var key = check.key();}
 <div class="stack loose">
   @template.outbox.nav(visit = visit, current = "/mails")
@@ -20,18 +20,18 @@
       @if(check.willBeDone() > 0 && visit.mayChange())
         <button class="${check.discards() ? "danger" : "go"}">${words.text(key + ".button", check.willBeDone())}</button>
       @endif
-      <a class="btn" href="${visit.link("/mails")}?state=DEAD">${words.text("check.back")}</a>
+      <a class="btn" href="${check.back()}">${words.text("check.back")}</a>
     </form>
   </div>
   <table>
-    <thead><tr><th scope="col">${words.text("console.mail")}</th><th scope="col">${words.text("check.happens")}</th><th scope="col" class="num">${words.text("console.last")}</th></tr></thead>
+    <thead><tr><th scope="col">${words.text("console.mail")}</th><th scope="col">${words.text("check.happens")}</th><th scope="col" class="num">${words.text("console.queued")}</th></tr></thead>
     <tbody>
       @for(var mail : preview.first())
         !{var objection = check.objectionTo(mail);}
-        <tr><td>@template.outbox.recipient(visit = visit, mail = mail, name = check.names().get(mail.recipient()))</td><td><span class="state ${objection.isEmpty() ? "ok" : "off"}">@template.outbox.icon(name = objection.isEmpty() ? "ok" : "x")${words.text(objection.isEmpty() ? key + ".one" : "objection." + objection.get())}</span></td><td class="num">${words.recent(mail.log().isEmpty() ? mail.enqueuedAt() : mail.log().getLast().at())}</td></tr>
+        <tr><td>@template.outbox.recipient(visit = visit, mail = mail, name = check.names().get(mail.recipient()))</td><td><span class="state ${objection.isEmpty() ? "ok" : "off"}">@template.outbox.icon(name = objection.isEmpty() ? "ok" : "x")${words.text(objection.isEmpty() ? key + ".one" : "objection." + objection.get())}</span></td><td class="num">${words.recent(mail.enqueuedAt())}</td></tr>
       @endfor
   </tbody></table>
-  @if(check.count().total() > preview.first().size())
-    <p class="soft">${words.text("check.more", check.count().total() - preview.first().size())}</p>
+  @if(preview.result().matched() > preview.first().size())
+    <p class="soft">${words.text("check.more", preview.result().matched() - preview.first().size())}</p>
   @endif
 </div>

@@ -12,12 +12,12 @@
 !{var isUnfinished = mail.finishedAt() == null;}
 !{var booking = visit.host().bookingOf(mail);}
 <div class="stack loose">
-  <a class="back" href="${visit.link("/mails")}">@template.outbox.icon(name = "left")${words.text("console.mails")}</a>
+  <a class="back" href="${visit.link("/mails")}${visit.search().queryString()}">@template.outbox.icon(name = "left")${words.text("console.mails")}</a>
   <div class="stack tight"><p>@template.outbox.state(words = words, email = shown.email())</p>
     <h1>${words.title(mail.kind())}</h1>
     <p>${words.text("mail.to", name == null || name.isEmpty() ? mail.recipient() : name + ", " + mail.recipient())}</p></div>
   @if(visit.mayChange() && isUnfinished)
-    <form class="line" method="post">@template.outbox.hidden(visit = visit)
+    <form class="line" method="post">@template.outbox.hidden(visit = visit)@template.outbox.searchfields(visit = visit)
       @if(mail.state() == MailState.DEAD)
         @if(mail.reason() == Reason.NO_SUCH_ADDRESS)
           <button class="go" name="do" value="lift">${words.text("mail.lift")}</button>

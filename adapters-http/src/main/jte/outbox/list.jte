@@ -3,7 +3,8 @@
 @param ListPage list
 !{var visit = list.visit();}
 !{var words = visit.words();}
-!{var fields = list.search().fields();}
+!{var search = visit.search();}
+!{var fields = search.fields();}
 !{var acts = list.offersActions();}
 <div class="stack loose">
   @template.outbox.nav(visit = visit, current = "/mails")
@@ -11,7 +12,7 @@
   @if(list.done() != null)
     <p class="panel ok" role="status">${list.done()}</p>
   @endif
-  <form class="fields" method="get" role="search">
+  <form class="fields filters" method="get" role="search">
     <input type="hidden" name="state" value="${list.tab().name()}">
     <div class="field"><label for="q">${words.text("console.search")}</label><input id="q" name="q" type="search" maxlength="254" value="${fields.get("q")}" placeholder="${words.text("console.search.hint")}"></div>
     <div class="field"><label for="reference">${words.text("mail.reference")}</label><input id="reference" name="reference" maxlength="200" value="${fields.get("reference")}"></div>
@@ -26,35 +27,52 @@
         </select>
       @endif
     </div>
-    <div class="field"><label for="since">${words.text("console.since")}</label><input id="since" name="since" type="date" value="${fields.get("since")}"></div>
+    @for(String time : new String[] {"since", "until"})
+      <div class="field moment"><label for="${time}">${words.text("console." + time)}</label><input id="${time}" name="${time}" type="datetime-local" value="${list.localTime(time)}"></div>
+    @endfor
+    <input type="hidden" name="reason" value="${fields.get("reason")}">
     <button>${words.text("console.search")}</button>
   </form>
   <nav class="seg" aria-label="${words.text("console.state")}">
     @for(var tab : Tab.values())
-      <a href="${list.search().query(tab, "")}" aria-current="${tab == list.tab()}">${words.text("group." + tab)}&nbsp;<span class="soft small">${words.number(list.counts().get(tab))}</span></a>
+      <a href="${search.with("state", tab).queryString()}" aria-current="${tab == list.tab()}">${words.text("group." + tab)}&nbsp;<span class="soft small">${words.number(list.counts().get(tab))}</span></a>
     @endfor
   </nav>
+  @if(list.searched().reason() != null)
+    <p class="line"><strong>${words.text("reason." + list.searched().reason())}</strong><a href="${visit.link("/mails")}${search.with("reason", "").queryString()}">${words.text("console.reason.any")}</a></p>
+  @endif
+  @if(list.isPartial())
+    <p class="panel wait">${words.text("console.window", ListPage.WINDOW)}
+      @if(list.searched().afterSeq() > 0)<a href="${search.with("window", list.searched().afterSeq()).queryString()}">${words.text("console.window.older")}</a>@endif</p>
+  @endif
   @if(list.rows().isEmpty())
-    <div class="empty"><p class="soft">${words.text("console.none")}</p></div>
+    <div class="empty"><p>${words.text("console.none")}</p><p class="soft">${words.text("console.search.help")}</p></div>
   @else
     <form class="stack" method="post" action="${visit.link("/check")}">@template.outbox.hidden(visit = visit)
-      @for(var field : fields.entrySet())
-        <input type="hidden" name="${field.getKey()}" value="${field.getValue()}">
-      @endfor
+      @template.outbox.searchfields(visit = visit)
+      @if(acts)
+        !{var discard = list.tab() == Tab.DEAD ? "discard" : "discard-queued";}
+        <div class="line">
+          @if(list.tab() == Tab.DEAD)
+            <button name="do" value="requeue">${words.text("console.requeue")}</button>
+            @if(list.isExact())<button name="do" value="requeue-all">${list.labelForAll("requeue")}</button>@endif
+          @endif
+          <button class="danger" name="do" value="${discard}">${words.text("console.discard")}</button>
+          @if(list.isExact())<button class="danger" name="do" value="${discard}-all">${list.labelForAll("discard")}</button>@endif
+          <span class="soft small">${words.text(list.isExact() ? "console.first" : "console.inexact")}</span>
+        </div>
+      @endif
       <table>
-        <thead><tr>@if(acts)<th scope="col"><span class="hide">${words.text("console.choose")}</span></th>@endif<th scope="col">${words.text("console.mail")}</th><th scope="col">${words.text("console.state")}</th><th scope="col" class="num opt">${words.text("console.tries")}</th><th scope="col" class="num">${words.text("console.last")}</th></tr></thead>
+        <thead><tr>@if(acts)<th scope="col"><span class="hide">${words.text("console.choose")}</span></th>@endif<th scope="col">${words.text("console.mail")}</th><th scope="col">${words.text("console.state")}</th><th scope="col" class="num opt">${words.text("console.tries")}</th><th scope="col" class="num opt">${words.text("console.last")}</th><th scope="col" class="num">${words.text("console.queued")}</th></tr></thead>
         <tbody>
           @for(var email : list.rows())
             !{var mail = email.mail();}
             !{var name = list.names().get(mail.recipient());}
-            <tr>@if(acts)<td class="tick"><input type="checkbox" name="id" value="${mail.id().toString()}" aria-label="${words.text("console.choose.one", mail.recipient())}"></td>@endif<td>@template.outbox.recipient(visit = visit, mail = mail, name = name)</td><td>@template.outbox.state(words = words, email = email)</td><td class="num opt">${mail.log().size()}</td><td class="num">${mail.log().isEmpty() ? "" : words.recent(mail.log().getLast().at())}</td></tr>
+            <tr>@if(acts)<td class="tick"><input type="checkbox" name="id" value="${mail.id().toString()}" aria-label="${words.text("console.choose.one", mail.recipient())}"></td>@endif<td>@template.outbox.recipient(visit = visit, mail = mail, name = name)</td><td>@template.outbox.state(words = words, email = email)</td><td class="num opt">${ListPage.countedAttempts(mail)}</td><td class="num opt">${mail.log().isEmpty() ? "" : words.recent(mail.log().getLast().at())}</td><td class="num">${words.recent(mail.enqueuedAt())}</td></tr>
           @endfor
       </tbody></table>
-      @if(acts)
-        <div class="line"><button name="do" value="requeue">${words.text("console.requeue")}</button><button name="do" value="requeue-all">${words.text("console.requeue.these", words.number(list.counts().get(Tab.DEAD)))}</button><button class="danger" name="do" value="discard">${words.text("console.discard")}</button><button class="danger" name="do" value="discard-all">${words.text("console.discard.these", words.number(list.counts().get(Tab.DEAD)))}</button><span class="soft small">${words.text("console.first")}</span></div>
-      @endif
       @if(list.next() != null)
-        <p><a href="${list.search().query(list.tab(), list.next())}">${words.text("console.older")}</a></p>
+        <p><a href="${search.with("cursor", list.next()).queryString()}">${words.text("console.older")}</a></p>
       @endif
     </form>
   @endif

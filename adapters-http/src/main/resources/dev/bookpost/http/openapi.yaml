@@ -440,6 +440,20 @@ paths:
           description: '`skipped` counts emails that are expired, superseded or suppressed.'
           content: { application/json: { schema: { $ref: '#/components/schemas/Requeued' } } }
         default: { $ref: '#/components/responses/Refused' }
+  /api/outbox/discard-queued:
+    post:
+      operationId: discardQueuedEmails
+      tags: [Outbox]
+      summary: Discard queued emails (operators)
+      description: >-
+        Count them with `dryRun`, then repeat the request with the `upTo` of that answer instead. Emails that are dead,
+        in flight or enqueued after the count are left. An unknown field is refused.
+      requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/QueuedMails' } } } }
+      responses:
+        '200':
+          description: '`discarded` is 0 in a dry run.'
+          content: { application/json: { schema: { $ref: '#/components/schemas/DiscardedQueue' } } }
+        default: { $ref: '#/components/responses/Refused' }
   /api/outbox/{id}:
     get:
       operationId: getEmail
@@ -1269,6 +1283,21 @@ components:
         deadBefore: { $ref: '#/components/schemas/Time' }
         dryRun: { type: boolean, description: Count matches without changing anything }
         limit: { type: integer, minimum: 1, description: Act on at most this many; oldest first }
+    QueuedMails:
+      type: object
+      description: Either `all`, or a filter. `since` and `before` are times of enqueueing
+      properties:
+        all: { type: boolean }
+        kind: { type: string }
+        recipient: { type: string }
+        reference: { type: string }
+        since: { $ref: '#/components/schemas/Time' }
+        before: { $ref: '#/components/schemas/Time' }
+        dryRun: { type: boolean, description: Count matches without changing anything }
+        upTo: { type: integer, description: From the dry run. Required to discard }
+    DiscardedQueue:
+      type: object
+      properties: { matched: { type: integer }, discarded: { type: integer }, upTo: { type: integer } }
     Discarded: { type: object, properties: { matched: { type: integer }, discarded: { type: integer } } }
     Availability:
       type: object

@@ -88,8 +88,12 @@ final class EmailSelection {
         return new DeadFilter(matching.mails(), oldest, reason, before);
     }
 
-    @SuppressWarnings("SystemConsoleNull") // The launcher selects the console that is null without a terminal.
     boolean confirm(String action, int count) {
+        return confirm(action, count, dryRun, yes);
+    }
+
+    @SuppressWarnings("SystemConsoleNull") // The launcher selects the console that is null without a terminal.
+    static boolean confirm(String action, int count, boolean dryRun, boolean yes) {
         if (dryRun || yes) {
             return !dryRun;
         }

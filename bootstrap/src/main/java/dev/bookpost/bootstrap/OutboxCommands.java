@@ -6,6 +6,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.application.desk.Deliveries;
 import dev.bookpost.application.desk.Mails;
 import dev.bookpost.application.desk.Mails.Requeued;
+import dev.bookpost.application.desk.internal.StaffOperations;
 import dev.bookpost.bootstrap.legacy.LegacyValues;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.Refusal;
@@ -13,6 +14,7 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
 import dev.bookpost.domain.outbox.MailDesk.Filter;
 import dev.bookpost.domain.outbox.MailDesk.Stats;
@@ -158,6 +160,14 @@ final class OutboxCommands {
         boolean meant = chosen.confirm("Discard", found);
         int done = meant ? call(mails -> mails.discard(SHELL, filter)) : found;
         System.out.printf("%,d dead emails %s discarded.%n", done, meant ? "were" : "would be");
+    }
+
+    @Command(name = "discard-queued", description = "Discard the queued emails that match the filters.")
+    void discardQueued(@Mixin QueueSelection chosen) throws IOException {
+        EmailQuery query = chosen.query(command.subcommands().get("discard-queued"));
+        String result = call(mails ->
+                new StaffOperations(mails.transactions()).as(SHELL, operations -> chosen.discard(operations, query)));
+        System.out.println(result);
     }
 
     @Command(description = "Pause sending. New emails are queued.")

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import dev.bookpost.application.desk.Mails;
+import dev.bookpost.application.desk.internal.StaffOperations;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.EmailAddress;
@@ -56,6 +57,7 @@ public record OutboxApi(UseCases useCases) {
         routes.post("/api/outbox/pause", ctx -> ctx.json(useCases.mails().setPaused(member(ctx), true)));
         routes.post("/api/outbox/resume", ctx -> ctx.json(useCases.mails().setPaused(member(ctx), false)));
         routes.post("/api/outbox/requeue", this::requeueAll);
+        routes.post("/api/outbox/discard-queued", this::discardQueued);
         routes.get("/api/outbox/{id}", ctx ->
                 ctx.json(toJson(useCases.mails().story(member(ctx), Request.id(ctx)).mail())));
         routes.get("/api/outbox/{id}/preview", this::preview);
@@ -101,6 +103,11 @@ public record OutboxApi(UseCases useCases) {
     private void requeueAll(Context ctx) {
         DeadSelection body = DeadSelection.read(ctx);
         ctx.json(useCases.mails().requeue(member(ctx), body.filter(), body.dryRun(), body.limit()));
+    }
+
+    private void discardQueued(Context ctx) {
+        ctx.json(new StaffOperations(useCases.mails().transactions())
+                .as(member(ctx), operations -> new Request(ctx).body(QueueDiscardRequest.class).run(operations)));
     }
 
     private Member member(Context ctx) {

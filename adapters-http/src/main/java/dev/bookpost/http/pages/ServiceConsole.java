@@ -134,6 +134,15 @@ record ServiceConsole(Pages pages, Mails mails, Context ctx, Page page, Member m
     }
 
     @Override
+    public boolean isExact(String search) {
+        try {
+            return !mails.exactRecipients(member, search).isEmpty();
+        } catch (Refusal inexact) {
+            return false;
+        }
+    }
+
+    @Override
     public Map<String, String> names(List<TrackedMail> emails) {
         return mails.transactions()
                 .call(tx -> tx.members()

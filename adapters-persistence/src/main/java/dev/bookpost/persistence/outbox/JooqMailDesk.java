@@ -12,6 +12,7 @@ import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.outbox.CaptureRepository;
 import dev.bookpost.domain.outbox.DeliveryRepository;
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailDesk.Act;
@@ -63,9 +64,14 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
 
     @Override
     public Page<TrackedMail> list(Set<MailState> states, Filter filter, Page.Request page) {
+        return search(EmailQuery.of(filter).in(states), page);
+    }
+
+    @Override
+    public Page<TrackedMail> search(EmailQuery query, Page.Request page) {
         Long after = page.after() == null ? null : StoreConventions.parseCursor(page.after());
         List<TrackedMail> mails = JooqOutbox.selectTracked(db)
-                .where(isOneOf(states).and(matches(filter, EMAIL)))
+                .where(matches(query))
                 .and(isNullOr(after, EMAIL.SEQ::lt))
                 .orderBy(EMAIL.SEQ.desc())
                 .limit(page.limit() + 1)
@@ -75,11 +81,22 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
 
     @Override
     public int count(Set<MailState> states, Filter filter, int limit) {
-        return db.fetchValue(countUpTo(EMAIL, isOneOf(states).and(matches(filter, EMAIL)), limit));
+        return count(EmailQuery.of(filter).in(states), limit);
+    }
+
+    @Override
+    public int count(EmailQuery query, int limit) {
+        return db.fetchValue(countUpTo(EMAIL, matches(query), limit));
     }
 
     private static Condition isOneOf(Set<MailState> states) {
         return isNullOr(states, any -> EMAIL.STATE.in(any.stream().map(JooqMailDesk::nameOf).toList()));
+    }
+
+    private static Condition matches(EmailQuery query) {
+        return isOneOf(query.states())
+                .and(matches(query.filter(), EMAIL))
+                .and(StoreConventions.otherConditions(query, EMAIL.ID, EMAIL.SEQ, EMAIL.ENQUEUED_AT, EMAIL.REASON));
     }
 
     /** @param mails a table with the columns of {@code EMAIL} */
@@ -96,6 +113,7 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
                         .filter(beginning -> beginning.endsWith("*"))
                         .map(beginning -> recipient.like(beginning.replaceAll("[!%_]", "!$0").replace('*', '%'), '!'))
                         .toList())
+                .or(or(recipients.stream().filter(StoreConventions::isDomain).map(recipient::endsWith).toList()))
                 .or(recipient.eq(any(recipients.toArray(String[]::new))));
     }
 

@@ -4,9 +4,9 @@ import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The result of an action on many dead emails, or what it would be in a dry run.
+ * The result of an action on many emails, or what it would be in a dry run.
  *
- * @param matched how many dead emails the filter matched, which is {@code done} plus all that were skipped
+ * @param matched how many emails the filter matched, which is {@code done} plus all that were skipped
  * @param done how many of them were requeued or discarded
  * @param skipped how many were not, by reason. A reason that applied to no email has no entry
  */

@@ -13,7 +13,7 @@ import java.util.UUID;
 /** The outbox as operators see it, inside an open transaction. In filters, null means any. */
 public interface MailDesk {
 
-    /** @param recipients addresses, or beginnings of some with an asterisk behind */
+    /** @param recipients addresses, beginnings of some with an asterisk behind, or domains with an at sign in front */
     record Filter(String kind, List<String> recipients, UUID reference, Instant since) {
 
         /** Matches every email. */
@@ -25,6 +25,18 @@ public interface MailDesk {
 
     /** @return not more than the limit, for nobody reads larger numbers */
     int count(Set<MailState> states, Filter filter, int limit);
+
+    /** Like {@link #list}, with more conditions. By default it checks those in memory, which is slow in a large outbox. */
+    default Page<TrackedMail> search(EmailQuery query, Page.Request page) {
+        return query.scan(this, page);
+    }
+
+    /** Counts what {@link #search} finds, up to the limit. */
+    default int count(EmailQuery query, int limit) {
+        return query.equals(EmailQuery.of(query.filter()).in(query.states()))
+                ? count(query.states(), query.filter(), limit)
+                : search(query, new Page.Request(null, limit)).items().size();
+    }
 
     Optional<TrackedMail> find(UUID id);
 

@@ -1,14 +1,16 @@
 package dev.bookpost.outbox;
 
+import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailDesk.Filter;
 import dev.bookpost.domain.outbox.References;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Selects emails for {@link JdbcMailOutbox#search} and {@link JdbcMailOutbox#requeueAll}, as in
+ * Selects emails for {@link JdbcMailOutbox#search} and the bulk actions, as in
  * {@code EmailFilter.all().kind("invoice")}. An email must meet every condition.
  *
  * <p>A filter is immutable. Each method returns a new one, replaces an earlier call of the same method, and throws
@@ -18,43 +20,52 @@ import org.jspecify.annotations.NullMarked;
 public final class EmailFilter {
 
     private final Filter conditions;
+    private final @Nullable Instant before;
 
-    private EmailFilter(Filter conditions) {
+    private EmailFilter(Filter conditions, @Nullable Instant before) {
+        this.before = before;
         this.conditions = conditions;
     }
 
     /** Returns the filter that matches every email. */
     public static EmailFilter all() {
-        return new EmailFilter(Filter.ANY);
+        return new EmailFilter(Filter.ANY, null);
     }
 
     /** Matches emails to this whole address, in any case. */
     public EmailFilter recipient(String address) {
         List<String> recipients =
                 List.of(EmailLimits.address("recipient", address).value());
-        return new EmailFilter(new Filter(conditions.kind(), recipients, conditions.reference(), conditions.since()));
+        return new EmailFilter(
+                new Filter(conditions.kind(), recipients, conditions.reference(), conditions.since()), before);
     }
 
     /** Matches emails with exactly this {@link OutgoingEmail#reference}. */
     public EmailFilter reference(String reference) {
         UUID id = References.toId(EmailLimits.line("reference", reference, EmailLimits.MAX_KEY));
-        return new EmailFilter(new Filter(conditions.kind(), conditions.recipients(), id, conditions.since()));
+        return new EmailFilter(new Filter(conditions.kind(), conditions.recipients(), id, conditions.since()), before);
     }
 
     /** Matches emails with exactly this {@link OutgoingEmail#kind}. */
     public EmailFilter kind(String kind) {
         String checked = EmailLimits.line("kind", kind, EmailLimits.MAX_KEY);
         return new EmailFilter(
-                new Filter(checked, conditions.recipients(), conditions.reference(), conditions.since()));
+                new Filter(checked, conditions.recipients(), conditions.reference(), conditions.since()), before);
     }
 
     /** Matches emails that were enqueued at this time or later. */
     public EmailFilter since(Instant time) {
         Instant checked = EmailLimits.time("since", time);
-        return new EmailFilter(new Filter(conditions.kind(), conditions.recipients(), conditions.reference(), checked));
+        return new EmailFilter(
+                new Filter(conditions.kind(), conditions.recipients(), conditions.reference(), checked), before);
     }
 
-    Filter conditions() {
-        return conditions;
+    /** Matches emails that were enqueued before this time. */
+    public EmailFilter before(Instant time) {
+        return new EmailFilter(conditions, EmailLimits.time("before", time));
+    }
+
+    EmailQuery query() {
+        return EmailQuery.of(conditions).enqueuedBefore(before);
     }
 }

@@ -25,7 +25,6 @@ import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.EncodedEmail;
 import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.MailDesk;
-import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.ProviderStatus;
@@ -62,7 +61,7 @@ import org.jspecify.annotations.Nullable;
  * {@link #start}, {@link #drain} and {@link #receiveWebhook}. An invalid address, cursor or limit causes an {@link
  * IllegalArgumentException}.
  *
- * <p>With {@linkplain MailOutbox#builderFor a store of your own}, filtered searches, {@link #requeueAll} and
+ * <p>With {@linkplain MailOutbox#builderFor a store of your own}, filtered searches, bulk actions and
  * {@link #suppressions} throw {@link UnsupportedOperationException} unless it implements {@link OperatorStore}.
  */
 @NullMarked
@@ -207,33 +206,21 @@ public abstract class JdbcMailOutbox implements MailOutbox {
      */
     public Page<TrackedMail> search(
             EmailFilter filter, @Nullable Set<MailState> states, @Nullable String after, int limit) {
-        if (filter.conditions().equals(MailDesk.Filter.ANY)) {
+        if (filter.query().equals(EmailFilter.all().query())) {
             return list(states == null ? Set.of(MailState.values()) : states, after, limit); // which every store has
         }
         Page.Request page = page(after, limit);
-        return operate(operations -> operations.list(states, filter.conditions(), page));
+        return own().operate(operations -> operations.search(filter.query().in(states), page));
     }
 
     /** Retries a dead email as {@link #requeue} does, and returns {@link ActionResult#DONE} or why it was refused. */
     public ActionResult tryRequeue(UUID id) {
-        return store instanceof OperatorStore
-                ? operate(operations -> operations.requeue(id, false))
-                : resultWithoutDesk(id, requeue(id));
+        return own().tryRequeue(id);
     }
 
     /** Ends an email as {@link #discard} does, and returns {@link ActionResult#DONE} or why it was refused. */
     public ActionResult tryDiscard(UUID id) {
-        return store instanceof OperatorStore
-                ? operate(operations -> operations.discard(id))
-                : resultWithoutDesk(id, discard(id));
-    }
-
-    /** A store that is no {@link OperatorStore} does not say why it refused. */
-    private ActionResult resultWithoutDesk(UUID id, boolean isDone) {
-        if (isDone) {
-            return ActionResult.DONE;
-        }
-        return status(id).isPresent() ? ActionResult.WRONG_STATE : ActionResult.NOT_FOUND;
+        return own().tryDiscard(id);
     }
 
     /**
@@ -244,8 +231,22 @@ public abstract class JdbcMailOutbox implements MailOutbox {
      * @param dryRun whether only to count them
      */
     public BulkResult requeueAll(EmailFilter filter, @Nullable Reason reason, boolean dryRun) {
-        DeadFilter dead = new DeadFilter(filter.conditions(), null, reason, null);
-        return operate(operations -> operations.requeueAll(dead, dryRun, Integer.MAX_VALUE));
+        return own().requeueAll(filter, reason, dryRun);
+    }
+
+    /**
+     * Discards all queued emails that match, including scheduled ones, and leaves those that are dead or in flight. It uses
+     * many short transactions, so call it again if it throws. To ask someone first, use {@link OutboxActions#countQueued}.
+     *
+     * @param dryRun whether only to count them
+     */
+    public BulkResult discardQueued(EmailFilter filter, boolean dryRun) {
+        return own().operate(operations -> operations.discardQueued(filter.query(), dryRun));
+    }
+
+    /** Returns the methods that change this outbox, for a user whose name the console's action log should show. */
+    public OutboxActions asOperator(String name) {
+        return new OutboxActions(this, store, name);
     }
 
     /**
@@ -257,12 +258,11 @@ public abstract class JdbcMailOutbox implements MailOutbox {
      */
     public Page<MailDesk.Suppression> suppressions(@Nullable String after, int limit) {
         Page.Request page = page(after, limit);
-        return operate(operations -> operations.suppressions(page));
+        return own().operate(operations -> operations.suppressions(page));
     }
 
-    private <R> R operate(Function<Operations, R> work) {
-        Operations operations = operationsOf(new Operator(OperatorStore.APPLICATION, true, true));
-        return translating(() -> work.apply(operations));
+    private OutboxActions own() {
+        return asOperator(OperatorStore.APPLICATION);
     }
 
     Operations operationsOf(Operator operator) {
@@ -294,13 +294,12 @@ public abstract class JdbcMailOutbox implements MailOutbox {
      * that a process has already claimed may still be sent.
      */
     public void pause() {
-        OutboxStoreException.run(() -> store.setPaused(true));
+        own().pause();
     }
 
     /** Ends a pause in all processes. It also makes them try an unavailable provider again at once. */
     public void resume() {
-        OutboxStoreException.run(() -> store.setPaused(false));
-        wakeUp();
+        own().resume();
     }
 
     /**
@@ -314,7 +313,7 @@ public abstract class JdbcMailOutbox implements MailOutbox {
 
     /** Allows emails to an address that was reported not to exist. Returns false if it was not suppressed. */
     public boolean liftSuppression(String address) {
-        return translating(() -> store.liftSuppression(EmailLimits.address("address", address)));
+        return own().liftSuppression(address);
     }
 
     /**
@@ -322,7 +321,7 @@ public abstract class JdbcMailOutbox implements MailOutbox {
      * short transactions of its own, so call it again if it throws. An email that is in flight may still arrive.
      */
     public void erase(String address) {
-        OutboxStoreException.run(() -> store.erase(EmailLimits.address("address", address)));
+        own().erase(address);
     }
 
     /**

@@ -14,8 +14,9 @@ import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.outbox.JdbcMailOutbox;
+import dev.bookpost.outbox.OutboxActions;
+import java.security.Principal;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -103,11 +104,7 @@ final class MailOutboxEndpoint {
                 recipient == null ? EmailFilter.all() : EmailFilter.all().recipient(recipient);
         filter = reference == null ? filter : filter.reference(reference);
         filter = kind == null ? filter : filter.kind(kind);
-        try {
-            return since == null ? filter : filter.since(Instant.parse(since));
-        } catch (DateTimeParseException e) {
-            throw new IllegalArgumentException("since must be a time such as 2027-03-14T02:30:00Z", e);
-        }
+        return since == null ? filter : filter.since(QueueDiscard.time("since", since));
     }
 
     private Page<Email> emails(Page<TrackedMail> page) {
@@ -140,7 +137,16 @@ final class MailOutboxEndpoint {
             @org.springframework.lang.Nullable String reason,
             @org.springframework.lang.Nullable Boolean all,
             @org.springframework.lang.Nullable Boolean dryRun,
-            @org.springframework.lang.Nullable String since) {
+            @org.springframework.lang.Nullable String since,
+            @org.springframework.lang.Nullable String filter,
+            @org.springframework.lang.Nullable String upTo,
+            @org.springframework.lang.Nullable Principal user) {
+        OutboxActions actions = outbox.get().asOperator(user == null ? "actuator" : user.getName());
+        if (action.equals("discard-queued")) {
+            boolean hasOtherFields = Stream.of(id, address, recipient, reference, kind, reason, all, since)
+                    .anyMatch(Objects::nonNull);
+            return rejectingBadInput(() -> QueueDiscard.run(actions, hasOtherFields ? null : filter, dryRun, upTo));
+        }
         return rejectingBadInput(() -> {
             boolean isFiltered =
                     Stream.of(recipient, reference, kind, since, reason).anyMatch(Objects::nonNull);
@@ -150,9 +156,9 @@ final class MailOutboxEndpoint {
                 require(
                         SINGLE_TARGET_ACTIONS.contains(action)
                                 || Stream.of(recipient, reference, kind, since)
-                                        .allMatch(filter -> filter == null || filter.equals(address)),
+                                        .allMatch(given -> given == null || given.equals(address)),
                         "Only requeue-all takes filters");
-                return apply(outbox.get(), action, id, requireNonNullElse(address, ""));
+                return apply(actions, action, id, requireNonNullElse(address, ""));
             }
             require(
                     id == null && address == null,
@@ -160,28 +166,36 @@ final class MailOutboxEndpoint {
             require(isFiltered || Boolean.TRUE.equals(all), "requeue-all needs a filter, or all set to true");
             // Actuator drops unknown fields, so a default would turn a misspelled dry run into a real one.
             require(dryRun != null, "requeue-all needs dryRun: true to count the emails, or false to send them");
-            Map<String, @Nullable String> applied = new TreeMap<>();
-            applied.put("recipient", recipient);
-            applied.put("reference", reference);
-            applied.put("kind", kind);
-            applied.put("since", since);
-            applied.put("reason", reason);
-            applied.values().removeIf(Objects::isNull);
-            BulkResult result = outbox.get()
-                    .requeueAll(
-                            filter(recipient, reference, kind, since),
-                            reason == null ? null : oneOf("reason", Reason.values(), reason),
-                            Boolean.TRUE.equals(dryRun));
+
+            BulkResult result = actions.requeueAll(
+                    filter(recipient, reference, kind, since),
+                    reason == null ? null : oneOf("reason", Reason.values(), reason),
+                    Boolean.TRUE.equals(dryRun));
             Map<String, Object> response = new TreeMap<>(
                     Map.of("matched", result.matched(), "requeued", result.done(), "skipped", result.skipped()));
             response.put("dryRun", Boolean.TRUE.equals(dryRun));
-            response.put("filter", applied);
+            response.put("filter", applied(recipient, reference, kind, since, reason));
             return response;
         });
     }
 
-    private static Map<String, Object> apply(
-            JdbcMailOutbox outbox, String action, @Nullable String id, String address) {
+    private static Map<String, @Nullable String> applied(
+            @Nullable String recipient,
+            @Nullable String reference,
+            @Nullable String kind,
+            @Nullable String since,
+            @Nullable String reason) {
+        Map<String, @Nullable String> applied = new TreeMap<>();
+        applied.put("recipient", recipient);
+        applied.put("reference", reference);
+        applied.put("kind", kind);
+        applied.put("since", since);
+        applied.put("reason", reason);
+        applied.values().removeIf(Objects::isNull);
+        return applied;
+    }
+
+    private static Map<String, Object> apply(OutboxActions outbox, String action, @Nullable String id, String address) {
         switch (action) {
             case "requeue" -> {
                 return describe(outbox.tryRequeue(uuid(id)));
@@ -197,7 +211,7 @@ final class MailOutboxEndpoint {
             case "resume" -> outbox.resume();
             default ->
                 throw new IllegalArgumentException(
-                        "The action must be requeue, requeue-all, discard, pause, resume, lift-suppression or erase");
+                        "The action must be requeue, requeue-all, discard, discard-queued, pause, resume, lift-suppression or erase");
         }
         return describe(ActionResult.DONE);
     }

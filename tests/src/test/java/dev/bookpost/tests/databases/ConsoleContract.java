@@ -17,12 +17,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The library's console, on every database. */
-abstract class ConsoleContract extends DeskContract {
+abstract class ConsoleContract extends SearchContract {
 
     private static final String HOSTILE = "<img src=x onerror=alert(1)>\"'{0}";
-
-    private final ConsoleClient console =
-            new ConsoleClient(() -> OutboxConsole.builder(outbox).showContents(true));
 
     @Test
     void an_operator_finds_an_email_by_address_sees_why_it_died_and_retries_it() {

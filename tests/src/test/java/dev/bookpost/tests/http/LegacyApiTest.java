@@ -170,4 +170,20 @@ class LegacyApiTest {
     private static String header(Answer answer, String name) {
         return answer.response().headers().firstValue(name).orElse("");
     }
+
+    @Test
+    void queued_emails_have_their_own_route_which_needs_a_count_and_refuses_unknown_filters() {
+        String path = "/api/outbox/discard-queued";
+        String filter = "{'recipient': '" + member.email() + "'";
+        String counted = filter + ", 'upTo': "
+                + operator.post(path, filter + ", 'dryRun': true}").text("upTo");
+
+        member.client().post(path, counted + "}").expect(403);
+        for (String invalid :
+                List.of("{'upTo': 1}", filter + "}", counted + ", 'knid': 'x'}", counted + ", 'since': ''}")) {
+            operator.post(path, invalid).expect(400);
+        }
+        assertThat(operator.post(path, counted + "}").expect(200).text("discarded"))
+                .isEqualTo("1");
+    }
 }

@@ -35,4 +35,20 @@ class OutboxSchemaCommandsTest {
     void a_missing_schema_names_the_setting() {
         assertThat(Cli.on(database.url(), "outbox", "list").failed(1)).contains("BOOKPOST_OUTBOX_SCHEMA");
     }
+
+    @Test
+    void queued_emails_are_discarded_only_with_a_filter_and_a_confirmation() {
+        run("migrate").succeeded();
+        database.execute(
+                "select bookpost.outbox_enqueue('ann@mail.example', 'Hi', 'Hi', kind => k) from unnest(array['bug', 'code']) k");
+
+        run("outbox", "discard-queued", "--yes").failed(2);
+        run("outbox", "discard-queued", "--all", "--knid=bug", "--yes").failed(2);
+        assertThat(run("outbox", "discard-queued", "--all", "--dry-run").succeeded())
+                .contains("2 queued emails would be");
+        run("outbox", "discard-queued", "--kind=bug", "--yes").succeeded();
+
+        assertThat(database.value("select string_agg(kind, ',') from bookpost.email_outbox"))
+                .isEqualTo("code");
+    }
 }

@@ -6,20 +6,24 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.OutboxEvent;
 import dev.bookpost.testkit.RecordEmails;
 import dev.bookpost.testkit.RecordingGateway;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.TestDatabase;
+import dev.bookpost.tests.databases.ConsoleClient;
 import dev.bookpost.tests.delivery.MockEndpoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.Principal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -37,6 +41,18 @@ import org.springframework.test.context.TestContextManager;
 
 /** What an application sees of its outbox: events, alerts, the Actuator endpoint and the test kit. */
 class SpringOperationsTest extends SpringHost {
+
+    private static final SecurityContext KIM = new SecurityContext() {
+        @Override
+        public Principal getPrincipal() {
+            return () -> "kim";
+        }
+
+        @Override
+        public boolean isUserInRole(String role) {
+            return true;
+        }
+    };
 
     static class Listener {
         final List<OutboxEvent> events = new CopyOnWriteArrayList<>();
@@ -88,7 +104,7 @@ class SpringOperationsTest extends SpringHost {
                         .filter(candidate -> candidate.getName().equals(operation))
                         .findAny()
                         .orElseThrow()
-                        .invoke(new InvocationContext(SecurityContext.NONE, arguments)));
+                        .invoke(new InvocationContext(KIM, arguments)));
     }
 
     @Test
@@ -218,5 +234,28 @@ class SpringOperationsTest extends SpringHost {
                     ? propertiesOf(component.getType()).map(nested -> name + "." + nested)
                     : Stream.of(name);
         });
+    }
+
+    @Test
+    void the_endpoint_discards_the_queued_emails_that_it_counted_and_refuses_a_misspelled_filter() {
+        start("bookpost.outbox.dispatch=false", "management.endpoints.web.exposure.include=mailoutbox");
+        commit(welcome(ANN).kind("bug"));
+        commit(welcome(ANN));
+        String counted = call("act", Map.of("action", "discard-queued", "filter", "kind=bug", "dryRun", true));
+        String upTo = counted.replaceAll(".*upTo=|}", "");
+        commit(welcome(ANN).kind("bug"));
+        BiFunction<String, String, String> discard = (field, value) ->
+                call("act", Map.of("action", "discard-queued", field, value, "dryRun", false, "upTo", upTo));
+
+        for (String filter : List.of("recipient=" + ANN + "&knid=bug", "kind=", "", "kind=bug&kind=email")) {
+            assertThatThrownBy(() -> discard.apply("filter", filter))
+                    .isInstanceOf(InvalidEndpointRequestException.class);
+        }
+        assertThatThrownBy(() -> discard.apply("fitler", "kind=bug"))
+                .isInstanceOf(InvalidEndpointRequestException.class);
+        assertThat(discard.apply("filter", "kind=bug")).contains("discarded=1");
+        assertThat(outbox.stats().pending()).isEqualTo(2);
+        assertThat(new ConsoleClient(() -> OutboxConsole.builder(outbox)).page("/"))
+                .contains("1 email discarded by kim");
     }
 }

@@ -2,11 +2,13 @@ package dev.bookpost.http.outbox.internal;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.bookpost.application.outbox.internal.DeadSelection;
 import dev.bookpost.application.outbox.internal.Operations;
-import dev.bookpost.domain.outbox.MailDesk.DeadCount;
+import dev.bookpost.application.outbox.internal.Operations.Tab;
+import dev.bookpost.domain.outbox.ActionResult;
+import dev.bookpost.domain.outbox.BulkResult;
+import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
-import dev.bookpost.domain.outbox.MailDesk.DeadMail;
-import dev.bookpost.domain.outbox.MailDesk.Objection;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import java.time.Instant;
@@ -16,11 +18,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Says what retrying or discarding many dead emails will do, before it is done.
+ * Says what retrying or discarding many emails will do, before it is done.
  *
  * @param fields select the same emails again when the visitor confirms
  */
@@ -28,56 +32,93 @@ import org.jspecify.annotations.NullMarked;
 public record BulkPage(
         Visit visit,
         boolean discards,
-        Operations.Preview preview,
-        DeadCount count,
+        Operations.Plan plan,
         Map<String, String> names,
         Map<String, List<String>> fields) {
+    private static final Pattern DISCARD = Pattern.compile("discard(-queued)?(-all)?");
+
+    /** Frameworks start the names of their own fields with an underscore. */
+    private static final Pattern OTHER_FIELD = Pattern.compile("do|id|recipient|before|upTo|language|_.*|");
 
     static ConsoleResponse show(Visit visit) {
-        DeadFilter selected = selection(visit);
-        Operations.Preview preview = visit.operations().preview(selected);
-        DeadCount count = visit.operations()
-                .countDead(new DeadFilter(selected.mails(), selected.ids(), selected.reason(), preview.at()));
+        Operations operations = visit.operations();
+        EmailQuery selected = selection(visit);
         Map<String, List<String>> fields = new LinkedHashMap<>();
-        Stream.of("do", "q", "reference", "kind", "since", "reason", "id")
+        Stream.concat(Stream.of("do", "id"), Search.FIELDS.stream())
                 .forEach(field -> fields.put(field, visit.parameters().all(field)));
-        fields.put("recipient", requireNonNullElse(selected.mails().recipients(), List.of()));
-        fields.put("before", List.of(preview.at().toString()));
-        BulkPage page = new BulkPage(
-                visit, isDiscard(visit), preview, count, visit.host().names(preview.first()), fields);
+        fields.put("recipient", requireNonNullElse(selected.filter().recipients(), List.of()));
+        Operations.Plan plan;
+        if (isAboutQueue(visit)) {
+            EmailQuery counted = operations.upToNow(selected);
+            fields.put("upTo", List.of(String.valueOf(counted.upToSeq())));
+            plan = operations.planDiscardQueued(counted);
+        } else {
+            Instant now = operations.now();
+            fields.put("before", List.of(now.toString()));
+            plan = operations.plan(dead(selected, now), !isDiscard(visit));
+        }
+        BulkPage page = new BulkPage(visit, isDiscard(visit), plan, visit.host().names(plan.first()), fields);
         return visit.page("bulk", page.title(), page);
     }
 
     static ConsoleResponse act(Visit visit) {
-        DeadFilter selected = selection(visit);
-        return visit.redirect(
-                isDiscard(visit)
-                        ? "/mails?discarded="
-                                + visit.operations()
-                                        .discardAll(selected, false, Integer.MAX_VALUE)
-                                        .done()
-                        : "/mails?requeued="
-                                + visit.operations()
-                                        .requeueAll(selected, false, Integer.MAX_VALUE)
-                                        .done());
+        int done = apply(visit, selection(visit)).done();
+        return visit.redirect((isDiscard(visit) ? "/mails?discarded=" : "/mails?requeued=") + done);
+    }
+
+    private static BulkResult apply(Visit visit, EmailQuery selected) {
+        Operations operations = visit.operations();
+        if (isAboutQueue(visit)) {
+            Long upTo = visit.parameters().parse("upTo", "fault.unreadable", Long::valueOf);
+            if (upTo == null) {
+                throw ConsoleError.invalid("fault.unreadable", "upTo");
+            }
+            return operations.discardQueued(selected.between(0, upTo), false);
+        }
+        DeadSelection dead = dead(selected, Search.time(visit, "before"));
+        return isDiscard(visit)
+                ? operations.discardAll(dead, false, Integer.MAX_VALUE)
+                : operations.requeueAll(dead, false, Integer.MAX_VALUE);
+    }
+
+    private static DeadSelection dead(EmailQuery query, @Nullable Instant deadBefore) {
+        return new DeadSelection(
+                new DeadFilter(query.filter(), query.ids(), query.reason(), deadBefore), query.before());
     }
 
     private static boolean isDiscard(Visit visit) {
         return visit.parameters().first("do").startsWith("discard");
     }
 
-    private static DeadFilter selection(Visit visit) {
+    private static boolean isAboutQueue(Visit visit) {
+        return visit.parameters().first("do").startsWith("discard-queued");
+    }
+
+    private static EmailQuery selection(Visit visit) {
         Parameters given = visit.parameters();
-        boolean isAll = given.first("do").endsWith("-all");
         List<String> recipients = given.all("recipient"); // as they were found for the confirmation
-        if (recipients.isEmpty()) {
-            recipients = given.first("q").isEmpty() ? null : visit.host().recipients(given.first("q"), isAll);
+        if (!given.first("do").endsWith("-all")) {
+            return Search.query(visit, SearchText.ANY).among(ids(given.all("id")));
         }
-        return new DeadFilter(
-                Search.filter(visit, recipients),
-                isAll ? null : ids(given.all("id")),
-                given.parse("reason", "fault.unreadable", Reason::valueOf),
-                given.parse("before", "fault.moment", time -> Search.inRange(Instant.parse(time))));
+        if (isDiscard(visit)) {
+            refuseMisspellings(visit);
+        }
+        return Search.query(
+                visit, recipients.isEmpty() ? SearchText.of(visit).exact(visit) : SearchText.to(recipients));
+    }
+
+    /** Refuses an unknown field, because ignoring a filter would discard more than was meant. */
+    private static void refuseMisspellings(Visit visit) {
+        if (!DISCARD.matcher(visit.parameters().first("do")).matches()) {
+            throw ConsoleError.invalid("fault.unreadable", "do");
+        }
+        for (String field : visit.parameters().values().keySet()) {
+            if (!Search.FIELDS.contains(field)
+                    && !OTHER_FIELD.matcher(field).matches()
+                    && !visit.hiddenFields().containsKey(field)) {
+                throw ConsoleError.invalid("fault.unreadable", field);
+            }
+        }
     }
 
     private static List<UUID> ids(List<String> texts) {
@@ -95,18 +136,26 @@ public record BulkPage(
 
     /** Returns the question that the page asks. */
     public String title() {
-        return visit.text(key(), count.total());
+        return visit.text(key(), plan.result().matched());
     }
 
     /** Returns how many emails the action will change. */
     public int willBeDone() {
-        return discards ? count.total() : count.requeueable();
+        return plan.result().done();
+    }
+
+    /** Returns the link to the list of these emails. */
+    public String back() {
+        return visit.link("/mails")
+                + visit.search()
+                        .with("state", isAboutQueue(visit) ? Tab.WAITING : Tab.DEAD)
+                        .queryString();
     }
 
     /** Returns what will happen to how many emails. */
     public List<String> outcomes() {
         List<String> lines = new ArrayList<>();
-        if (preview.dead().isEmpty()) {
+        if (plan.first().isEmpty()) {
             lines.add(visit.text("check.none"));
         }
         if (!visit.parameters().first("q").isEmpty()
@@ -118,19 +167,16 @@ public record BulkPage(
             if (!discards && visit.parameters().first("reason").equals(Reason.NO_SUCH_ADDRESS.name())) {
                 lines.add(visit.text("check.requeue.lifts"));
             }
+            if (isAboutQueue(visit)) {
+                lines.add(visit.text("check.discard.queued"));
+            }
         }
-        if (!discards) {
-            count.byObjection()
-                    .forEach((objection, emails) -> lines.add(visit.text("objection." + objection + ".many", emails)));
-        }
+        plan.result().skipped().forEach((why, emails) -> lines.add(visit.text("objection." + why + ".many", emails)));
         return lines;
     }
 
     /** Returns why one of the first emails will be skipped. */
-    public Optional<Objection> objectionTo(TrackedMail email) {
-        return preview.dead().stream()
-                .filter(dead -> !discards && dead.id().equals(email.id()))
-                .findFirst()
-                .flatMap(DeadMail::objection);
+    public Optional<ActionResult> objectionTo(TrackedMail email) {
+        return Optional.ofNullable(plan.skipped().get(email.id()));
     }
 }

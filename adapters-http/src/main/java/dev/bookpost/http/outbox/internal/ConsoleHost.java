@@ -49,6 +49,11 @@ public interface ConsoleHost {
         return List.of(isWhole ? address.orElseThrow().value() : search.toLowerCase(Locale.ROOT) + "*");
     }
 
+    /** Whether {@link #recipients} accepts this search as an exact one. */
+    default boolean isExact(String search) {
+        return EmailAddress.parseAnyHost(search).isPresent();
+    }
+
     /** Returns what this host calls one of the service's variables. */
     default String nameOfSetting(String variable) {
         return variable;

@@ -51,7 +51,7 @@ public record EmailPage(
                 action.equals("discard")
                         ? visit.operations().discard(id)
                         : visit.operations().requeue(id, action.equals("lift")));
-        return visit.redirect("/mails/" + id);
+        return visit.redirect("/mails/" + id + visit.search().queryString());
     }
 
     static ConsoleResponse preview(Visit visit) {

@@ -1,15 +1,18 @@
 package dev.bookpost.http.outbox.internal;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.bookpost.application.outbox.internal.EmailStatus;
 import dev.bookpost.application.outbox.internal.Operations;
 import dev.bookpost.application.outbox.internal.Operations.Tab;
 import dev.bookpost.domain.Page;
+import dev.bookpost.domain.outbox.EmailQuery;
+import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailDesk.Filter;
+import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.TrackedMail;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds emails.
  *
+ * @param searched the query, whose range of sequence numbers may leave out older and newer emails
+ * @param isExact whether an action on all results would be accepted
  * @param next the cursor of the next page, if there is one
  * @param names of the recipients who have one, by address
  * @param done what the visitor has just done with how many emails, if anything
@@ -24,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public record ListPage(
         Visit visit,
-        Search search,
+        EmailQuery searched,
+        boolean isExact,
         Tab tab,
         Map<Tab, Integer> counts,
         List<EmailStatus> rows,
@@ -34,27 +40,87 @@ public record ListPage(
 
     static final int ROWS = 50;
 
+    /** How many consecutive emails a search reads at a time, if no index narrows it. */
+    public static final int WINDOW = 50_000;
+
     static ConsoleResponse show(Visit visit) {
         Parameters given = visit.parameters();
         Operations operations = visit.operations();
-        String address = given.first("q");
-        Filter filter =
-                Search.filter(visit, address.isEmpty() ? null : visit.host().recipients(address, false));
-        Tab tab = requireNonNullElse(
-                given.parse("state", "fault.unreadable", name -> Tab.valueOf(name.toUpperCase(Locale.ROOT))), Tab.ALL);
-        Page<TrackedMail> found = operations.list(tab.states(), filter, given.page(ROWS));
+        SearchText text = SearchText.of(visit);
+        Tab tab = Search.tab(given);
+        EmailQuery query = bounded(visit, text, Search.query(visit, text));
+        Page<TrackedMail> found = operations.search(query.in(tab.states()), given.page(ROWS));
         return visit.page(
                 "list",
                 visit.text("console.mails"),
                 new ListPage(
                         visit,
-                        Search.of(given),
+                        query,
+                        text.hasExactMatch(visit),
                         tab,
-                        operations.count(filter),
+                        operations.count(query),
                         operations.withStatus(found.items()),
                         found.next(),
                         visit.host().names(found.items()),
                         done(visit)));
+    }
+
+    private static EmailQuery bounded(Visit visit, SearchText text, EmailQuery query) {
+        if (!needsWindow(visit, text, query)) {
+            return query;
+        }
+        Long chosen = visit.parameters().parse("window", "fault.unreadable", Long::valueOf);
+        long newest = chosen == null ? visit.operations().upToNow(query).upToSeq() : Math.max(0, chosen);
+        long after = Math.max(0, newest - WINDOW);
+        // Retention has usually deleted the lowest numbers.
+        boolean hasOlder = after > 0
+                && !visit.operations()
+                        .search(EmailQuery.of(Filter.ANY).between(0, after), new Page.Request(null, 1))
+                        .items()
+                        .isEmpty();
+        return query.between(hasOlder ? after : 0, newest);
+    }
+
+    private static boolean needsWindow(Visit visit, SearchText text, EmailQuery query) {
+        Filter filter = query.filter();
+        if (query.ids() != null) {
+            return false;
+        }
+        if (text.isDomain()) {
+            return true;
+        }
+        if (filter.recipients() == null && filter.reference() == null) {
+            return filter.since() != null || query.before() != null;
+        }
+        EmailQuery indexed = EmailQuery.of(new Filter(null, filter.recipients(), filter.reference(), null));
+        return visit.operations().count(indexed, MailDesk.MOST_COUNTED) == MailDesk.MOST_COUNTED;
+    }
+
+    /** Whether only a part of the outbox was searched. */
+    public boolean isPartial() {
+        return searched.afterSeq() > 0 || !visit.parameters().first("window").isEmpty();
+    }
+
+    /** Returns the value of a time field as a browser's input needs it. */
+    public String localTime(String field) {
+        Instant time = Search.time(visit, field);
+        return time == null
+                ? ""
+                : LocalDateTime.ofInstant(time, visit.words().zone())
+                        .truncatedTo(ChronoUnit.MINUTES)
+                        .toString();
+    }
+
+    /** Returns the label of the button for all results, with their number if that is known. */
+    public String labelForAll(String action) {
+        return isPartial()
+                ? visit.text("console." + action + ".all")
+                : visit.text("console." + action + ".these", visit.words().number(counts.getOrDefault(tab, 0)));
+    }
+
+    /** Returns the failures that count toward the limit, plus the attempt that succeeded. */
+    public static int countedAttempts(TrackedMail email) {
+        return email.attempts() + (email.state() == MailState.SENT ? 1 : 0);
     }
 
     private static @Nullable String done(Visit visit) {
@@ -69,6 +135,6 @@ public record ListPage(
 
     /** Whether emails can be selected for a bulk action. */
     public boolean offersActions() {
-        return visit.mayChange() && tab == Tab.DEAD && !rows.isEmpty();
+        return visit.mayChange() && (tab == Tab.DEAD || tab == Tab.WAITING) && !rows.isEmpty();
     }
 }

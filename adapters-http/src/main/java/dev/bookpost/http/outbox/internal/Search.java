@@ -1,20 +1,23 @@
 package dev.bookpost.http.outbox.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.outbox.internal.Operations.Tab;
+import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailDesk.Filter;
+import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.References;
 import java.net.URLEncoder;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -22,27 +25,51 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public record Search(Map<String, String> fields) {
 
+    static final List<String> FIELDS =
+            List.of("state", "q", "reference", "kind", "since", "until", "reason", "window", "cursor");
+
     private static final int LAST_YEAR = 9_999;
 
     static Search of(Parameters parameters) {
         Map<String, String> fields = new LinkedHashMap<>();
-        Stream.of("q", "reference", "kind", "since").forEach(field -> fields.put(field, parameters.first(field)));
+        FIELDS.forEach(field -> fields.put(field, parameters.first(field)));
         return new Search(fields);
     }
 
-    /** Takes the recipients that the host has found for {@code q}, or null for any. */
-    static Filter filter(Visit visit, @Nullable List<String> recipients) {
+    static Tab tab(Parameters given) {
+        return requireNonNullElse(
+                given.parse("state", "fault.unreadable", name -> Tab.valueOf(name.toUpperCase(Locale.ROOT))), Tab.ALL);
+    }
+
+    /** Returns the query for all tabs. */
+    static EmailQuery query(Visit visit, SearchText text) {
         Parameters given = visit.parameters();
-        return new Filter(
+        Filter filter = new Filter(
                 given.parse("kind", "fault.unreadable", Function.identity()),
-                recipients,
-                given.parse("reference", "fault.unreadable", References::toId),
-                given.parse(
-                        "since", "fault.moment", day -> inRange(visit.words().startOf(LocalDate.parse(day)))));
+                text.recipients(),
+                text.reference() == null
+                        ? given.parse("reference", "fault.unreadable", References::toId)
+                        : text.reference(),
+                time(visit, "since"));
+        return EmailQuery.of(filter)
+                .among(text.ids())
+                .enqueuedBefore(time(visit, "until"))
+                .withReason(given.parse("reason", "fault.unreadable", Reason::valueOf));
+    }
+
+    /** Reads a date or a time in the console's zone, or a time with an offset. */
+    static @Nullable Instant time(Visit visit, String field) {
+        return visit.parameters()
+                .parse(
+                        field,
+                        "fault.moment",
+                        text -> inRange(Instant.from(DateTimeFormatter.ISO_DATE_TIME
+                                .withZone(visit.words().zone())
+                                .parse(text.contains("T") ? text : text + "T00:00"))));
     }
 
     /** Refuses times that a database could not compare. */
-    static Instant inRange(Instant time) {
+    private static Instant inRange(Instant time) {
         int year = time.atZone(ZoneOffset.UTC).getYear();
         if (year < 0 || year > LAST_YEAR) {
             throw new IllegalArgumentException("The year is out of range");
@@ -50,11 +77,20 @@ public record Search(Map<String, String> fields) {
         return time;
     }
 
-    /** Returns the query string of the same search in a tab. Takes an empty cursor for its first page. */
-    public String query(Tab tab, String cursor) {
-        return Stream.concat(fields.entrySet().stream(), Stream.of(Map.entry("cursor", cursor)))
+    /** Returns the first page of this search with one field changed. An empty value removes it. */
+    public Search with(String field, Object value) {
+        Map<String, String> changed = new LinkedHashMap<>(fields);
+        changed.put("cursor", "");
+        changed.put(field, value.toString());
+        return new Search(changed);
+    }
+
+    /** Returns the query string with its question mark, or nothing for an empty search. */
+    public String queryString() {
+        return fields.entrySet().stream()
                 .filter(field -> !field.getValue().isEmpty())
                 .map(field -> "&" + field.getKey() + "=" + URLEncoder.encode(field.getValue(), UTF_8))
-                .collect(Collectors.joining("", "?state=" + tab, ""));
+                .collect(Collectors.joining())
+                .replaceFirst("&", "?");
     }
 }

@@ -37,6 +37,11 @@ public record Visit(
         return home.endsWith("/") ? home + path.substring(1) : home + path;
     }
 
+    /** Returns the search that the visitor has made, or has come from. */
+    public Search search() {
+        return Search.of(parameters);
+    }
+
     /** Whether to show buttons that change something. */
     public boolean mayChange() {
         return operations.operator().mayChange();

@@ -1,6 +1,7 @@
 package dev.bookpost.persistence.outbox.internal;
 
 import dev.bookpost.domain.outbox.ClaimLimits;
+import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.InvalidCursorException;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailDesk;
@@ -8,10 +9,14 @@ import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.internal.Captures;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import org.jooq.Condition;
+import org.jooq.Field;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -85,5 +90,23 @@ public final class StoreConventions {
         return reports.stream()
                 .max(Comparator.comparingInt(relay -> relay.state().severity()))
                 .orElseGet(() -> new MailDesk.Relay(RelayState.UNKNOWN, null, null));
+    }
+
+    /** Whether a recipient in a filter stands for a whole domain, which no index finds. */
+    public static boolean isDomain(String recipient) {
+        return recipient.startsWith("@") && !recipient.endsWith("*");
+    }
+
+    /** Returns the conditions of a query apart from its states and its filter, for a table with these columns. */
+    public static Condition otherConditions(
+            EmailQuery query, Field<UUID> id, Field<Long> seq, Field<Instant> enqueuedAt, Field<String> reason) {
+        return DSL.and(
+                query.ids() == null ? DSL.noCondition() : id.in(query.ids()),
+                query.before() == null ? DSL.noCondition() : enqueuedAt.lt(query.before()),
+                query.reason() == null
+                        ? DSL.noCondition()
+                        : reason.eq(query.reason().name()),
+                query.afterSeq() == 0 ? DSL.noCondition() : seq.gt(query.afterSeq()),
+                query.upToSeq() == Long.MAX_VALUE ? DSL.noCondition() : seq.le(query.upToSeq()));
     }
 }

@@ -11,6 +11,7 @@ import dev.bookpost.domain.outbox.DeliveryFigures;
 import dev.bookpost.domain.outbox.DeliveryRepository;
 import dev.bookpost.domain.outbox.DeskTransactions;
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailDesk.Act;
@@ -23,13 +24,13 @@ import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.TrackingCode;
 import dev.bookpost.domain.outbox.internal.RequeueRule;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +38,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -50,8 +50,9 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public record Operations(DeskTransactions transactions, Operator operator, Consumer<UUID> onDiscard) {
 
-    private static final int BATCH = 500;
+    static final int BATCH = 500;
     private static final int MOST_SHOWN = 20;
+    private static final Set<MailState> QUEUED = Set.of(MailState.PENDING, MailState.PUBLISHED);
 
     public Operations(DeskTransactions transactions, Operator operator) {
         this(transactions, operator, id -> {});
@@ -86,15 +87,38 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
 
     /** Returns emails in the states, or in any if that is null, newest first. */
     public Page<TrackedMail> list(@Nullable Set<MailState> states, Filter filter, Page.Request page) {
-        return transactions.manage(desk -> desk.list(states, filter, page));
+        return search(EmailQuery.of(filter).in(states), page);
+    }
+
+    /** Returns the matching emails, newest first. */
+    public Page<TrackedMail> search(EmailQuery query, Page.Request page) {
+        return transactions.manage(desk -> desk.search(query, page));
+    }
+
+    /** Returns the ids of the emails that have this id at their provider. */
+    public List<UUID> idsAtProvider(String providerId) {
+        return transactions.manage(desk -> desk.deliveries().stream()
+                .flatMap(stored -> stored.findCodes(providerId).stream())
+                .map(TrackingCode::emailId)
+                .toList());
+    }
+
+    /** Counts the matching emails, up to the limit. */
+    public int count(EmailQuery query, int limit) {
+        return transactions.manage(desk -> desk.count(query, limit));
     }
 
     /** Counts up to {@link MailDesk#MOST_COUNTED} emails for each tab. */
     public Map<Tab, Integer> count(Filter filter) {
+        return count(EmailQuery.of(filter));
+    }
+
+    /** Like {@link #count(Filter)}, with the query's other conditions. */
+    public Map<Tab, Integer> count(EmailQuery query) {
         return transactions.manage(desk -> {
             Map<Tab, Integer> counts = new EnumMap<>(Tab.class);
             for (Tab tab : Tab.values()) {
-                counts.put(tab, desk.count(tab.states(), filter, MailDesk.MOST_COUNTED));
+                counts.put(tab, desk.count(query.in(tab.states()), MailDesk.MOST_COUNTED));
             }
             return counts;
         });
@@ -268,9 +292,15 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
 
     /** Retries at most {@code limit} dead emails, oldest first. */
     public BulkResult requeueAll(DeadFilter filter, boolean dryRun, int limit) {
+        return requeueAll(new DeadSelection(filter, null), dryRun, limit);
+    }
+
+    /** Retries at most {@code limit} of the selected emails, oldest first. */
+    public BulkResult requeueAll(DeadSelection selection, boolean dryRun, int limit) {
+        operator.requireMayChange();
         UUID act = UUID.randomUUID();
-        return inBatches(
-                filter,
+        return selection.inBatches(
+                transactions,
                 limit,
                 true,
                 ids -> dryRun ? ids.size() : change(desk -> desk.requeue(ids, act, operator.name())));
@@ -278,8 +308,14 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
 
     /** Discards at most {@code limit} dead emails, oldest first. */
     public BulkResult discardAll(DeadFilter filter, boolean dryRun, int limit) {
+        return discardAll(new DeadSelection(filter, null), dryRun, limit);
+    }
+
+    /** Discards at most {@code limit} of the selected emails, oldest first. */
+    public BulkResult discardAll(DeadSelection selection, boolean dryRun, int limit) {
+        operator.requireMayChange();
         UUID act = UUID.randomUUID();
-        return inBatches(filter, limit, false, ids -> dryRun ? ids.size() : discardDead(ids, act));
+        return selection.inBatches(transactions, limit, false, ids -> dryRun ? ids.size() : discardDead(ids, act));
     }
 
     private int discardDead(List<UUID> ids, UUID act) {
@@ -288,34 +324,70 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
         return discarded;
     }
 
-    /** Uses short transactions, so that a million dead emails are neither locked for long nor held in memory. */
-    private BulkResult inBatches(
-            DeadFilter filter, int limit, boolean heedsObjections, ToIntFunction<List<UUID>> action) {
+    /**
+     * What a bulk action would do.
+     *
+     * @param first the emails that it would start with
+     * @param skipped why it would skip some of those
+     */
+    public record Plan(BulkResult result, List<TrackedMail> first, Map<UUID, ActionResult> skipped) {}
+
+    /** Returns the database's clock, by which emails die. */
+    public Instant now() {
+        return transactions.manage(MailDesk::now);
+    }
+
+    /** Counts what retrying or discarding the dead emails would do. */
+    public Plan plan(DeadSelection selection, boolean requeues) {
+        Map<UUID, ActionResult> first = new LinkedHashMap<>();
+        selection.forEachBatch(transactions, MOST_SHOWN, requeues, first::putAll);
+        List<TrackedMail> emails =
+                first.keySet().stream().flatMap(id -> find(id).stream()).toList();
+        first.values().removeIf(ActionResult.DONE::equals);
+        return new Plan(selection.inBatches(transactions, Integer.MAX_VALUE, requeues, List::size), emails, first);
+    }
+
+    /** Limits a query to the emails that exist now, so that a discard that is confirmed later takes no newer ones. */
+    public EmailQuery upToNow(EmailQuery query) {
+        long newest = list(null, Filter.ANY, new Page.Request(null, 1)).items().stream()
+                .mapToLong(TrackedMail::seq)
+                .max()
+                .orElse(0);
+        return query.between(query.afterSeq(), Math.min(newest, query.upToSeq()));
+    }
+
+    /** Counts what {@link #discardQueued} would do. */
+    public Plan planDiscardQueued(EmailQuery query) {
+        int emails = count(query.in(QUEUED), Integer.MAX_VALUE);
+        return new Plan(
+                new BulkResult(emails, emails, Map.of()),
+                search(query.in(QUEUED), new Page.Request(null, MOST_SHOWN)).items(),
+                Map.of());
+    }
+
+    /**
+     * Discards the matching emails that are waiting, and leaves those that are dead or in flight. It works from the newest to
+     * the oldest in short transactions, so it ends even while a bug keeps enqueueing.
+     */
+    public BulkResult discardQueued(EmailQuery query, boolean dryRun) {
         operator.requireMayChange();
-        Map<ActionResult, Integer> skipped = new EnumMap<>(ActionResult.class);
+        if (dryRun) {
+            return planDiscardQueued(query).result();
+        }
+        UUID act = UUID.randomUUID();
         int matched = 0;
         int done = 0;
-        List<DeadMail> batch = List.of();
+        String cursor = null;
         do {
-            long after = batch.isEmpty() ? 0 : batch.getLast().seq();
-            int size = Math.min(BATCH, limit - matched);
-            batch = transactions.manage(desk -> desk.findDead(filter, after, size));
-            List<UUID> ids = new ArrayList<>();
-            for (DeadMail mail : batch) {
-                mail.objection()
-                        .filter(any -> heedsObjections)
-                        .ifPresentOrElse(
-                                why -> skipped.merge(RequeueRule.resultOf(why), 1, Integer::sum),
-                                () -> ids.add(mail.id()));
-            }
-            int changed = ids.isEmpty() ? 0 : action.applyAsInt(ids);
-            if (changed < ids.size()) { // someone else was faster
-                skipped.merge(ActionResult.WRONG_STATE, ids.size() - changed, Integer::sum);
-            }
-            matched += batch.size();
-            done += changed;
-        } while (batch.size() == BATCH);
-        return new BulkResult(matched, done, Collections.unmodifiableMap(skipped));
+            Page<UUID> batch =
+                    search(query.in(QUEUED), new Page.Request(cursor, BATCH)).map(TrackedMail::id);
+            matched += batch.items().size();
+            done += change(desk -> desk.discard(batch.items(), act, operator.name()));
+            batch.items().forEach(onDiscard);
+            cursor = batch.next();
+        } while (cursor != null);
+        return new BulkResult(
+                matched, done, done == matched ? Map.of() : Map.of(ActionResult.WRONG_STATE, matched - done));
     }
 
     private <R> R change(Function<MailDesk, R> work) {

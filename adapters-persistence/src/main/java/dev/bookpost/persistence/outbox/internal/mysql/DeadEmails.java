@@ -3,6 +3,7 @@ package dev.bookpost.persistence.outbox.internal.mysql;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.SUPPRESSION;
 
+import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailDesk.DeadMail;
 import dev.bookpost.domain.outbox.MailState;
@@ -28,12 +29,10 @@ import org.jspecify.annotations.Nullable;
 record DeadEmails(DSLContext db) {
 
     List<DeadMail> find(MailDesk.DeadFilter filter, long afterSeq, int limit) {
-        EmailSearch search = new EmailSearch(db, Set.of(MailState.DEAD), filter.mails());
+        EmailSearch search = new EmailSearch(
+                db, EmailQuery.of(filter.mails()).in(Set.of(MailState.DEAD)).withReason(filter.reason()));
         Condition also = DSL.and(
                 EMAIL.SEQ.gt(afterSeq),
-                filter.reason() == null
-                        ? DSL.noCondition()
-                        : EMAIL.REASON.eq(filter.reason().name()),
                 filter.deadBefore() == null ? DSL.noCondition() : EMAIL.NEXT_ATTEMPT_AT.lt(filter.deadBefore()));
         List<UUID> ids = filter.ids() == null ? search.first(also, SortOrder.ASC, limit) : List.copyOf(filter.ids());
         return Sql.batches(ids).stream()

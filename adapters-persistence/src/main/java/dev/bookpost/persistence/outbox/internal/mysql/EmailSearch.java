@@ -3,9 +3,11 @@ package dev.bookpost.persistence.outbox.internal.mysql;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
 import static java.util.Objects.requireNonNullElse;
 
+import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -23,11 +25,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds emails without locks. It forces the index that has them in order, so that a page reads little more than its own rows.
- *
- * @param states null for any
  */
 @NullMarked
-record EmailSearch(DSLContext db, @Nullable Set<MailState> states, MailDesk.Filter filter) {
+record EmailSearch(DSLContext db, EmailQuery query) {
 
     /** Only dead emails have these. */
     private static final Set<Reason> REASONS_OF_DEATH = EnumSet.range(Reason.REFUSED, Reason.UNSENDABLE);
@@ -66,18 +66,21 @@ record EmailSearch(DSLContext db, @Nullable Set<MailState> states, MailDesk.Filt
 
     /** A kind's index includes its history, so it counts a queue only if the queue is long and the kind is rare. */
     private boolean isCountedByKind() {
+        MailDesk.Filter filter = query.filter();
         if (filter.kind() == null || !isQueue()) {
             return filter.kind() != null;
         }
-        return !isFew(states, MailDesk.Filter.ANY) && isFew(null, new MailDesk.Filter(filter.kind(), null, null, null));
+        return !isFew(query.states(), MailDesk.Filter.ANY)
+                && isFew(null, new MailDesk.Filter(filter.kind(), null, null, null));
     }
 
     private boolean isQueue() {
-        return states != null && states.stream().noneMatch(EmailWrites::isFinal);
+        return query.states() != null && query.states().stream().noneMatch(EmailWrites::isFinal);
     }
 
     private boolean isFew(@Nullable Set<MailState> inStates, MailDesk.Filter matching) {
-        return new EmailSearch(db, inStates, matching).count(MailDesk.MOST_COUNTED) < MailDesk.MOST_COUNTED;
+        return new EmailSearch(db, EmailQuery.of(matching).in(inStates)).count(MailDesk.MOST_COUNTED)
+                < MailDesk.MOST_COUNTED;
     }
 
     /** A short queue is sorted, because the whole history may be newer. A long one is found among the newest emails. */
@@ -86,24 +89,36 @@ record EmailSearch(DSLContext db, @Nullable Set<MailState> states, MailDesk.Filt
         if (ofFilter != null) {
             return ofFilter;
         }
-        if (Set.of(MailState.DEAD).equals(states)) {
+        if (Set.of(MailState.DEAD).equals(query.states())) {
             return "by_reason";
         }
-        if (isQueue() && isFew(states, MailDesk.Filter.ANY)) {
+        if (isQueue() && isFew(query.states(), MailDesk.Filter.ANY)) {
             return "by_lane";
         }
-        return filter.kind() == null ? "by_seq" : "by_kind";
+        return query.filter().kind() == null ? "by_seq" : "by_kind";
     }
 
     private @Nullable String indexOfFilter() {
+        MailDesk.Filter filter = query.filter();
+        if (query.ids() != null) {
+            return "primary";
+        }
+        if (query.afterSeq() > 0) {
+            return "by_seq";
+        }
         if (filter.reference() != null) {
             return "by_reference";
         }
-        return filter.recipients() == null ? null : "by_recipient";
+        return filter.recipients() == null || filter.recipients().stream().anyMatch(StoreConventions::isDomain)
+                ? null
+                : "by_recipient";
     }
 
     Condition matches() {
+        Set<MailState> states = query.states();
+        MailDesk.Filter filter = query.filter();
         List<Condition> all = new ArrayList<>();
+        all.add(StoreConventions.otherConditions(query, EMAIL.ID, EMAIL.SEQ, EMAIL.ENQUEUED_AT, EMAIL.REASON));
         if (states != null) {
             all.add(Lane.hasAny(states));
             all.add(EMAIL.STATE.in(states.stream().map(MailState::name).toList()));
@@ -120,6 +135,9 @@ record EmailSearch(DSLContext db, @Nullable Set<MailState> states, MailDesk.Filt
     }
 
     private static Condition isRecipient(String given) {
+        if (StoreConventions.isDomain(given)) {
+            return EMAIL.RECIPIENT.endsWith(given);
+        }
         return given.endsWith("*")
                 ? EMAIL.RECIPIENT.like(given.replaceAll("[!%_]", "!$0").replace('*', '%'), '!')
                 : EMAIL.RECIPIENT.eq(given);

@@ -8,6 +8,7 @@ import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.CaptureRepository;
 import dev.bookpost.domain.outbox.DeliveryRepository;
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailDesk.Act;
@@ -41,15 +42,25 @@ record MysqlMailDesk(DSLContext db) implements MailDesk {
 
     @Override
     public Page<TrackedMail> list(@Nullable Set<MailState> states, Filter filter, Page.Request page) {
+        return search(EmailQuery.of(filter).in(states), page);
+    }
+
+    @Override
+    public Page<TrackedMail> search(EmailQuery query, Page.Request page) {
         Condition isOlder =
                 page.after() == null ? DSL.noCondition() : EMAIL.SEQ.lt(StoreConventions.parseCursor(page.after()));
-        List<UUID> ids = new EmailSearch(db, states, filter).first(isOlder, SortOrder.DESC, page.limit() + 1);
+        List<UUID> ids = new EmailSearch(db, query).first(isOlder, SortOrder.DESC, page.limit() + 1);
         return Page.of(new TrackedEmails(db).withIds(ids).reversed(), page, mail -> String.valueOf(mail.seq()));
     }
 
     @Override
     public int count(@Nullable Set<MailState> states, Filter filter, int limit) {
-        return new EmailSearch(db, states, filter).count(limit);
+        return count(EmailQuery.of(filter).in(states), limit);
+    }
+
+    @Override
+    public int count(EmailQuery query, int limit) {
+        return new EmailSearch(db, query).count(limit);
     }
 
     @Override

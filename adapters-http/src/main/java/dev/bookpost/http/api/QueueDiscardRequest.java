@@ -1,0 +1,68 @@
+package dev.bookpost.http.api;
+
+import dev.bookpost.application.outbox.internal.Operations;
+import dev.bookpost.domain.Faults;
+import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.outbox.BulkResult;
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.EmailQuery;
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.References;
+import dev.bookpost.domain.text.Typed;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The body of {@code POST /api/outbox/discard-queued}. An unknown field is refused when it is read. */
+@NullMarked
+record QueueDiscardRequest(
+        boolean all,
+        @Nullable String kind,
+        @Nullable String recipient,
+        @Nullable String reference,
+        @Nullable String since,
+        @Nullable String before,
+        boolean dryRun,
+        @Nullable Long upTo) {
+
+    record Answer(int matched, int discarded, long upTo) {}
+
+    Answer run(Operations operations) {
+        operations.operator().requireMayChange();
+        new Faults()
+                .unless(
+                        all
+                                || Stream.of(kind, recipient, reference, since, before)
+                                        .anyMatch(Objects::nonNull),
+                        "all",
+                        "fault.missing")
+                .unless(dryRun || upTo != null, "upTo", "fault.missing")
+                .refuse();
+        MailDesk.Filter filter = new MailDesk.Filter(
+                kind,
+                parse(
+                        "recipient",
+                        recipient,
+                        text -> List.of(
+                                EmailAddress.parseAnyHost(text).orElseThrow().value())),
+                parse("reference", reference, References::toId),
+                parse("since", since, Typed::instant));
+        EmailQuery query = EmailQuery.of(filter).enqueuedBefore(parse("before", before, Typed::instant));
+        EmailQuery counted = upTo == null ? operations.upToNow(query) : query.between(0, upTo);
+        BulkResult result = operations.discardQueued(counted, dryRun);
+        return new Answer(result.matched(), dryRun ? 0 : result.done(), counted.upToSeq());
+    }
+
+    /** Parses a field. Jackson would read an empty time as none, which would widen the filter. */
+    private static <T> @Nullable T parse(String field, @Nullable String text, Function<String, T> parser) {
+        try {
+            return text == null ? null : parser.apply(text);
+        } catch (RuntimeException e) {
+            throw new Refusal(Map.of(field, "fault.unreadable"));
+        }
+    }
+}

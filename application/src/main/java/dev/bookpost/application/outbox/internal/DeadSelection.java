@@ -1,0 +1,89 @@
+package dev.bookpost.application.outbox.internal;
+
+import dev.bookpost.domain.outbox.ActionResult;
+import dev.bookpost.domain.outbox.BulkResult;
+import dev.bookpost.domain.outbox.DeskTransactions;
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
+import dev.bookpost.domain.outbox.MailDesk.DeadMail;
+import dev.bookpost.domain.outbox.internal.RequeueRule;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The dead emails of a bulk action. They are read in short transactions, so that a million of them are neither locked for
+ * long nor held in memory.
+ *
+ * @param enqueuedBefore null for any time
+ */
+@NullMarked
+public record DeadSelection(DeadFilter filter, @Nullable Instant enqueuedBefore) {
+
+    /** Applies an action, which returns how many emails it changed, to those that are not skipped. */
+    BulkResult inBatches(DeskTransactions transactions, int limit, boolean requeues, ToIntFunction<List<UUID>> action) {
+        Map<ActionResult, Integer> counts = new EnumMap<>(ActionResult.class);
+        int matched = forEachBatch(transactions, limit, requeues, batch -> {
+            List<UUID> ids = new ArrayList<>();
+            batch.forEach((id, result) -> {
+                if (result == ActionResult.DONE) {
+                    ids.add(id);
+                } else {
+                    counts.merge(result, 1, Integer::sum);
+                }
+            });
+            int changed = ids.isEmpty() ? 0 : action.applyAsInt(ids);
+            if (changed < ids.size()) { // someone else was faster
+                counts.merge(ActionResult.WRONG_STATE, ids.size() - changed, Integer::sum);
+            }
+        });
+        int skipped = counts.values().stream().mapToInt(Integer::intValue).sum();
+        return new BulkResult(matched, matched - skipped, Collections.unmodifiableMap(counts));
+    }
+
+    /** Passes on what would become of each email, oldest first, and returns how many there were. */
+    int forEachBatch(
+            DeskTransactions transactions, int limit, boolean requeues, Consumer<Map<UUID, ActionResult>> work) {
+        int matched = 0;
+        long lastSeq = 0;
+        while (matched < limit) {
+            long after = lastSeq;
+            int size = Math.min(Operations.BATCH, limit - matched);
+            List<DeadMail> batch = transactions.manage(desk -> desk.findDead(filter, after, size));
+            Map<UUID, ActionResult> results = transactions.manage(desk -> judge(desk, batch, requeues));
+            work.accept(results);
+            matched += results.size();
+            if (batch.size() < size) {
+                break;
+            }
+            lastSeq = batch.getLast().seq();
+        }
+        return matched;
+    }
+
+    private Map<UUID, ActionResult> judge(MailDesk desk, List<DeadMail> batch, boolean requeues) {
+        Map<UUID, ActionResult> results = new LinkedHashMap<>();
+        batch.forEach(mail -> results.put(
+                mail.id(),
+                mail.objection()
+                        .filter(any -> requeues)
+                        .map(RequeueRule::resultOf)
+                        .orElse(ActionResult.DONE)));
+        List<UUID> ids = List.copyOf(results.keySet());
+        if (enqueuedBefore != null) {
+            MailDesk.Filter tooLate = new MailDesk.Filter(null, null, null, enqueuedBefore);
+            desk.findDead(new DeadFilter(tooLate, ids, null, null), 0, Operations.BATCH)
+                    .forEach(mail -> results.remove(mail.id()));
+        }
+        return results;
+    }
+}

@@ -1,0 +1,126 @@
+package dev.bookpost.outbox;
+
+import dev.bookpost.application.outbox.internal.DeadSelection;
+import dev.bookpost.application.outbox.internal.Operations;
+import dev.bookpost.application.outbox.internal.Operator;
+import dev.bookpost.domain.outbox.ActionResult;
+import dev.bookpost.domain.outbox.BulkResult;
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.EmailQuery;
+import dev.bookpost.domain.outbox.LibraryStore;
+import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
+import dev.bookpost.domain.outbox.OperatorStore;
+import dev.bookpost.domain.outbox.Reason;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Changes an outbox in the name of one operator, whom the console's action log shows. {@link JdbcMailOutbox#asOperator}
+ * returns one. It is thread-safe, and throws the same exceptions as the outbox.
+ */
+@NullMarked
+public final class OutboxActions {
+    private final JdbcMailOutbox outbox;
+    private final LibraryStore store;
+    private final Operator operator;
+
+    OutboxActions(JdbcMailOutbox outbox, LibraryStore store, String name) {
+        this.outbox = outbox;
+        this.store = store;
+        operator = new Operator(Objects.requireNonNull(name, "name"), true, true);
+    }
+
+    /** Retries a dead email, as {@link JdbcMailOutbox#tryRequeue} does. */
+    public ActionResult tryRequeue(UUID id) {
+        return hasDesk()
+                ? operate(operations -> operations.requeue(id, false))
+                : resultWithoutDesk(id, outbox.requeue(id));
+    }
+
+    /** Ends an email, as {@link JdbcMailOutbox#tryDiscard} does. */
+    public ActionResult tryDiscard(UUID id) {
+        return hasDesk() ? operate(operations -> operations.discard(id)) : resultWithoutDesk(id, outbox.discard(id));
+    }
+
+    /** A store that is no {@link OperatorStore} does not say why it refused. */
+    private ActionResult resultWithoutDesk(UUID id, boolean isDone) {
+        if (isDone) {
+            return ActionResult.DONE;
+        }
+        return outbox.status(id).isPresent() ? ActionResult.WRONG_STATE : ActionResult.NOT_FOUND;
+    }
+
+    /** Retries dead emails, as {@link JdbcMailOutbox#requeueAll} does. */
+    public BulkResult requeueAll(EmailFilter filter, @Nullable Reason reason, boolean dryRun) {
+        EmailQuery query = filter.query();
+        DeadSelection dead = new DeadSelection(new DeadFilter(query.filter(), null, reason, null), query.before());
+        return operate(operations -> operations.requeueAll(dead, dryRun, Integer.MAX_VALUE));
+    }
+
+    /**
+     * Counts the queued emails that match, so that someone can confirm discarding them.
+     *
+     * @return their number, and the {@code upTo} for {@link #discardQueued}
+     */
+    public Count countQueued(EmailFilter filter) {
+        return operate(operations -> {
+            EmailQuery counted = operations.upToNow(filter.query());
+            return new Count(operations.discardQueued(counted, true).matched(), counted.upToSeq());
+        });
+    }
+
+    /**
+     * The result of {@link #countQueued}.
+     *
+     * @param emails how many emails matched
+     * @param upTo the sequence number of the newest email in the outbox at that time
+     */
+    public record Count(int emails, long upTo) {}
+
+    /** Discards the queued emails that match, except those that were enqueued after the count that returned {@code upTo}. */
+    public BulkResult discardQueued(EmailFilter filter, long upTo) {
+        return operate(operations -> operations.discardQueued(filter.query().between(0, upTo), false));
+    }
+
+    /** Stops sending, as {@link JdbcMailOutbox#pause} does. */
+    public void pause() {
+        setPaused(true);
+    }
+
+    /** Ends a pause, as {@link JdbcMailOutbox#resume} does. */
+    public void resume() {
+        setPaused(false);
+        outbox.wakeUp();
+    }
+
+    private void setPaused(boolean paused) {
+        OutboxStoreException.run(
+                hasDesk() ? () -> outbox.operationsOf(operator).setPaused(paused) : () -> store.setPaused(paused));
+    }
+
+    /** Allows emails to an address again, as {@link JdbcMailOutbox#liftSuppression} does. */
+    public boolean liftSuppression(String address) {
+        EmailAddress checked = EmailLimits.address("address", address);
+        return hasDesk()
+                ? operate(operations -> operations.liftSuppression(checked))
+                : OutboxStoreException.translating(() -> store.liftSuppression(checked));
+    }
+
+    /** Erases an address, as {@link JdbcMailOutbox#erase} does. */
+    public void erase(String address) {
+        EmailAddress checked = EmailLimits.address("address", address);
+        OutboxStoreException.run(() -> store.erase(checked));
+    }
+
+    private boolean hasDesk() {
+        return store instanceof OperatorStore;
+    }
+
+    <R> R operate(Function<Operations, R> work) {
+        Operations operations = outbox.operationsOf(operator);
+        return OutboxStoreException.translating(() -> work.apply(operations));
+    }
+}

@@ -1,0 +1,77 @@
+package dev.bookpost.spring;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNullElse;
+
+import dev.bookpost.domain.outbox.BulkResult;
+import dev.bookpost.outbox.EmailFilter;
+import dev.bookpost.outbox.OutboxActions;
+import java.net.URLDecoder;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.Assert;
+
+/**
+ * Actuator's {@code discard-queued}. Actuator drops fields with unknown names, so a misspelled filter would discard more
+ * than was meant. All conditions are therefore in one required field, which is parsed here.
+ */
+@NullMarked
+final class QueueDiscard {
+    private static final String USAGE =
+            "discard-queued takes its conditions in filter, such as \"kind=invoice&since=2027-03-14T02:30:00Z\"."
+                    + " Name recipient, reference, kind, since or before at most once each, or set filter to \"all\"";
+
+    private QueueDiscard() {}
+
+    static Map<String, Object> run(
+            OutboxActions actions, @Nullable String conditions, @Nullable Boolean dryRun, @Nullable String upTo) {
+        EmailFilter filter = parse(requireNonNullElse(conditions, ""));
+        if (Boolean.TRUE.equals(dryRun)) {
+            OutboxActions.Count count = actions.countQueued(filter);
+            return new TreeMap<>(Map.of("matched", count.emails(), "discarded", 0, "upTo", count.upTo()));
+        }
+        if (dryRun == null || upTo == null || !upTo.matches("\\d{1,18}")) {
+            throw new IllegalArgumentException(
+                    "Count the emails with dryRun: true. Then send dryRun: false with the upTo of that answer");
+        }
+        long last = Long.parseLong(upTo);
+        BulkResult result = actions.discardQueued(filter, last);
+        return new TreeMap<>(Map.of("matched", result.matched(), "discarded", result.done(), "upTo", last));
+    }
+
+    private static EmailFilter parse(String conditions) {
+        EmailFilter filter = EmailFilter.all();
+        if (conditions.equals("all")) {
+            return filter;
+        }
+        Set<String> seen = new HashSet<>();
+        for (String condition : conditions.split("&", -1)) {
+            String[] parts = condition.split("=", 2);
+            Assert.isTrue(parts.length == 2 && seen.add(parts[0]), USAGE);
+            String value = URLDecoder.decode(parts[1].replace("+", "%2B"), UTF_8);
+            filter = switch (parts[0]) {
+                case "recipient" -> filter.recipient(value);
+                case "reference" -> filter.reference(value);
+                case "kind" -> filter.kind(value);
+                case "since" -> filter.since(time("since", value));
+                case "before" -> filter.before(time("before", value));
+                default -> throw new IllegalArgumentException(USAGE);
+            };
+        }
+        return filter;
+    }
+
+    static Instant time(String name, String text) {
+        try {
+            return Instant.parse(text);
+        } catch (DateTimeParseException e) {
+            throw new IllegalArgumentException(name + " must be a time such as 2027-03-14T02:30:00Z", e);
+        }
+    }
+}
