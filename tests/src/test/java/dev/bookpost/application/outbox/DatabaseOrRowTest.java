@@ -2,6 +2,7 @@ package dev.bookpost.application.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bookpost.application.outbox.internal.claiming.MemoryBudget;
 import dev.bookpost.domain.outbox.ClaimLimits;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
