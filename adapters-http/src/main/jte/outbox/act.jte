@@ -1,5 +1,5 @@
-@import dev.bookpost.domain.outbox.MailDesk.Act
+@import dev.bookpost.domain.outbox.MailDesk.Change
 @import dev.bookpost.http.outbox.internal.Words
 @param Words words
-@param Act act
-${words.text("act." + act.kind(), act.mails(), act.operator().isEmpty() ? words.text("act.nobody") : act.operator())}
+@param Change act
+${words.text(words.firstKey("act." + act.kind(), "act.other"), act.mails(), act.operator().isEmpty() ? words.text("act.nobody") : act.operator())}

@@ -7,14 +7,20 @@
 !{var email = message.email();}
 !{var here = visit.link("/inbox/" + email.id());}
 <div class="stack loose">
-  <a class="back" href="${visit.link("/inbox")}">@template.outbox.icon(name = "left")${words.text("console.inbox")}</a>
+  <a class="back" href="${visit.link("/inbox")}${visit.search().queryString()}">@template.outbox.icon(name = "left")${words.text("console.inbox")}</a>
   <div class="stack tight"><h1>${InboxPage.subjectOf(email, words)}</h1>
     <p>${words.text("mail.to", email.recipient())} <span class="soft small">${words.recent(email.capturedAt())}</span></p></div>
   <p class="line"><a class="btn small-btn" href="${here}/source">${words.text("console.inbox.source")}</a><a class="btn small-btn" href="${visit.link("/mails/" + email.id())}">${words.text("mail.story")}</a></p>
-  @if(!message.attachments().isEmpty())
+  <dl class="facts">
+    @for(var header : shown.headers().entrySet())
+      <div><dt>${words.text("console.inbox." + header.getKey())}</dt><dd>${header.getValue()}</dd></div>
+    @endfor
+  </dl>
+  !{var files = shown.files();}
+  @if(!files.isEmpty())
     <section class="stack"><h2>${words.text("console.inbox.attachments")}</h2>
       <ul class="line">
-        @for(int i = 0; i < message.attachments().size(); i++)
+        @for(int i : files)
           <li><a href="${here}/attachments/${i + 1}">${message.attachments().get(i).name()}</a></li>
         @endfor
       </ul></section>

@@ -14,7 +14,7 @@
 <div class="stack loose">
   <a class="back" href="${visit.link("/mails")}${visit.search().queryString()}">@template.outbox.icon(name = "left")${words.text("console.mails")}</a>
   <div class="stack tight"><p>@template.outbox.state(words = words, email = shown.email())</p>
-    <h1>${words.title(mail.kind())}</h1>
+    <h1>${shown.subject() != null ? shown.subject() : words.title(mail.kind())}</h1>
     <p>${words.text("mail.to", name == null || name.isEmpty() ? mail.recipient() : name + ", " + mail.recipient())}</p></div>
   @if(visit.mayChange() && isUnfinished)
     <form class="line" method="post">@template.outbox.hidden(visit = visit)@template.outbox.searchfields(visit = visit)
@@ -53,6 +53,9 @@
           <li class="off">@template.outbox.icon(name = "mail")<strong>${words.text("attempt.written")}</strong> <span class="soft small">${words.recent(mail.enqueuedAt())}</span></li>
       </ol></section>
       <section class="stack"><h2>${words.text("mail.facts")}</h2><dl class="facts">
+        @if(shown.subject() != null)
+          <div><dt>${words.text("console.kind")}</dt><dd>${mail.kind()}</dd></div>
+        @endif
         @if(mail.referenceText() != null)
           <div><dt>${words.text("mail.reference")}</dt><dd>${mail.referenceText()}</dd></div>
         @elseif(booking != null)

@@ -8,19 +8,27 @@
   @if(!visit.mayReadContents())
     <p class="panel wait">${words.text("mail.hidden")}</p>
   @endif
+  !{var typed = visit.search().fields().get("q");}
+  <form class="add" method="get" role="search">
+    <div class="field"><label for="q">${words.text(visit.mayReadContents() ? "console.inbox.search" : "console.address")}</label><input id="q" name="q" type="search" maxlength="254" value="${typed}"></div>
+    <button>${words.text("console.search")}</button>
+  </form>
   @if(inbox.emails().items().isEmpty())
-    <div class="empty"><p class="soft">${words.text("console.inbox.none")}</p></div>
+    <div class="empty"><p class="soft">${words.text(typed.isEmpty() ? "console.inbox.none" : "console.none")}</p></div>
   @else
     <ul class="rows">
       @for(var email : inbox.emails().items())
         <li>
-          <div><a class="name" href="${visit.link(visit.mayReadContents() ? "/inbox" : "/mails")}/${email.id().toString()}">${InboxPage.subjectOf(email, words)}</a><p class="soft small">${email.recipient()}</p></div>
+          <div><a class="name" href="${visit.link(visit.mayReadContents() ? "/inbox" : "/mails")}/${email.id().toString()}${visit.search().with("cursor", "").queryString()}">${InboxPage.subjectOf(email, words)}</a><p class="soft small">${email.recipient()}</p></div>
           <span class="soft small">${words.recent(email.capturedAt())}</span>
         </li>
       @endfor
     </ul>
     @if(inbox.emails().next() != null)
-      <p><a href="?cursor=${inbox.emails().next()}">${words.text("console.older")}</a></p>
+      <p><a href="${visit.search().with("cursor", inbox.emails().next()).queryString()}">${words.text("console.older")}</a></p>
+    @endif
+    @if(visit.mayChange() && typed.isEmpty())
+      <form method="post">@template.outbox.hidden(visit = visit)<button class="danger" name="do" value="clear">${words.text("console.inbox.clear")}</button></form>
     @endif
   @endif
 </div>

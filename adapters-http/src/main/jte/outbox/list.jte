@@ -1,5 +1,7 @@
 @import dev.bookpost.application.outbox.internal.Operations.Tab
+@import dev.bookpost.http.outbox.internal.EmailExport
 @import dev.bookpost.http.outbox.internal.ListPage
+@import dev.bookpost.http.outbox.internal.Words
 @param ListPage list
 !{var visit = list.visit();}
 !{var words = visit.words();}
@@ -34,12 +36,12 @@
     <button>${words.text("console.search")}</button>
   </form>
   <nav class="seg" aria-label="${words.text("console.state")}">
-    @for(var tab : Tab.values())
+    @for(var tab : list.counts().keySet())
       <a href="${search.with("state", tab).queryString()}" aria-current="${tab == list.tab()}">${words.text("group." + tab)}&nbsp;<span class="soft small">${words.number(list.counts().get(tab))}</span></a>
     @endfor
   </nav>
   @if(list.searched().reason() != null)
-    <p class="line"><strong>${words.text("reason." + list.searched().reason())}</strong><a href="${visit.link("/mails")}${search.with("reason", "").queryString()}">${words.text("console.reason.any")}</a></p>
+    <p class="line"><strong>${words.text(Words.keyOfDeath(list.searched().reason()))}</strong><a href="${visit.link("/mails")}${search.with("reason", "").queryString()}">${words.text("console.reason.any")}</a></p>
   @endif
   @if(list.isPartial())
     <p class="panel wait">${words.text("console.window", ListPage.WINDOW)}
@@ -68,9 +70,10 @@
           @for(var email : list.rows())
             !{var mail = email.mail();}
             !{var name = list.names().get(mail.recipient());}
-            <tr>@if(acts)<td class="tick"><input type="checkbox" name="id" value="${mail.id().toString()}" aria-label="${words.text("console.choose.one", mail.recipient())}"></td>@endif<td>@template.outbox.recipient(visit = visit, mail = mail, name = name)</td><td>@template.outbox.state(words = words, email = email)</td><td class="num opt">${ListPage.countedAttempts(mail)}</td><td class="num opt">${mail.log().isEmpty() ? "" : words.recent(mail.log().getLast().at())}</td><td class="num">${words.recent(mail.enqueuedAt())}</td></tr>
+            <tr>@if(acts)<td class="tick"><input type="checkbox" name="id" value="${mail.id().toString()}" aria-label="${words.text("console.choose.one", mail.recipient())}"></td>@endif<td>@template.outbox.recipient(visit = visit, mail = mail, name = name, subject = list.subjects().get(mail.id()))</td><td>@template.outbox.state(words = words, email = email)</td><td class="num opt">${ListPage.countedAttempts(mail)}</td><td class="num opt">${mail.log().isEmpty() ? "" : words.recent(mail.log().getLast().at())}</td><td class="num">${words.recent(mail.enqueuedAt())}</td></tr>
           @endfor
       </tbody></table>
+      <p><a href="${visit.link("/export")}${search.with("window", "").queryString()}">${words.text("console.export")}</a> <span class="soft small">${words.text("console.export.limit", EmailExport.MAX_ROWS)}</span></p>
       @if(list.next() != null)
         <p><a href="${search.with("cursor", list.next()).queryString()}">${words.text("console.older")}</a></p>
       @endif

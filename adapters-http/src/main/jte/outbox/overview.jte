@@ -1,5 +1,6 @@
 @import dev.bookpost.domain.outbox.MailFlow
 @import dev.bookpost.http.outbox.internal.OverviewPage
+@import dev.bookpost.http.outbox.internal.Words
 @import java.util.List
 @param OverviewPage overview
 !{var visit = overview.visit();}
@@ -37,9 +38,9 @@
         <h1>${words.text("flow." + flow, words.number(now.sent()), words.duration(now.slowestSeconds()), relaySince == null ? "" : words.recent(relaySince))}</h1>
         @if(!flows)
           @if(stats.relay().lastError() != null && flow != MailFlow.PAUSED && flow != MailFlow.NO_DISPATCHER)
-            <pre>${stats.relay().lastError()}</pre>
+            <pre>${visit.reply(stats.relay().lastError())}</pre>
           @endif
-          <p>${words.text("flow.waiting", words.number(now.waiting()), now.waiting())} ${words.text("flow." + flow + ".do")}</p>
+          <p>${words.text("flow.waiting", words.number(now.waiting()), now.waiting())} ${words.text("flow.dead", words.number(stats.dead()), stats.dead())} ${words.text("flow." + flow + ".do")}</p>
         @endif
         @for(String note : overview.notes())
           <p>${note}</p>
@@ -84,12 +85,13 @@
           <thead><tr><th scope="col">${words.text("console.reason")}</th><th scope="col" class="num">${words.text("console.mails")}</th><th scope="col" class="opt">${words.text("console.last")}</th>@if(visit.mayChange())<th scope="col"><span class="hide">${words.text("console.action")}</span></th>@endif</tr></thead>
           <tbody>
             @for(var group : now.dead())
-              <tr><td>${words.text("reason." + group.reason())}@if(group.reply() != null)<small>${group.reply()}</small>@endif</td><td class="num">${words.number(group.mails())}</td><td class="opt">${words.dayAndClock(group.latest())}</td>@if(visit.mayChange())<td class="num"><button class="small-btn" id="requeue-${group.reason().name()}" name="reason" value="${group.reason().name()}" aria-label="${words.text("console.requeue.all")}: ${words.text("reason." + group.reason())}">${words.text("console.requeue.all")}</button></td>@endif</tr>
+              <tr><td><a id="dead-${group.reason().name()}" href="${visit.link("/mails")}?reason=${group.reason().name()}&amp;state=DEAD">${words.text(Words.keyOfDeath(group.reason()))}</a>@for(String reply : figures.deadReplies().describe(group, visit))<small class="note">${reply}</small>@endfor</td><td class="num">${words.number(group.mails())}</td><td class="opt">${words.dayAndClock(group.latest())}</td>@if(visit.mayChange())<td class="num"><button class="small-btn" id="requeue-${group.reason().name()}" name="reason" value="${group.reason().name()}" aria-label="${words.text("console.requeue.all")}: ${words.text(Words.keyOfDeath(group.reason()))}">${words.text("console.requeue.all")}</button></td>@endif</tr>
             @endfor
         </tbody></table></form>
         <p><a id="dead" href="${visit.link("/mails")}?state=DEAD">${words.text("console.dead.open")}</a></p></section>
     @endif
   </div>
+  <p class="soft">${words.text(visit.host().hasAlerts() ? "console.alerts" : "console.alerts.none")}</p>
   @if(!overview.acts().isEmpty())
     <section class="stack"><h2>${words.text("console.acts")}</h2>
       <ul class="rows">

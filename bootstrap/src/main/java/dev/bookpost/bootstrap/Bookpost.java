@@ -21,6 +21,7 @@ import dev.bookpost.http.HttpSettings;
 import dev.bookpost.http.Monitoring;
 import dev.bookpost.http.internal.DispatcherHealth;
 import dev.bookpost.http.legacy.LegacyServerSettings;
+import dev.bookpost.http.outbox.internal.Console;
 import dev.bookpost.http.pages.InboxPages.Inbox;
 import dev.bookpost.http.webhooks.internal.WebhookRoutes;
 import dev.bookpost.metrics.outbox.internal.MicrometerMetrics;
@@ -111,9 +112,13 @@ public final class Bookpost implements AutoCloseable {
                         settings.roles.contains(ProcessRole.HTTP), wiring.captureMode()));
         List<HttpExtension> routes = new ArrayList<>(List.of(webhooks, new LegacyServerSettings(
                 settings.legacy.corsOrigins, settings.legacy.httpMaxRequests, settings.legacy.httpMaxConnections)));
+        boolean hasAlerts = settings.delivery.alertWebhookUrl != null;
+        if (hasAlerts) {
+            routes.add((config, limits) -> config.routes.before(ctx -> ctx.attribute(Console.HAS_ALERTS, true)));
+        }
         if (settings.console.hasPassword()) {
             routes.add(settings.console.routes(
-                    new JooqOutboxStore(pool, database.schema()), previews, settings.relayCheck(), outbox::wakeUp));
+                    new JooqOutboxStore(pool, database.schema()), previews, settings.relayCheck(), outbox::wakeUp, hasAlerts));
         }
         answer(settings, bookings, monitoring, inbox, routes);
         outbox.start(adapters);

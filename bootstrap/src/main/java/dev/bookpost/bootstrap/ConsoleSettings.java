@@ -77,7 +77,12 @@ final class ConsoleSettings {
         return new PasswordGate(user, requireNonNull(password));
     }
 
-    HttpExtension routes(DeskTransactions desk, MailPreview previews, RelayCheck testEmails, Runnable afterChange) {
+    HttpExtension routes(
+            DeskTransactions desk,
+            MailPreview previews,
+            RelayCheck testEmails,
+            Runnable afterChange,
+            boolean hasAlerts) {
         StandaloneConsole.Options options = new StandaloneConsole.Options(
                 ConsoleRoutes.PATH,
                 gate(),
@@ -90,7 +95,8 @@ final class ConsoleSettings {
                 previews,
                 List.of("to"),
                 addresses -> testEmails.runAll(requireNonNull(addresses.get("to"))),
-                afterChange);
+                afterChange,
+                hasAlerts);
         return new ConsoleRoutes(new StandaloneConsole(options, backend, InstantSource.system()));
     }
 }

@@ -99,6 +99,9 @@ class SameOptionsInAllHostsTest {
     private static final String ONLY_IN_CODE =
             "gateway|listener|onComplaint|alerts|metrics|tracing" + "|skipMigrations|migrationDataSource|fallbackFrom";
 
+    /** The library keeps a subject when it enqueues. The service's own emails have titles instead. */
+    private static final String ONLY_AT_ENQUEUE = "|keepSubjects|keep-subjects";
+
     /** These fit the outbox into a Spring application. */
     private static final String ONLY_IN_SPRING = "enabled|dispatch|migrate|data-source|spare-connections|shutdown-wait"
             + "|mail-sender|mail-sender-bean|async-after-commit|async-beans|expire-after|tracing|webhooks|console\\..*";
@@ -126,7 +129,7 @@ class SameOptionsInAllHostsTest {
                 .filter(method -> method.getReturnType() == MailOutboxBuilder.class)
                 .map(Method::getName);
 
-        assertSameAsColumn(1, methods, ONLY_IN_CODE);
+        assertSameAsColumn(1, methods, ONLY_IN_CODE + ONLY_AT_ENQUEUE);
     }
 
     /** Another test checks that the metadata lists exactly the properties that are bound. */
@@ -136,7 +139,7 @@ class SameOptionsInAllHostsTest {
                 .readTree(METADATA.toFile()).get("properties").findValuesAsText("name").stream()
                         .map(name -> name.substring("bookpost.outbox.".length()));
 
-        assertSameAsColumn(2, properties, ONLY_IN_SPRING);
+        assertSameAsColumn(2, properties, ONLY_IN_SPRING + ONLY_AT_ENQUEUE);
     }
 
     @Test

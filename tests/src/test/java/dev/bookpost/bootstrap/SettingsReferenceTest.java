@@ -38,10 +38,12 @@ class SettingsReferenceTest {
             console-user          password       console.user
             console-password      password       console.password
             -                     behindOwnLogin console.role
+            -                     behindOwnLogin console.authority
             -                     path           console.path
             console-read-only     readOnly       console.read-only
             console-show-contents showContents   console.show-contents
             console-time-zone     timeZone       console.time-zone
+            -                     keepSubjects   keep-subjects
             -                     skipMigrations migrate
             -                     tracing        tracing
             """.lines().map(line -> List.of(line.split(" +"))).toList();

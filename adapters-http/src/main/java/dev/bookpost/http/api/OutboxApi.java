@@ -17,6 +17,7 @@ import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.text.Typed;
 import dev.bookpost.http.UseCases;
 import dev.bookpost.http.api.internal.StatsJson;
+import dev.bookpost.http.outbox.internal.ConsoleResponse;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.time.Instant;
@@ -97,7 +98,8 @@ public record OutboxApi(UseCases useCases) {
         // Members have a hand in what mails say, so a browser runs nothing of it and loads nothing for it.
         ctx.header("Content-Security-Policy",
                 "sandbox; default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'self'");
-        ctx.contentType(part == Part.HTML ? "text/html; charset=utf-8" : "text/plain; charset=utf-8").result(shown);
+        ctx.contentType(part == Part.HTML ? "text/html; charset=utf-8" : "text/plain; charset=utf-8")
+                .result(part == Part.HTML ? ConsoleResponse.withoutConnections(shown) : shown);
     }
 
     private void requeueAll(Context ctx) {

@@ -72,7 +72,7 @@ record ServiceConsole(Pages pages, Mails mails, Context ctx, Page page, Member m
     private void answer(Console.Route route) {
         ConsoleResponse response =
                 new StaffOperations(mails.transactions()).as(member, operations -> handle(route, operations));
-        ctx.status(response.status()).result(response.body());
+        ctx.status(response.status()).result(response.open());
         response.headers().forEach(ctx::header);
     }
 
@@ -105,6 +105,16 @@ record ServiceConsole(Pages pages, Mails mails, Context ctx, Page page, Member m
     @Override
     public String layout(String title, String content, boolean isLive) {
         return Pages.html("console.jte", new Frame(page, title, content, isLive));
+    }
+
+    @Override
+    public @Nullable String header(String name) {
+        return ctx.header(name);
+    }
+
+    @Override
+    public boolean hasAlerts() {
+        return ctx.attribute(Console.HAS_ALERTS) != null;
     }
 
     @Override

@@ -104,6 +104,7 @@ final class AddressErasure {
         removeMentions(db, EMAIL_HISTORY, range);
         UUID[] finished = db.update(EMAIL_HISTORY)
                 .set(EMAIL_HISTORY.RECIPIENT, "")
+                .setNull(EMAIL_HISTORY.SUBJECT)
                 .set(EMAIL_HISTORY.LOG, JSONB.valueOf("[]"))
                 .where(range, EMAIL_HISTORY.RECIPIENT.eq(address))
                 .returningResult(EMAIL_HISTORY.ID)

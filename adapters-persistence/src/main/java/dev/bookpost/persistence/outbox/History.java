@@ -1,6 +1,5 @@
 package dev.bookpost.persistence.outbox;
 
-import org.jooq.Query;
 import static dev.bookpost.persistence.generated.Tables.*;
 import static dev.bookpost.persistence.outbox.JooqOutboxRepository.currentInstant;
 import static org.jooq.impl.DSL.*;
@@ -12,6 +11,7 @@ import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.JSONB;
+import org.jooq.Query;
 
 /** Where mails go when they are finished, without their contents. */
 final class History {
@@ -41,7 +41,7 @@ final class History {
                                 FINISHED.ID, FINISHED.SEQ, FINISHED.KIND, FINISHED.REFERENCE, FINISHED.GROUP_KEY,
                                 FINISHED.RECIPIENT, FINISHED.LOCALE, FINISHED.ENQUEUED_AT, FINISHED.DUE_AT,
                                 currentInstant(), attempts, uncertain, state, reason, log, FINISHED.ACT, FINISHED.TRACKING_ID,
-                                FINISHED.REFERENCE_TEXT)
+                                FINISHED.REFERENCE_TEXT, FINISHED.SUBJECT)
                         .from("finished")); // as plain SQL, or a schema mapping would qualify it
     }
 }

@@ -28,6 +28,7 @@ import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.RequeueRule;
+import dev.bookpost.domain.studio.internal.CallRepository.Change;
 import dev.bookpost.persistence.generated.tables.records.OutboxActRecord;
 import dev.bookpost.persistence.outbox.internal.JooqCaptures;
 import dev.bookpost.persistence.outbox.internal.JooqMailboxStatus;
@@ -37,6 +38,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -225,7 +227,7 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
     private int note(UUID act, String operator, Act.Kind kind, int mails) {
         if (mails > 0) {
             db.insertInto(OUTBOX_ACT)
-                    .set(new OutboxActRecord(act, null, operator, kind.name(), mails))
+                    .set(new OutboxActRecord(act, null, operator, kind.name(), mails, null))
                     .onConflict(OUTBOX_ACT.ID)
                     .doUpdate()
                     .set(OUTBOX_ACT.MAILS, OUTBOX_ACT.MAILS.plus(mails))
@@ -236,7 +238,36 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
 
     @Override
     public List<Act> acts(int limit) {
-        return db.selectFrom(OUTBOX_ACT).orderBy(OUTBOX_ACT.AT.desc()).limit(limit).fetch(JooqMailDesk::toAct);
+        return db.selectFrom(OUTBOX_ACT)
+                .where(OUTBOX_ACT.EXACT_KIND.isNull())
+                .orderBy(OUTBOX_ACT.AT.desc())
+                .limit(limit)
+                .fetch(JooqMailDesk::toAct);
+    }
+
+    @Override
+    public void logChange(String operator, String kind) {
+        db.executeInsert(new OutboxActRecord(UUID.randomUUID(), null, operator, StoreConventions.OTHER_ACT.name(), 0, kind));
+    }
+
+    @Override
+    public List<Change> changes(int limit) {
+        return db.select(OUTBOX_ACT.AT, OUTBOX_ACT.OPERATOR, coalesce(OUTBOX_ACT.EXACT_KIND, OUTBOX_ACT.KIND), OUTBOX_ACT.MAILS)
+                .from(OUTBOX_ACT)
+                .orderBy(OUTBOX_ACT.AT.desc())
+                .limit(limit)
+                .fetch(mapping(Change::new));
+    }
+
+    @Override
+    public Map<UUID, String> subjects(Collection<UUID> ids) {
+        return db.select(EMAIL_OUTBOX.ID, EMAIL_OUTBOX.SUBJECT)
+                .from(EMAIL_OUTBOX)
+                .where(EMAIL_OUTBOX.ID.in(ids), EMAIL_OUTBOX.SUBJECT.isNotNull())
+                .unionAll(select(EMAIL_HISTORY.ID, EMAIL_HISTORY.SUBJECT)
+                        .from(EMAIL_HISTORY)
+                        .where(EMAIL_HISTORY.ID.in(ids), EMAIL_HISTORY.SUBJECT.isNotNull(), EMAIL_HISTORY.RECIPIENT.ne("")))
+                .fetchMap(EMAIL_OUTBOX.ID, EMAIL_OUTBOX.SUBJECT);
     }
 
     @Override
@@ -254,7 +285,7 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
     public void setPaused(boolean paused, String operator) {
         boolean before = db.fetchExists(OUTBOX_CONTROL, OUTBOX_CONTROL.PAUSED_SINCE.isNotNull());
         Act.Kind kind = paused ? Act.Kind.PAUSED : before ? Act.Kind.RESUMED : Act.Kind.RETRIED;
-        db.executeInsert(new OutboxActRecord(UUID.randomUUID(), null, operator, kind.name(), 0));
+        db.executeInsert(new OutboxActRecord(UUID.randomUUID(), null, operator, kind.name(), 0, null));
         db.insertInto(OUTBOX_CONTROL).defaultValues().onConflictDoNothing().execute(); // a test cleaner may have removed it
         db.update(OUTBOX_CONTROL)
                 .set(OUTBOX_CONTROL.PAUSED_SINCE, paused ? currentInstant() : val((Instant) null))

@@ -92,6 +92,7 @@ public record JooqOutbox(DSLContext db, AtomicBoolean newMail, PayloadCipher cip
                 .execute();
         db.update(EMAIL_HISTORY)
                 .set(EMAIL_HISTORY.RECIPIENT, "")
+                .setNull(EMAIL_HISTORY.SUBJECT)
                 .set(EMAIL_HISTORY.LOG, JSONB.valueOf("[]")) // replies repeat the address
                 .where(EMAIL_HISTORY.REFERENCE.eq(any(ids)))
                 .execute();

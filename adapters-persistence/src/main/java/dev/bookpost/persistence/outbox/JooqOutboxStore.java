@@ -26,6 +26,7 @@ import dev.bookpost.persistence.outbox.internal.JooqMailboxStatus;
 import dev.bookpost.persistence.outbox.internal.PostgresWriteCheck;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -150,13 +151,24 @@ public final class JooqOutboxStore implements OperatorStore {
 
     @Override
     public UUID addCopies(Connection connection, List<EncodedEmail> copies) throws SQLException {
-        UUID first = add(connection, copies.getFirst());
+        return addAll(connection, copies).getFirst();
+    }
+
+    @Override
+    public UUID addWithSubject(Connection connection, List<EncodedEmail> copies, String subject) throws SQLException {
+        List<UUID> ids = addAll(connection, copies);
+        inserts.keepSubject(connection, ids, subject);
+        return ids.getFirst();
+    }
+
+    private List<UUID> addAll(Connection connection, List<EncodedEmail> copies) throws SQLException {
+        List<UUID> ids = new ArrayList<>(List.of(add(connection, copies.getFirst())));
         if (!inserts.wasDuplicate(connection, copies.getFirst())) {
             for (EncodedEmail copy : copies.subList(1, copies.size())) {
-                add(connection, copy);
+                ids.add(add(connection, copy));
             }
         }
-        return first;
+        return ids;
     }
 
     /** Stores an unencrypted email to one recipient in the connection's transaction, and returns its id. */

@@ -12,7 +12,9 @@ import java.sql.Types;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jooq.DSLContext;
 import org.jooq.SQLDialect;
 import org.jooq.impl.DSL;
@@ -25,6 +27,7 @@ final class MessageInserts {
 
     private final String store;
     private final String share;
+    private final String keepSubject;
 
     /** Names are qualified, because even SET LOCAL would affect the caller's own SQL. */
     MessageInserts(@Nullable String schema) {
@@ -32,6 +35,8 @@ final class MessageInserts {
         store = "select " + sql.render(DSL.quotedName(schema, "outbox_store"))
                 + "(?, ?::jsonb, ?, ?, ?, ?, ?, ?, ?, ?, ?::uuid)";
         share = "select " + sql.render(DSL.quotedName(schema, "outbox_share")) + "(?, ?::jsonb)";
+        keepSubject = "update " + sql.render(DSL.quotedName(schema, "email_outbox"))
+                + " set subject = ? where id = any (?::uuid[]) and subject is null and enqueued_at = now()";
     }
 
     UUID insert(Connection connection, EncodedEmail email) throws SQLException {
@@ -57,6 +62,15 @@ final class MessageInserts {
             statement.setInt(10, email.version());
             statement.setObject(11, contentId, Types.OTHER);
             return requireNonNull(idFrom(statement));
+        }
+    }
+
+    /** Sets the subject of emails that this transaction has stored. The original of a duplicate is neither changed nor locked. */
+    void keepSubject(Connection connection, List<UUID> ids, String subject) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(keepSubject)) {
+            statement.setString(1, subject);
+            statement.setString(2, ids.stream().map(UUID::toString).collect(Collectors.joining(",", "{", "}")));
+            statement.executeUpdate();
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.bookpost.db.schema;
 
+import dev.bookpost.db.schema.internal.FlywayLog;
 import dev.bookpost.db.schema.internal.MigrationFolder;
 import java.sql.SQLException;
 import java.util.Locale;
@@ -95,6 +96,6 @@ public enum SchemaPart {
                 .table(historyTable())
                 .baselineOnMigrate(true) // Other parts share the schema.
                 .baselineVersion("0")
-                .loggers("slf4j");
+                .loggers(FlywayLog.class.getName());
     }
 }

@@ -5,7 +5,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The contents of a captured email. A signed or encrypted message, or one that cannot be parsed, has only its source.
+ * The contents of a captured email. An encrypted message has no text, and one that cannot be parsed has only its source.
  *
  * @param email its id, recipient and subject
  * @param text the plain-text body, or null if it has none

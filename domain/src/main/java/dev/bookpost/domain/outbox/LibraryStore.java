@@ -33,6 +33,16 @@ public interface LibraryStore extends OutboxStore {
         return first;
     }
 
+    /**
+     * Like {@link #addCopies}, and keeps a subject with each email and its history, until that is deleted or its recipient is
+     * erased. By default the subject is dropped.
+     *
+     * @param subject opaque ASCII text of up to 4,000 characters, for {@link MailDesk#subjects}
+     */
+    default UUID addWithSubject(Connection connection, List<EncodedEmail> copies, String subject) throws SQLException {
+        return addCopies(connection, copies);
+    }
+
     /** Withdraws the email in the connection's transaction, unless it is in flight or finished. */
     boolean withdraw(Connection connection, UUID id) throws SQLException;
 

@@ -108,6 +108,26 @@ public interface MailDesk {
     /** The latest first. */
     List<Act> acts(int limit);
 
+    /** An entry of the action log. Its kind is the name of an {@link Act.Kind}, or one that was given to {@link #logChange}. */
+    record Change(Instant at, String operator, String kind, int mails) {
+        public static Change of(Act act) {
+            return new Change(act.at(), act.operator(), act.kind().name(), act.mails());
+        }
+    }
+
+    /** Records a change that is no {@link Act}, such as a lifted suppression. By default it is not recorded. */
+    default void logChange(String operator, String kind) {}
+
+    /** Returns the latest acts and other changes, newest first. */
+    default List<Change> changes(int limit) {
+        return acts(limit).stream().map(Change::of).toList();
+    }
+
+    /** Returns the subjects that were kept with these emails, as they were stored, unless the recipient was erased. */
+    default Map<UUID, String> subjects(Collection<UUID> ids) {
+        return Map.of();
+    }
+
     /** The latest that concerned this mail. */
     Optional<Act> latestAct(UUID mailId);
 

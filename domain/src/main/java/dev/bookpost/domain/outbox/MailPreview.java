@@ -1,5 +1,6 @@
 package dev.bookpost.domain.outbox;
 
+import java.util.Map;
 import java.util.Optional;
 
 public interface MailPreview {
@@ -12,5 +13,20 @@ public interface MailPreview {
     /** Returns what decodes the stored captures, if this preview can. */
     default Optional<CapturedEmails> readerOf(CaptureRepository captures) {
         return Optional.empty();
+    }
+
+    /** Returns the subject that the email would be sent with, if this preview can tell. */
+    default Optional<String> subjectOf(Mail mail) {
+        return Optional.empty();
+    }
+
+    /** Decodes one of {@link MailDesk#subjects}, if this preview can. */
+    default Optional<String> readKeptSubject(String stored) {
+        return Optional.empty();
+    }
+
+    /** Returns those of From, To, Cc and Reply-To that a captured email has, decoded, if this preview can. */
+    default Map<String, String> addressHeadersOf(CapturedMessage message) {
+        return Map.of();
     }
 }

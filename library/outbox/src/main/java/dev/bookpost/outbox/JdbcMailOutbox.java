@@ -31,7 +31,9 @@ import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.References;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.KeptSubjects;
 import dev.bookpost.smtp.outbox.BounceParser;
+import dev.bookpost.smtp.outbox.internal.Subjects;
 import dev.bookpost.smtp.outbox.provider.internal.CaptureReader;
 import dev.bookpost.wiring.outbox.internal.ProviderChoice;
 import dev.bookpost.wiring.outbox.internal.ProviderWiring;
@@ -51,6 +53,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * An outbox in PostgreSQL, MySQL, MariaDB or H2, with methods to inspect and operate it. {@link MailOutbox#builder}
@@ -127,6 +130,10 @@ public abstract class JdbcMailOutbox implements MailOutbox {
             OutboxAdapters adapters = MissingDependencies.explaining(
                     () -> wiring.open(providers, options, observer, recordBounce, running));
             running.add(runtime).start(adapters);
+            LoggerFactory.getLogger(JdbcMailOutbox.class)
+                    .info(
+                            "Emails are queued in the database, and {}",
+                            wiring.sending().describe());
         } catch (RuntimeException | Error e) {
             running.close();
             throw e;
@@ -156,6 +163,12 @@ public abstract class JdbcMailOutbox implements MailOutbox {
             throws SQLException {
         List<EncodedEmail> copies =
                 submissions.stream().map(each -> encoder.encode(each, trace)).toList();
+        Optional<String> subject = options.keepsSubjects()
+                ? Subjects.of(submissions.getFirst().message().content())
+                : Optional.empty();
+        if (subject.isPresent()) {
+            return store.addWithSubject(connection, copies, new KeptSubjects(wiring.key()).encode(subject.get()));
+        }
         return copies.size() == 1 ? store.add(connection, copies.getFirst()) : store.addCopies(connection, copies);
     }
 

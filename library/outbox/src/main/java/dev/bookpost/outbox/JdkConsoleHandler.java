@@ -30,15 +30,17 @@ public final class JdkConsoleHandler implements HttpHandler {
     public void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
             URI uri = exchange.getRequestURI();
-            OutboxConsole.Response response = console.handle(OutboxConsole.Request.of(
+            OutboxConsole.StreamedResponse response = console.stream(OutboxConsole.Request.of(
                     exchange.getRequestMethod(),
                     uri.getRawPath(),
                     uri.getRawQuery(),
                     exchange.getRequestHeaders()::getFirst,
                     exchange.getRequestBody()));
             response.headers().forEach(exchange.getResponseHeaders()::set);
-            exchange.sendResponseHeaders(response.status(), response.body().length == 0 ? -1 : response.body().length);
-            exchange.getResponseBody().write(response.body());
+            exchange.sendResponseHeaders(
+                    response.status(),
+                    response.length() == 0 ? -1 : Math.max(0, response.length())); // -1 is no body, and 0 is chunked
+            response.body().transferTo(exchange.getResponseBody());
         }
     }
 }

@@ -383,6 +383,15 @@ public final class MailOutboxBuilder {
     }
 
     /**
+     * Sets whether the first 200 characters of each new subject are kept with the history. Everyone who may open the console
+     * then sees them, including any codes in them. The default is false.
+     */
+    public MailOutboxBuilder keepSubjects(boolean keep) {
+        options.keepSubjects(keep);
+        return this;
+    }
+
+    /**
      * Reads bounces and complaints from this IMAP account, without changing any message. The server needs
      * {@link MailServer#login} or {@link MailServer#oauth}.
      */

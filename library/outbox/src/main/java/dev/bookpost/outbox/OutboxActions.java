@@ -112,7 +112,12 @@ public final class OutboxActions {
     /** Erases an address, as {@link JdbcMailOutbox#erase} does. */
     public void erase(String address) {
         EmailAddress checked = EmailLimits.address("address", address);
-        OutboxStoreException.run(() -> store.erase(checked));
+        OutboxStoreException.run(() -> {
+            if (hasDesk()) { // first, so that erasing the operator's own address reaches this entry
+                outbox.operationsOf(operator).log(Operations.OtherChange.ERASED);
+            }
+            store.erase(checked);
+        });
     }
 
     private boolean hasDesk() {

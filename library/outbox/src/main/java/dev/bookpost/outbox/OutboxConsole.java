@@ -14,7 +14,9 @@ import dev.bookpost.http.outbox.internal.StandaloneTexts;
 import dev.bookpost.smtp.outbox.MessageComposer;
 import dev.bookpost.wiring.outbox.internal.EmailPreviews;
 import dev.bookpost.wiring.outbox.internal.TestEmails;
+import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
@@ -42,6 +44,16 @@ public final class OutboxConsole {
      */
     @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
     public record Response(int status, Map<String, String> headers, byte[] body) {}
+
+    /**
+     * A {@link Response} whose body is produced while it is read.
+     *
+     * @param status the HTTP status code
+     * @param headers must all be set, replacing any of the same name
+     * @param length the size of the body in bytes, or -1 if it is not known yet
+     * @param body the bytes to write. It holds no connection between reads
+     */
+    public record StreamedResponse(int status, Map<String, String> headers, long length, InputStream body) {}
 
     /** An HTTP request for {@link OutboxConsole#handle}, independent of any server's API. */
     public static final class Request {
@@ -215,12 +227,27 @@ public final class OutboxConsole {
                 addresses -> new TestEmails(
                                 sending.providers(), requireNonNull(addresses.getOrDefault("from", sender)), deadline)
                         .runAll(requireNonNull(addresses.get("to"))),
-                outbox::wakeUp);
+                outbox::wakeUp,
+                outbox.wiring().alerts() != null);
     }
 
     /** Answers a request. It blocks while it uses the database, and for a second after a wrong password. */
     public Response handle(Request request) {
+        StreamedResponse response = stream(request);
+        try (InputStream body = response.body()) {
+            return new Response(response.status(), response.headers(), body.readAllBytes());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Answers a request as {@link #handle} does, without holding a large export in memory. */
+    public StreamedResponse stream(Request request) {
         ConsoleResponse response = console.handle(request.request);
-        return new Response(response.status(), response.headers(), response.body());
+        return new StreamedResponse(
+                response.status(),
+                response.headers(),
+                response.rest().hasNext() ? -1 : response.body().length,
+                response.open());
     }
 }

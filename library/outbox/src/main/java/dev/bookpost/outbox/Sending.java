@@ -1,7 +1,9 @@
 package dev.bookpost.outbox;
 
+import dev.bookpost.domain.outbox.CaptureMode;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.internal.ProviderUrl;
+import dev.bookpost.smtp.outbox.Relay;
 import dev.bookpost.smtp.outbox.provider.internal.SmtpProviders;
 import dev.bookpost.wiring.outbox.internal.ProviderChoice;
 import org.jspecify.annotations.NullMarked;
@@ -34,5 +36,22 @@ record Sending(
                 .filter(ProviderUrl::isSmtp)
                 .map(SmtpProviders::relay)
                 .forEach(MailServer::warnAboutUnencryptedLogin);
+    }
+
+    /** Says where emails go, for the log. It includes no credentials. */
+    String describe() {
+        if (providers.captureMode() == CaptureMode.ALL) {
+            return "then captured";
+        }
+        Relay server = providers.server();
+        if (providers.gateway() != null) {
+            return "sent in the background through the application's gateway";
+        }
+        if (providers.url() != null) {
+            return "sent in the background through " + providers.url();
+        }
+        return server == null
+                ? "published to Kafka"
+                : "sent in the background through " + server.host() + ":" + server.port();
     }
 }

@@ -32,10 +32,12 @@ final class ConsoleFilter implements Filter, Ordered, SmartInitializingSingleton
     private static final String CSRF_TOKEN = "org.springframework.security.web.csrf.CsrfToken";
 
     private final ConsoleProperties properties;
+    private final ConsoleAccess access;
     private final SingletonSupplier<Optional<OutboxConsole>> console;
 
     /** Filters are created before other beans, so the outbox is looked up later. */
-    ConsoleFilter(ConsoleProperties properties, Supplier<@Nullable JdbcMailOutbox> outbox) {
+    ConsoleFilter(ConsoleProperties properties, Supplier<@Nullable JdbcMailOutbox> outbox, ConsoleAccess access) {
+        this.access = access;
         this.properties = properties;
         console = SingletonSupplier.of(() -> Optional.ofNullable(outbox.get()).map(properties::consoleOf));
     }
@@ -47,6 +49,12 @@ final class ConsoleFilter implements Filter, Ordered, SmartInitializingSingleton
         if (console.obtain().isEmpty()) {
             LoggerFactory.getLogger(ConsoleFilter.class)
                     .warn("The console is off, because the application's MailOutbox is not a JdbcMailOutbox.");
+        } else {
+            LoggerFactory.getLogger(ConsoleFilter.class)
+                    .info(
+                            "The outbox console is at {}/, below the context path. Access is set by {}",
+                            properties.path(),
+                            properties.accessProperty());
         }
     }
 
@@ -80,11 +88,11 @@ final class ConsoleFilter implements Filter, Ordered, SmartInitializingSingleton
             if (user == null && askToSignIn(request, response)) {
                 return;
             }
-            if (user != null && request.isUserInRole(properties.role().strip())) {
+            if (user != null && access.admits(request, user)) {
                 visit = withCsrfToken(visit.signedInAs(user.getName()), request.getAttribute(CSRF_TOKEN));
             }
         }
-        OutboxConsole.Response answer = console.obtain().orElseThrow().handle(visit);
+        OutboxConsole.StreamedResponse answer = console.obtain().orElseThrow().stream(visit);
         response.setStatus(answer.status());
         answer.headers().forEach((name, value) -> {
             if (name.equals("Set-Cookie")) {
@@ -93,7 +101,7 @@ final class ConsoleFilter implements Filter, Ordered, SmartInitializingSingleton
                 response.setHeader(name, value);
             }
         });
-        response.getOutputStream().write(answer.body());
+        answer.body().transferTo(response.getOutputStream());
     }
 
     /** Returns whether the host has answered. It does not if none of its security chains covers the path. */

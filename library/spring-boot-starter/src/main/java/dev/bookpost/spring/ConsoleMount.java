@@ -3,6 +3,7 @@ package dev.bookpost.spring;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -47,8 +48,10 @@ final class ConsoleMount {
     static class Servlet {
 
         @Bean(FILTER)
-        ConsoleFilter bookpostConsoleFilter(ObjectProvider<JdbcMailOutbox> outbox, Environment environment) {
-            return new ConsoleFilter(ConsoleProperties.of(environment), outbox::getIfAvailable);
+        ConsoleFilter bookpostConsoleFilter(
+                ObjectProvider<JdbcMailOutbox> outbox, Environment environment, BeanFactory beans) {
+            ConsoleProperties properties = ConsoleProperties.of(environment);
+            return new ConsoleFilter(properties, outbox::getIfAvailable, new ConsoleAccess(properties, beans));
         }
     }
 }

@@ -17,6 +17,7 @@ record ConsoleProperties(
         @DefaultValue("operator") String user,
         @DefaultValue("") String password,
         @DefaultValue("") String role,
+        @DefaultValue("") String authority,
         boolean readOnly,
         boolean showContents,
         @Nullable ZoneId timeZone) {
@@ -28,8 +29,26 @@ record ConsoleProperties(
         return Binder.get(environment).bindOrCreate(PREFIX, ConsoleProperties.class);
     }
 
+    /** Whether the application signs operators in, who then need the role or the authority. */
     boolean hasRole() {
-        return !role.isBlank();
+        return !(role + authority).isBlank();
+    }
+
+    /** Returns the name of the property that says who gets in. */
+    String accessProperty() {
+        return PREFIX + (!authority.isBlank() ? ".authority" : hasRole() ? ".role" : ".password");
+    }
+
+    private void requireOneGrant() {
+        if (!role.isBlank() && !authority.isBlank()) {
+            throw new OutboxSetupException(
+                    "The console has both a role and an authority.",
+                    "Remove either " + PREFIX + ".role or " + PREFIX + ".authority.");
+        }
+        if (role.contains("*") || (role + authority).contains(",")) {
+            throw new OutboxSetupException(
+                    accessProperty() + " is invalid.", "Name exactly one role or authority, such as ADMIN.");
+        }
     }
 
     /** Throws unless exactly one way to sign in is set, and can work. */
@@ -38,12 +57,12 @@ record ConsoleProperties(
         if (hasRole() && !password.isBlank()) {
             throw new OutboxSetupException(
                     "The console has both a password and a role.",
-                    "Remove either " + PREFIX + ".password or " + PREFIX + ".role.");
+                    "Remove either " + PREFIX + ".password or " + accessProperty() + ".");
         }
         // Spring Boot keeps a placeholder that it cannot resolve, which would make its name the password.
-        if ((password + role).matches("(?s).*\\$\\{.+}.*")) {
+        if ((password + role + authority).matches("(?s).*\\$\\{.+}.*")) {
             throw new OutboxSetupException(
-                    PREFIX + (hasRole() ? ".role" : ".password") + " contains an unresolved ${...} placeholder.",
+                    accessProperty() + " contains an unresolved ${...} placeholder.",
                     "Set the variable that it refers to.");
         }
         if (!hasRole() && password.strip().length() < MIN_PASSWORD_LENGTH) {
@@ -53,12 +72,10 @@ record ConsoleProperties(
                             : "The console's password is too short.",
                     setPassword + ". With Spring Security, you can set " + PREFIX + ".role instead.");
         }
-        if (role.contains("*") || role.contains(",")) {
-            throw new OutboxSetupException(PREFIX + ".role is invalid.", "Name exactly one role, such as ADMIN.");
-        }
+        requireOneGrant();
         if (hasRole() && !hasSpringSecurity) {
             throw new OutboxSetupException(
-                    PREFIX + ".role needs Spring Security, which is not active.",
+                    accessProperty() + " needs Spring Security, which is not active.",
                     setPassword + " instead, or add spring-boot-starter-security.");
         }
     }

@@ -12,6 +12,7 @@ import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.QuotedLinks;
 import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.OutboxActions;
@@ -85,7 +86,7 @@ final class MailOutboxEndpoint {
             require(state == null || !what.equals("suppressions"), "Suppressions have no state");
             return switch (what) {
                 case "providers" -> outbox.get().providers();
-                case "suppressions" -> outbox.get().suppressions(cursor, rows);
+                case "suppressions" -> outbox.get().suppressions(cursor, rows).map(QuotedLinks::mask);
                 case "emails" ->
                     emails(outbox.get().search(filter(recipient, reference, kind, since), states(state), cursor, rows));
                 default ->
@@ -276,7 +277,7 @@ final class MailOutboxEndpoint {
                     mail.finishedAt(),
                     mail.bounce(),
                     delivery,
-                    mail.log());
+                    QuotedLinks.mask(mail).log());
         }
     }
 }

@@ -34,6 +34,7 @@ record SendingProperties(
         @Nullable Duration finalReplyTimeout,
         @DefaultValue("true") boolean pipelining,
         boolean combineRecipients,
+        boolean keepSubjects,
         @Nullable Integer messagesPerConnection,
         @Nullable Integer batch,
         @Nullable Backoff backoff,
@@ -56,7 +57,7 @@ record SendingProperties(
         setText("trusted-certificates", trustedCertificates, file -> builder.trustedCertificates(Path.of(file)));
         Optional.ofNullable(sendDeadline).ifPresent(builder::sendDeadline);
         Optional.ofNullable(finalReplyTimeout).ifPresent(builder::finalReplyTimeout);
-        builder.pipelining(pipelining).combineRecipients(combineRecipients);
+        builder.pipelining(pipelining).combineRecipients(combineRecipients).keepSubjects(keepSubjects);
         set(
                 "messages-per-connection",
                 () -> Optional.ofNullable(messagesPerConnection).ifPresent(builder::messagesPerConnection));

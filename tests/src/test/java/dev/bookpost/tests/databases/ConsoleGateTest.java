@@ -194,7 +194,7 @@ class ConsoleGateTest extends StoreFixture {
                 .filter(url -> ConsoleClient.textOf(trusted.get(url)).contains(SECRET))
                 .toList();
 
-        assertThat(showing).hasSize(6);
+        assertThat(showing).hasSize(7);
         assertThat(everything(console).map(ConsoleClient::textOf))
                 .noneMatch(page -> page.contains(SECRET) || page.contains("logo.png"));
         assertThat(console.page("/inbox")).contains("showContents(true)");
@@ -211,7 +211,7 @@ class ConsoleGateTest extends StoreFixture {
                 .with("Accept-Language", "ko");
         Pattern link = Pattern.compile("(?:href|src|action)=\"([^\"#?][^\"?]*)");
         List<String> pages = Stream.concat(urls("GET"), Stream.of("/"))
-                .filter(url -> !url.matches(".*/(check|preview|html|source|1)"))
+                .filter(url -> !url.matches(".*/(check|export|preview|html|source|1)"))
                 .toList();
 
         for (String url : pages) {
@@ -281,5 +281,12 @@ class ConsoleGateTest extends StoreFixture {
         } finally {
             server.stop(0);
         }
+    }
+
+    @Test
+    void the_booking_services_own_emails_are_hidden_too() {
+        Jdbc.query(database.pool, "update bookpost_email set payload = stringtoutf8('{}') where state = 'DEAD'");
+
+        assertThat(console.get("/mails/" + dead + "/preview").status()).isEqualTo(403);
     }
 }

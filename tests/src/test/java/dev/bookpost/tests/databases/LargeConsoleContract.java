@@ -49,6 +49,15 @@ abstract class LargeConsoleContract extends StoreFixture {
                 "/mails?state=WAITING&kind=old",
                 "/mails?q=" + ANN,
                 "/mails?q=ann",
+                "/mails?q=old",
+                "/mails?q=%40corp.example",
+                "/mails?q=mail.example&state=DEAD",
+                "/mails?q=" + id,
+                "/mails?since=2999-01-01",
+                "/mails?until=2020-01-01T10:15",
+                "/mails?until=2020-01-01&window=120000",
+                "/mails?state=DEAD&reason=REFUSED",
+                "/mails?state=DEAD&reason=GIVEN_UP",
                 "/mails?reference=order%3A1",
                 "/mails?kind=old",
                 // PostgreSQL's queue has no index on the kind, so a rare one is a documented exception there.
@@ -69,6 +78,9 @@ abstract class LargeConsoleContract extends StoreFixture {
                 "%s: reads among 200,000 emails %s, among a million %s%n",
                 database.url.split(":", 3)[1], few, many);
         assertThat(many).allSatisfy((page, read) -> assertThat(read).as(page).isLessThan(2 * few.get(page) + 100));
+        assertThat(console.page("/mails?q=%40corp.example")).contains("50,000 emails at a time", "Search older emails");
+        assertThat(console.get("/export").status()).isEqualTo(400);
+        assertThat(console.page("/export?state=DEAD&kind=old").lines().count()).isEqualTo(1 + 100_000);
         checkThatBulkRetryBlocksNoEnqueue();
     }
 

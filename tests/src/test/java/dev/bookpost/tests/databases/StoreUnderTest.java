@@ -2,6 +2,7 @@ package dev.bookpost.tests.databases;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.bench.internal.IdleEmails;
+import dev.bookpost.db.schema.internal.PrefixedMigrations;
 import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.outbox.MailOutbox;
@@ -14,6 +15,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jooq.DSLContext;
 import org.jooq.SQLDialect;
 import org.jooq.impl.DSL;
@@ -144,6 +146,7 @@ final class StoreUnderTest implements AutoCloseable {
                         ".email_suppression",
                         ".email_bounce",
                         ".email_capture",
+                        ".email_tally",
                         ".outbox_dispatcher",
                         ".outbox_alert")
                 : List.of(
@@ -153,6 +156,7 @@ final class StoreUnderTest implements AutoCloseable {
                         "_suppression",
                         "_bounce",
                         "_capture",
+                        "_tally",
                         "_dispatcher",
                         "_alert",
                         "_delivery",
@@ -263,6 +267,20 @@ final class StoreUnderTest implements AutoCloseable {
         return Jdbc.query(pool, "select recipient from " + table).stream()
                 .filter(recipient::equals)
                 .count();
+    }
+
+    /** Returns every value in the outbox's tables as text. */
+    String dump() {
+        List<String> tables = isPostgres
+                ? Jdbc.query(pool, "select 'bookpost.' || tablename from pg_tables where schemaname = 'bookpost'")
+                : PrefixedMigrations.tableNames("bookpost_");
+        return tables.stream()
+                .flatMap(table -> DSL.using(pool, SQLDialect.DEFAULT).fetch("select * from " + table).stream())
+                .flatMap(row -> Stream.of(row.intoArray()))
+                .map(value -> value instanceof byte[] bytes
+                        ? new String(bytes, StandardCharsets.UTF_8)
+                        : String.valueOf(value))
+                .collect(Collectors.joining(" "));
     }
 
     String captureTable() {

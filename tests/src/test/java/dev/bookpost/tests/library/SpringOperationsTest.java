@@ -14,6 +14,7 @@ import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.databases.ConsoleClient;
 import dev.bookpost.tests.delivery.MockEndpoint;
+import dev.bookpost.tests.http.LogRecorder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -257,5 +258,19 @@ class SpringOperationsTest extends SpringHost {
         assertThat(outbox.stats().pending()).isEqualTo(2);
         assertThat(new ConsoleClient(() -> OutboxConsole.builder(outbox)).page("/"))
                 .contains("1 email discarded by kim");
+    }
+
+    @Test
+    void neither_the_endpoint_nor_the_log_shows_a_link_that_a_refusal_quotes() {
+        start("bookpost.outbox.dispatch=false", "management.endpoints.web.exposure.include=mailoutbox");
+        provider.answer("DOT", "554 5.7.1 Blocked https://shop.example/reset?token=s3cret");
+        commit(welcome(ANN));
+        try (LogRecorder log = new LogRecorder("dev.bookpost")) {
+            outbox.sendDue();
+
+            assertThat(call("read", Map.of("what", "emails")) + log.messages())
+                    .contains("https://shop.example/...")
+                    .doesNotContain("s3cret");
+        }
     }
 }

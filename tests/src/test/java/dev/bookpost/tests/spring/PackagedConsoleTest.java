@@ -144,6 +144,26 @@ class PackagedConsoleTest {
 
     @ParameterizedTest
     @ValueSource(strings = {OLDEST, NEWEST})
+    void an_authority_or_a_role_from_the_hierarchy_gets_in_and_the_log_explains_a_refusal(String boot)
+            throws IOException {
+        List<ConsoleVisitor> at = start(boot, true, TOKENS + ROLE, TOKENS + ROLE.replace("role=", "authority="));
+
+        assertThat(at)
+                .map(console -> Stream.of("ann", "bob", "cy", "di")
+                        .filter(user -> isConsole(
+                                console.with("Authorization", "Bearer " + user).get("/shop/outbox/")))
+                        .toList())
+                .containsExactly(List.of("ann", "di"), List.of("cy"));
+        assertThat(contentOf(folder.resolve("log").toFile(), UTF_8))
+                .contains(
+                        "authorities [ADMIN], because bookpost.outbox.console.role requires ROLE_ADMIN",
+                        "The outbox console is at /outbox/",
+                        "Bookpost's tables: Successfully applied")
+                .doesNotContain("Migrating schema");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {OLDEST, NEWEST})
     void with_the_default_form_login(String boot) throws IOException {
         List<ConsoleVisitor> at = start(boot, true, PASSWORD, PASSWORD + READER, ROLE, ROLE + READER);
         ConsoleVisitor stranger = at.get(2);

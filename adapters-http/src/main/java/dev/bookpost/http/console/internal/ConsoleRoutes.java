@@ -37,7 +37,7 @@ public record ConsoleRoutes(StandaloneConsole console) implements HttpExtension 
                 ctx.bodyInputStream(),
                 null,
                 Map.of()));
-        ctx.status(response.status()).result(response.body());
+        ctx.status(response.status()).result(response.open());
         response.headers().forEach(ctx::header);
     }
 }

@@ -34,6 +34,7 @@ public record BulkPage(
         boolean discards,
         Operations.Plan plan,
         Map<String, String> names,
+        Map<UUID, String> subjects,
         Map<String, List<String>> fields) {
     private static final Pattern DISCARD = Pattern.compile("discard(-queued)?(-all)?");
 
@@ -57,7 +58,13 @@ public record BulkPage(
             fields.put("before", List.of(now.toString()));
             plan = operations.plan(dead(selected, now), !isDiscard(visit));
         }
-        BulkPage page = new BulkPage(visit, isDiscard(visit), plan, visit.host().names(plan.first()), fields);
+        BulkPage page = new BulkPage(
+                visit,
+                isDiscard(visit),
+                plan,
+                visit.host().names(plan.first()),
+                visit.subjectsOf(plan.first()),
+                fields);
         return visit.page("bulk", page.title(), page);
     }
 

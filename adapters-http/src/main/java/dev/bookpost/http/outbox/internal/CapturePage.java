@@ -3,23 +3,33 @@ package dev.bookpost.http.outbox.internal;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.domain.outbox.CapturedMessage;
+import dev.bookpost.domain.outbox.internal.ContentIds;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.BitSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /** Shows one captured email. */
 @NullMarked
 public record CapturePage(Visit visit, CapturedMessage message) {
 
-    private static final Pattern LINK = Pattern.compile("https?://[^\\s<>\"]*[^\\s<>\".,;:!?)]");
-    private static final Pattern CONTENT_ID = Pattern.compile("cid:([^\\s\"')>]+)");
-    private static final Pattern IMAGE_TYPE = Pattern.compile("(?i)image/(png|jpeg|gif|webp)\\b");
+    /** A link has brackets only in pairs. */
+    private static final Pattern LINK =
+            Pattern.compile("https?://(?:[\\p{L}\\w#$%&'*+,./:;=?@!~|-]++|\\([^\\s()<>\"]*+\\)|\\[\\w*+])++");
+
+    /** Punctuation, and a Korean particle, which follows without a space. */
+    private static final Pattern AFTER_LINK =
+            Pattern.compile("(?:(?<=[\\w)\\]])\\p{IsHangul}{1,10})?[.,;:!?'*]{0,10}$");
+
+    /** Browsers recognise a bitmap by its bytes, whichever format a data URL names. */
+    private static final Pattern IMAGE_TYPE = Pattern.compile("(?i)image/(?!svg)|application/octet-stream");
 
     /** Limits the images that are copied into the HTML, which may refer to one image any number of times. */
     private static final int MAX_INLINE_BYTES = 6 * 1024 * 1024;
@@ -35,25 +45,43 @@ public record CapturePage(Visit visit, CapturedMessage message) {
 
     static ConsoleResponse html(Visit visit) {
         CapturedMessage message = read(visit);
-        String html = Optional.ofNullable(message.html()).orElseThrow(ConsoleError::notFound);
-        AtomicInteger bytes = new AtomicInteger();
-        return ConsoleResponse.sandboxed(CONTENT_ID
-                .matcher(html)
-                .replaceAll(reference -> Matcher.quoteReplacement(message.attachments().stream()
-                        .filter(file -> reference.group(1).equals(file.contentId()))
-                        .findFirst()
-                        .filter(file -> bytes.get() <= MAX_INLINE_BYTES
-                                && bytes.addAndGet(file.content().length) <= MAX_INLINE_BYTES)
-                        .flatMap(CapturePage::asDataUrl)
-                        .orElse(reference.group()))));
+        if (message.html() == null) {
+            throw ConsoleError.notFound();
+        }
+        return ConsoleResponse.sandboxed(withImages(message, new BitSet()));
     }
 
-    private static Optional<String> asDataUrl(CapturedMessage.Attachment file) {
-        Matcher type = IMAGE_TYPE.matcher(file.contentType());
-        return type.lookingAt()
-                ? Optional.of("data:" + type.group() + ";base64,"
-                        + Base64.getEncoder().encodeToString(file.content()))
-                : Optional.empty();
+    /** Returns the HTML with its inline images as data URLs, and notes the positions of those among the attachments. */
+    private static String withImages(CapturedMessage message, BitSet shown) {
+        List<CapturedMessage.Attachment> files = message.attachments();
+        AtomicLong bytes = new AtomicLong();
+        return ContentIds.URL.matcher(requireNonNullElse(message.html(), "")).replaceAll(url -> {
+            for (int i = 0; i < files.size(); i++) {
+                CapturedMessage.Attachment file = files.get(i);
+                if (ContentIds.refersTo(url, file.contentId())
+                        && IMAGE_TYPE.matcher(file.contentType()).lookingAt()
+                        && bytes.addAndGet(file.content().length) <= MAX_INLINE_BYTES) {
+                    shown.set(i);
+                    return "data:image/png;base64," + Base64.getEncoder().encodeToString(file.content());
+                }
+            }
+            return "$0";
+        });
+    }
+
+    /** Returns the positions of the attachments that the HTML does not show. */
+    public List<Integer> files() {
+        BitSet shown = new BitSet();
+        withImages(message, shown);
+        return IntStream.range(0, message.attachments().size())
+                .filter(i -> !shown.get(i))
+                .boxed()
+                .toList();
+    }
+
+    /** Returns From, To, Cc and Reply-To. */
+    public Map<String, String> headers() {
+        return visit.host().preview().addressHeadersOf(message);
     }
 
     static ConsoleResponse source(Visit visit) {
@@ -73,7 +101,7 @@ public record CapturePage(Visit visit, CapturedMessage message) {
     private static CapturedMessage read(Visit visit) {
         UUID id = visit.parameters().id();
         try {
-            return visit.operations().readCaptured(visit.host().preview(), id).orElseThrow(ConsoleError::notFound);
+            return visit.inbox().read(id).orElseThrow(ConsoleError::notFound);
         } catch (IllegalStateException e) {
             throw new ConsoleError(409, "console.inbox.encrypted");
         }
@@ -85,8 +113,9 @@ public record CapturePage(Visit visit, CapturedMessage message) {
         Matcher link = LINK.matcher(text);
         int end = 0;
         while (link.find()) {
-            segments.add(new Segment(text.substring(end, link.start()), link.group()));
-            end = link.end();
+            String url = AFTER_LINK.matcher(link.group()).replaceFirst("");
+            segments.add(new Segment(text.substring(end, link.start()), url));
+            end = link.start() + url.length();
         }
         segments.add(new Segment(text.substring(end), ""));
         return segments;

@@ -19,6 +19,9 @@ public final class Console {
      */
     public record Route(String method, String path, Function<Visit, ConsoleResponse> handler) {}
 
+    /** The request attribute that the booking service sets if it has an alert webhook. */
+    public static final String HAS_ALERTS = "hasAlerts";
+
     private final List<Route> routes;
 
     public Console() {
@@ -30,6 +33,7 @@ public final class Console {
                 new Route("POST", "/relay", TestPage::send),
                 new Route("GET", "/mails", ListPage::show),
                 new Route("POST", "/mails", BulkPage::act),
+                new Route("GET", "/export", EmailExport::download),
                 new Route("GET", "/check", visit -> visit.redirect("/mails?state=DEAD")),
                 new Route("POST", "/check", BulkPage::show),
                 new Route("GET", "/mails/{id}", EmailPage::show),
@@ -38,6 +42,7 @@ public final class Console {
                 new Route("GET", "/suppressions", SuppressionsPage::show),
                 new Route("POST", "/suppressions", SuppressionsPage::lift),
                 new Route("GET", "/inbox", InboxPage::show),
+                new Route("POST", "/inbox", InboxPage::clear),
                 new Route("GET", "/inbox/{id}", CapturePage::show),
                 new Route("GET", "/inbox/{id}/html", CapturePage::html),
                 new Route("GET", "/inbox/{id}/source", CapturePage::source),

@@ -19,6 +19,13 @@ public interface ConsoleHost {
     /** Returns the whole page around the console's HTML. A live page needs the script that refreshes it. */
     String layout(String title, String content, boolean isLive);
 
+    /** Returns a header of the request, or null. */
+    @Nullable
+    String header(String name);
+
+    /** Whether this process has a channel for alerts. */
+    boolean hasAlerts();
+
     /** Returns what composes emails for previews and reads captured ones. */
     MailPreview preview();
 

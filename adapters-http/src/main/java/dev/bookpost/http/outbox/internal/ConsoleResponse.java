@@ -2,16 +2,26 @@ package dev.bookpost.http.outbox.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.net.URLEncoder;
+import java.util.Collections;
+import java.util.Enumeration;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
-/** What a host sends back, apart from the headers that it adds to every response. */
+/**
+ * What a host sends back, apart from the headers that it adds to every response.
+ *
+ * @param rest further parts of the body, which are produced while it is being sent
+ */
 @NullMarked
 @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
-public record ConsoleResponse(int status, Map<String, String> headers, byte[] body) {
+public record ConsoleResponse(int status, Map<String, String> headers, byte[] body, Iterator<byte[]> rest) {
 
     private static final String HTML = "text/html; charset=utf-8";
     private static final String POLICY = "Content-Security-Policy";
@@ -21,7 +31,38 @@ public record ConsoleResponse(int status, Map<String, String> headers, byte[] bo
             + " style-src 'unsafe-inline'; form-action 'none'; frame-ancestors 'self'; img-src data: ";
 
     private static final Pattern DOCTYPE = Pattern.compile("(?i)(\\s*+<!doctype[\\w\\s\"/.:-]{0,200}>)?");
+    private static final Pattern CONNECTING_TAG =
+            Pattern.compile("(?i)<(link|i?frame|fencedframe|object|embed)(?=[\\s/>])");
     private static final Pattern SAME_TAB = Pattern.compile("(?i)(target=[\"']?)_(self|top|parent)");
+
+    ConsoleResponse(int status, Map<String, String> headers, byte[] body) {
+        this(status, headers, body, Collections.emptyIterator());
+    }
+
+    /** Returns the whole body, which can be read once. */
+    public InputStream open() {
+        return new SequenceInputStream(
+                new ByteArrayInputStream(body), new SequenceInputStream(new Enumeration<InputStream>() {
+                    @Override
+                    public boolean hasMoreElements() {
+                        return rest.hasNext();
+                    }
+
+                    @Override
+                    public InputStream nextElement() {
+                        return new ByteArrayInputStream(rest.next());
+                    }
+                }));
+    }
+
+    ConsoleResponse followedBy(Iterator<byte[]> parts) {
+        return new ConsoleResponse(status, headers, body, parts);
+    }
+
+    /** Replaces the elements for which a browser opens a connection before it checks the security policy. */
+    public static String withoutConnections(String email) {
+        return CONNECTING_TAG.matcher(email).replaceAll("<param");
+    }
 
     static ConsoleResponse of(int status, String contentType, byte[] body) {
         return new ConsoleResponse(status, Map.of("Content-Type", contentType), body);
@@ -42,7 +83,8 @@ public record ConsoleResponse(int status, Map<String, String> headers, byte[] bo
 
     /** Takes the sources, besides data URLs, from which it may load images. */
     public static ConsoleResponse sandboxed(String email, String imageSources) {
-        String html = DOCTYPE.matcher(SAME_TAB.matcher(email).replaceAll("$1_blank"))
+        String html = DOCTYPE.matcher(
+                        SAME_TAB.matcher(withoutConnections(email)).replaceAll("$1_blank"))
                 .replaceFirst("$0<base target=\"_blank\">");
         return html(200, html)
                 .with(POLICY, (SANDBOX + imageSources).strip())
@@ -66,6 +108,6 @@ public record ConsoleResponse(int status, Map<String, String> headers, byte[] bo
     ConsoleResponse with(String header, String value) {
         Map<String, String> all = new LinkedHashMap<>(headers);
         all.put(header, value);
-        return new ConsoleResponse(status, all, body);
+        return new ConsoleResponse(status, all, body, rest);
     }
 }

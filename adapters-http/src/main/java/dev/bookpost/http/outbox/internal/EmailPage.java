@@ -3,8 +3,9 @@ package dev.bookpost.http.outbox.internal;
 import dev.bookpost.application.outbox.internal.EmailStatus;
 import dev.bookpost.application.outbox.internal.Operations;
 import dev.bookpost.domain.outbox.Attempt;
-import dev.bookpost.domain.outbox.MailDesk.Act;
+import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailPreview;
+import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.Captures;
 import java.util.List;
@@ -23,7 +24,8 @@ public record EmailPage(
         Visit visit,
         EmailStatus email,
         @Nullable String name,
-        @Nullable Act latestAct,
+        @Nullable String subject,
+        MailDesk.@Nullable Change latestAct,
         boolean hidesContents) {
 
     /** How one attempt is shown: a CSS class, an icon, and the end of its text's key. */
@@ -40,8 +42,20 @@ public record EmailPage(
                         visit,
                         operations.withStatus(List.of(mail)).getFirst(),
                         visit.host().names(List.of(mail)).get(mail.recipient()),
-                        operations.latestAct(id).orElse(null),
+                        subjectOf(visit, mail),
+                        operations.latestAct(id).map(MailDesk.Change::of).orElse(null),
                         operations.hidesContents(id)));
+    }
+
+    private static @Nullable String subjectOf(Visit visit, TrackedMail mail) {
+        String kept = visit.subjectsOf(List.of(mail)).get(mail.id());
+        return kept != null || !visit.mayReadContents()
+                ? kept
+                : visit.operations()
+                        .contents(mail.id())
+                        .filter(MessageContent::isPayloadOf)
+                        .flatMap(visit.host().preview()::subjectOf)
+                        .orElse(null);
     }
 
     static ConsoleResponse act(Visit visit) {

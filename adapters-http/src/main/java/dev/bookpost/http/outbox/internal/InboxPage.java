@@ -1,5 +1,7 @@
 package dev.bookpost.http.outbox.internal;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.CapturedEmail;
 import org.jspecify.annotations.NullMarked;
@@ -9,9 +11,21 @@ import org.jspecify.annotations.NullMarked;
 public record InboxPage(Visit visit, Page<CapturedEmail> emails) {
 
     static ConsoleResponse show(Visit visit) {
-        Page<CapturedEmail> emails = visit.operations()
-                .captured(visit.host().preview(), visit.parameters().page(ListPage.ROWS));
+        Page<CapturedEmail> emails = visit.inbox()
+                .search(SearchText.unwrapped(visit), visit.parameters().page(ListPage.ROWS));
+        if (requireNonNullElse(visit.host().header("Accept"), "").contains("application/json")) {
+            return InboxJson.of(visit, emails);
+        }
         return visit.page("inbox", visit.text("console.inbox"), new InboxPage(visit, emails));
+    }
+
+    static ConsoleResponse clear(Visit visit) {
+        visit.operations().operator().requireMayChange();
+        if (!visit.parameters().first("do").equals("clear")) {
+            throw ConsoleError.invalid("fault.unreadable", "do");
+        }
+        visit.inbox().clear();
+        return visit.redirect("/inbox");
     }
 
     /** Returns the subject, or what stands for one that is missing or hidden. */

@@ -14,6 +14,7 @@ import java.time.LocalDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,7 @@ public record ListPage(
         List<EmailStatus> rows,
         @Nullable String next,
         Map<String, String> names,
+        Map<UUID, String> subjects,
         @Nullable String done) {
 
     static final int ROWS = 50;
@@ -58,10 +60,13 @@ public record ListPage(
                         query,
                         text.hasExactMatch(visit),
                         tab,
-                        operations.count(query),
+                        query.reason() == null
+                                ? operations.count(query)
+                                : Map.of(tab, operations.count(query.in(tab.states()), MailDesk.MOST_COUNTED)),
                         operations.withStatus(found.items()),
                         found.next(),
                         visit.host().names(found.items()),
+                        visit.subjectsOf(found.items()),
                         done(visit)));
     }
 
@@ -90,10 +95,16 @@ public record ListPage(
             return true;
         }
         if (filter.recipients() == null && filter.reference() == null) {
-            return filter.since() != null || query.before() != null;
+            return filter.since() != null
+                    || query.before() != null
+                    || (query.reason() != null
+                            && isMany(visit, EmailQuery.of(Filter.ANY).in(Tab.DEAD.states())));
         }
-        EmailQuery indexed = EmailQuery.of(new Filter(null, filter.recipients(), filter.reference(), null));
-        return visit.operations().count(indexed, MailDesk.MOST_COUNTED) == MailDesk.MOST_COUNTED;
+        return isMany(visit, EmailQuery.of(new Filter(null, filter.recipients(), filter.reference(), null)));
+    }
+
+    private static boolean isMany(Visit visit, EmailQuery query) {
+        return visit.operations().count(query, MailDesk.MOST_COUNTED) == MailDesk.MOST_COUNTED;
     }
 
     /** Whether only a part of the outbox was searched. */

@@ -1,7 +1,6 @@
 package dev.bookpost.http.outbox.internal;
 
 import dev.bookpost.domain.outbox.MailDesk;
-import dev.bookpost.domain.outbox.MailDesk.Act;
 import dev.bookpost.domain.outbox.MailDesk.Minute;
 import dev.bookpost.domain.outbox.MailFlow;
 import dev.bookpost.domain.outbox.internal.Provider;
@@ -18,13 +17,14 @@ import org.jspecify.annotations.NullMarked;
  * @param acts none when the page only refreshes itself
  */
 @NullMarked
-public record OverviewPage(Visit visit, Overviews.Figures figures, MailFlow flow, List<Act> acts) {
+public record OverviewPage(Visit visit, Overviews.Figures figures, MailFlow flow, List<MailDesk.Change> acts) {
 
     private static final int MINUTES = 60;
 
     static ConsoleResponse show(Visit visit, Overviews overviews) {
         Overviews.Figures figures = overviews.of(visit);
-        List<Act> acts = visit.isRefresh() ? List.of() : visit.operations().acts();
+        List<MailDesk.Change> acts =
+                visit.isRefresh() ? List.of() : visit.operations().changes();
         return visit.page(
                 "overview",
                 visit.text("nav.console"),

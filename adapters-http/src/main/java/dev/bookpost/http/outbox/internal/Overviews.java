@@ -30,6 +30,7 @@ public final class Overviews {
             Optional<MailboxStatus.Failure> mailboxFailure,
             List<ProviderStatus> providers,
             Set<UUID> notSent,
+            DeadReplies deadReplies,
             int captures) {}
 
     private final ReentrantLock lock = new ReentrantLock();
@@ -61,6 +62,7 @@ public final class Overviews {
                 operations.mailboxFailure(),
                 operations.providers(),
                 operations.notSent(now.delivery().recentBounces()),
+                now.dead().isEmpty() ? new DeadReplies(List.of()) : DeadReplies.read(operations),
                 operations.recentCaptures());
     }
 }

@@ -36,7 +36,11 @@ public record Search(Map<String, String> fields) {
         return new Search(fields);
     }
 
+    /** Returns the chosen tab. Only dead emails are searched by reason. */
     static Tab tab(Parameters given) {
+        if (!given.first("reason").isEmpty()) {
+            return Tab.DEAD;
+        }
         return requireNonNullElse(
                 given.parse("state", "fault.unreadable", name -> Tab.valueOf(name.toUpperCase(Locale.ROOT))), Tab.ALL);
     }

@@ -76,7 +76,8 @@ public final class StandaloneConsole {
             MailPreview preview,
             List<String> testFields,
             Function<Map<String, EmailAddress>, List<ProviderCheck>> sendTest,
-            Runnable afterChange) {}
+            Runnable afterChange,
+            boolean hasAlerts) {}
 
     /** The model of the layout and of the error page. */
     public record Layout(
@@ -98,8 +99,9 @@ public final class StandaloneConsole {
         ConsoleResponse response = passGate(request);
         Map<String, String> headers = new LinkedHashMap<>(SECURITY_HEADERS);
         headers.putAll(response.headers());
-        return new ConsoleResponse(
-                response.status(), headers, request.method().equals("HEAD") ? new byte[0] : response.body());
+        return request.method().equals("HEAD")
+                ? new ConsoleResponse(response.status(), headers, new byte[0])
+                : new ConsoleResponse(response.status(), headers, response.body(), response.rest());
     }
 
     private ConsoleResponse passGate(ConsoleRequest request) {
@@ -277,6 +279,16 @@ public final class StandaloneConsole {
                     .map(pair -> pair + "&")
                     .collect(Collectors.joining("", "?", "language=" + words.text("other.language.code")));
             return new Layout(words, home(), otherLanguage, title, content, isLive);
+        }
+
+        @Override
+        public @Nullable String header(String name) {
+            return request.header().apply(name);
+        }
+
+        @Override
+        public boolean hasAlerts() {
+            return backend.hasAlerts();
         }
 
         @Override

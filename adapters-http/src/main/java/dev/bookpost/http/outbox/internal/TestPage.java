@@ -2,6 +2,7 @@ package dev.bookpost.http.outbox.internal;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.bookpost.application.outbox.internal.Operations;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.ProviderCheck;
 import java.util.HashMap;
@@ -32,6 +33,7 @@ public record TestPage(Visit visit, Map<String, String> fields, List<ProviderChe
                     EmailAddress.parseAnyHost(visit.parameters().first(field))
                             .orElseThrow(() -> ConsoleError.invalid("console.address.invalid")));
         }
+        visit.operations().log(Operations.OtherChange.TESTED);
         return show(visit, visit.host().sendTest(addresses));
     }
 

@@ -1,10 +1,15 @@
 package dev.bookpost.http.outbox.internal;
 
+import dev.bookpost.application.outbox.internal.CapturedInbox;
 import dev.bookpost.application.outbox.internal.Operations;
+import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.QuotedLinks;
 import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
 import gg.jte.output.StringOutput;
+import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -50,6 +55,19 @@ public record Visit(
     /** Whether to show subjects and contents. */
     public boolean mayReadContents() {
         return operations.operator().mayReadContents();
+    }
+
+    /** Returns a reply as this visitor may see it. */
+    public String reply(String text) {
+        return mayReadContents() ? text : QuotedLinks.mask(text);
+    }
+
+    Map<UUID, String> subjectsOf(List<TrackedMail> emails) {
+        return operations.subjects(host.preview(), emails);
+    }
+
+    CapturedInbox inbox() {
+        return new CapturedInbox(operations, host.preview());
     }
 
     ConsoleResponse redirect(String path) {

@@ -3,6 +3,7 @@ package dev.bookpost.http.outbox.internal;
 import static java.util.Objects.requireNonNull;
 
 import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.Reason;
 import java.text.MessageFormat;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -27,6 +28,11 @@ public record Words(Function<String, @Nullable String> patterns, Locale locale, 
         return new MessageFormat(pattern(key), locale).format(arguments);
     }
 
+    /** Returns the key, or the fallback if it has no text, as for a value that a later release has stored. */
+    public String firstKey(String key, String fallback) {
+        return patterns.apply(key) == null ? fallback : key;
+    }
+
     private String pattern(String key) {
         return requireNonNull(patterns.apply(key), key);
     }
@@ -34,6 +40,11 @@ public record Words(Function<String, @Nullable String> patterns, Locale locale, 
     /** Returns the name of an email's kind, which is the kind itself for an application's emails. */
     public String title(String kind) {
         return patterns.apply(kind + ".title") == null ? kind : text(kind + ".title");
+    }
+
+    /** Returns the key that says why a dead email is dead. */
+    public static String keyOfDeath(Reason reason) {
+        return "reason." + reason;
     }
 
     /** Returns a count such as {@code 1,204}, or {@code 10,000+} if counting stopped there. */

@@ -30,6 +30,9 @@ public final class StoreConventions {
     /** How long one process has to deliver an alert. */
     public static final Duration ALERT_RESERVATION = Duration.ofSeconds(30);
 
+    /** What 0.5 shows for a change whose kind it does not know. This kind claims no change to any email. */
+    public static final MailDesk.Act.Kind OTHER_ACT = MailDesk.Act.Kind.RETRIED;
+
     public static final ClaimLimits NO_LIMITS = new ClaimLimits() {
         @Override
         public Set<UUID> skippedIds() {

@@ -29,7 +29,7 @@ public record StaffOperations(Transactions transactions) implements DeskTransact
         Access.toRead(member);
         boolean isOperator = member.role() == Role.OPERATOR;
         try {
-            return work.apply(new Operations(this, new Operator(member.email().value(), isOperator, isOperator)));
+            return work.apply(new Operations(this, new Operator(member.email().value(), isOperator, isOperator, true)));
         } catch (Operator.NotPermitted e) {
             throw new Refusal(Refusal.Code.FORBIDDEN);
         }

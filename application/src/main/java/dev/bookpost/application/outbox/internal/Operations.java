@@ -3,9 +3,6 @@ package dev.bookpost.application.outbox.internal;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.BulkResult;
-import dev.bookpost.domain.outbox.CapturedEmail;
-import dev.bookpost.domain.outbox.CapturedEmails;
-import dev.bookpost.domain.outbox.CapturedMessage;
 import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.DeliveryFigures;
 import dev.bookpost.domain.outbox.DeliveryRepository;
@@ -25,11 +22,13 @@ import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.TrackingCode;
+import dev.bookpost.domain.outbox.internal.QuotedLinks;
 import dev.bookpost.domain.outbox.internal.RequeueRule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +91,7 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
 
     /** Returns the matching emails, newest first. */
     public Page<TrackedMail> search(EmailQuery query, Page.Request page) {
-        return transactions.manage(desk -> desk.search(query, page));
+        return transactions.manage(desk -> desk.search(query, page)).map(this::masked);
     }
 
     /** Returns the ids of the emails that have this id at their provider. */
@@ -126,7 +125,11 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
 
     /** Returns the email without its contents. */
     public Optional<TrackedMail> find(UUID id) {
-        return transactions.manage(desk -> desk.find(id));
+        return transactions.manage(desk -> desk.find(id)).map(this::masked);
+    }
+
+    private TrackedMail masked(TrackedMail email) {
+        return operator.mayReadContents() ? email : QuotedLinks.mask(email);
     }
 
     /** Returns what an operator last did with the email. */
@@ -158,7 +161,7 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
 
     /** The secrets in an application's email can have any form, so they cannot be masked. */
     private boolean isHidden(Mail mail) {
-        return !operator.mayReadContents() && MessageContent.isPayloadOf(mail);
+        return !operator.mayReadContents() && (!operator.isStaff() || MessageContent.isPayloadOf(mail));
     }
 
     /** Counts the queue exactly. */
@@ -206,25 +209,6 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
                 .orElse(0));
     }
 
-    /** Returns captured emails, newest first. Their subjects are null unless the operator may read contents. */
-    public Page<CapturedEmail> captured(MailPreview preview, Page.Request page) {
-        return transactions
-                .manage(desk -> desk.captures().flatMap(preview::readerOf).map(emails -> emails.list(page)))
-                .orElseGet(() -> new Page<>(List.of(), null))
-                .map(email -> operator.mayReadContents()
-                        ? email
-                        : new CapturedEmail(email.id(), email.recipient(), null, email.capturedAt(), email.bytes()));
-    }
-
-    /** See {@link CapturedEmails#read}. */
-    public Optional<CapturedMessage> readCaptured(MailPreview preview, UUID id) {
-        if (!operator.mayReadContents()) {
-            throw new Operator.NotPermitted();
-        }
-        return transactions.manage(
-                desk -> desk.captures().flatMap(preview::readerOf).flatMap(emails -> emails.read(id)));
-    }
-
     private Map<UUID, Delivery> deliveries(List<UUID> ids) {
         return ids.isEmpty()
                 ? Map.of()
@@ -239,12 +223,52 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
 
     /** Returns suppressed addresses in alphabetical order. */
     public Page<MailDesk.Suppression> suppressions(Page.Request page) {
-        return transactions.manage(desk -> desk.suppressions(page));
+        return transactions
+                .manage(desk -> desk.suppressions(page))
+                .map(row -> operator.mayReadContents() ? row : QuotedLinks.mask(row));
     }
 
     /** Returns whether the address was suppressed. */
     public boolean liftSuppression(EmailAddress address) {
-        return change(desk -> desk.liftSuppression(address));
+        return change(desk -> {
+            boolean lifted = desk.liftSuppression(address);
+            if (lifted) {
+                desk.logChange(operator.name(), OtherChange.LIFTED.name());
+            }
+            return lifted;
+        });
+    }
+
+    /** The changes that a store does not log by itself. No entry names an address. */
+    public enum OtherChange {
+        LIFTED,
+        TESTED,
+        CLEARED,
+        ERASED
+    }
+
+    /** Adds an entry to the action log. */
+    public void log(OtherChange kind) {
+        change(desk -> {
+            desk.logChange(operator.name(), kind.name());
+            return kind;
+        });
+    }
+
+    /** Returns the latest entries of the action log. */
+    public List<MailDesk.Change> changes() {
+        return transactions.manage(desk -> desk.changes(MOST_SHOWN));
+    }
+
+    /** Returns the subjects that were kept with these emails, which every operator may see. */
+    public Map<UUID, String> subjects(MailPreview preview, List<TrackedMail> emails) {
+        Map<UUID, String> subjects = new HashMap<>();
+        transactions
+                .manage(desk ->
+                        desk.subjects(emails.stream().map(TrackedMail::id).toList()))
+                .forEach((id, stored) ->
+                        preview.readKeptSubject(stored).ifPresent(subject -> subjects.put(id, subject)));
+        return subjects;
     }
 
     /** Stops or resumes sending in all processes. Resuming also ends every wait for a provider. */

@@ -7,9 +7,14 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param name appears in the log of actions
  * @param mayReadContents whether they may see what applications have written, which can hold codes and reset links
+ * @param isStaff whether they may see the booking service's own emails in any case, with their tokens masked
  */
 @NullMarked
-public record Operator(String name, boolean mayChange, boolean mayReadContents) {
+public record Operator(String name, boolean mayChange, boolean mayReadContents, boolean isStaff) {
+
+    public Operator(String name, boolean mayChange, boolean mayReadContents) {
+        this(name, mayChange, mayReadContents, false);
+    }
 
     /** Thrown when an operator asks for more than they may. */
     public static final class NotPermitted extends RuntimeException {

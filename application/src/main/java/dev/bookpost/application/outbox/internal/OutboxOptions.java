@@ -20,7 +20,12 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public record OutboxOptions(
-        MailRules rules, DispatcherSettings dispatching, int publishers, Duration retention, Duration bouncePoll) {
+        MailRules rules,
+        DispatcherSettings dispatching,
+        int publishers,
+        Duration retention,
+        Duration bouncePoll,
+        boolean keepsSubjects) {
 
     public static final OutboxOptions DEFAULT = new Builder().build();
 
@@ -45,6 +50,7 @@ public record OutboxOptions(
         private @Nullable Integer publishers;
         private Duration retention = Duration.ofDays(30);
         private Duration bouncePoll = Duration.ofMinutes(1);
+        private boolean keepsSubjects;
 
         public Builder connections(int value) {
             connections = atLeastOne("connections", value);
@@ -125,6 +131,11 @@ public record OutboxOptions(
             return this;
         }
 
+        public Builder keepSubjects(boolean value) {
+            keepsSubjects = value;
+            return this;
+        }
+
         /** Checks that the options fit together, and returns a copy that later changes do not affect. */
         public OutboxOptions build() {
             require(lease.compareTo(MIN_LEASE) >= 0, "lease must be at least 5 seconds");
@@ -146,7 +157,8 @@ public record OutboxOptions(
                     dispatching,
                     requireNonNullElse(publishers, connections),
                     retention,
-                    bouncePoll);
+                    bouncePoll,
+                    keepsSubjects);
         }
 
         private static int atLeastOne(String name, int value) {

@@ -20,9 +20,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public enum MigrationFolder {
-    POSTGRESQL("db/outbox", 12),
-    MYSQL("db/mysql/outbox", 5),
-    H2("db/h2/outbox", 5);
+    POSTGRESQL("db/outbox", 13),
+    MYSQL("db/mysql/outbox", 6),
+    H2("db/h2/outbox", 6);
 
     /** The types of the rows that record how the history itself was created. */
     private static final Set<String> MARKERS = Set.of("BASELINE", "TABLE");

@@ -43,6 +43,7 @@ public final class PrefixedMigrations {
             "alert",
             "mailbox_failure",
             "delivery",
+            "tally",
             "provider");
 
     private final DataSource database;
@@ -77,7 +78,7 @@ public final class PrefixedMigrations {
                 .table(isH2 ? historyOnH2(database, name, prefix + "flyway") : prefix + "flyway")
                 .baselineOnMigrate(true)
                 .baselineVersion("0")
-                .loggers("slf4j")
+                .loggers(FlywayLog.class.getName())
                 .load();
     }
 

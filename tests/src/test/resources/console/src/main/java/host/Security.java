@@ -8,9 +8,11 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 import org.springframework.http.HttpStatus;
+import org.springframework.security.access.hierarchicalroles.RoleHierarchy;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.config.http.SessionCreationPolicy;
+import org.springframework.security.core.authority.AuthorityUtils;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.core.userdetails.User;
 import org.springframework.security.provisioning.InMemoryUserDetailsManager;
@@ -27,13 +29,18 @@ class Security {
     InMemoryUserDetailsManager users() {
         return new InMemoryUserDetailsManager(
                 User.withUsername("ann").password("{noop}secret").roles("ADMIN").build(),
+User.withUsername("cy").password("{noop}secret").authorities("ADMIN").build(), User.withUsername("di").password("{noop}secret").roles("OWNER").build(),
                 User.withUsername("bob")
                         .password("{noop}secret")
                         .roles("CUSTOMER")
                         .build());
     }
 
-    /** Covers the paths in {@code host.tokens}, and lets anybody through to those in {@code host.open}. */
+    @Bean RoleHierarchy ownersAreAdministrators() {
+return own -> AuthorityUtils.authorityListToSet(own).contains("ROLE_OWNER") ? AuthorityUtils.createAuthorityList("ROLE_OWNER", "ROLE_ADMIN") : own;
+}
+
+/** Covers the paths in {@code host.tokens}, and lets anybody through to those in {@code host.open}. */
     @Bean
     @ConditionalOnProperty("host.tokens")
     SecurityFilterChain tokens(HttpSecurity http, Environment environment) throws Exception {

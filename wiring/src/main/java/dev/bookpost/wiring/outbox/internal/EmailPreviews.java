@@ -2,10 +2,14 @@ package dev.bookpost.wiring.outbox.internal;
 
 import dev.bookpost.domain.outbox.CaptureRepository;
 import dev.bookpost.domain.outbox.CapturedEmails;
+import dev.bookpost.domain.outbox.CapturedMessage;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailPreview;
 import dev.bookpost.domain.outbox.PayloadCipher;
+import dev.bookpost.domain.outbox.internal.KeptSubjects;
+import dev.bookpost.smtp.outbox.internal.Subjects;
 import dev.bookpost.smtp.outbox.provider.internal.CaptureReader;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
@@ -21,5 +25,20 @@ public record EmailPreviews(MailPreview composer, PayloadCipher cipher) implemen
     @Override
     public Optional<CapturedEmails> readerOf(CaptureRepository captures) {
         return Optional.of(new CaptureReader(captures, cipher));
+    }
+
+    @Override
+    public Optional<String> subjectOf(Mail mail) {
+        return cipher.decrypt(mail.contents()).map(mail::withContents).flatMap(Subjects::of);
+    }
+
+    @Override
+    public Optional<String> readKeptSubject(String stored) {
+        return new KeptSubjects(cipher).decode(stored);
+    }
+
+    @Override
+    public Map<String, String> addressHeadersOf(CapturedMessage message) {
+        return CaptureReader.addressHeadersOf(message);
     }
 }

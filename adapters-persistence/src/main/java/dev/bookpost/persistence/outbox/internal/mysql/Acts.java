@@ -3,13 +3,16 @@ package dev.bookpost.persistence.outbox.internal.mysql;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.ACT;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
 
+import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailDesk.Act;
+import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import dev.bookpost.persistence.outbox.internal.mysql.generated.tables.records.ActRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
+import org.jooq.Records;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 
@@ -31,7 +34,25 @@ record Acts(DSLContext db) {
     }
 
     List<Act> latest(int limit) {
-        return db.selectFrom(ACT).orderBy(ACT.ACTED_AT.desc()).limit(limit).fetch(Acts::toAct);
+        return db.selectFrom(ACT)
+                .where(ACT.EXACT_KIND.isNull())
+                .orderBy(ACT.ACTED_AT.desc())
+                .limit(limit)
+                .fetch(Acts::toAct);
+    }
+
+    void addChange(String operator, String kind) {
+        UUID id = UUID.randomUUID();
+        add(id, operator, StoreConventions.OTHER_ACT, 0);
+        db.update(ACT).set(ACT.EXACT_KIND, kind).where(ACT.ID.eq(id)).execute();
+    }
+
+    List<MailDesk.Change> latestChanges(int limit) {
+        return db.select(ACT.ACTED_AT, ACT.OPERATOR, DSL.coalesce(ACT.EXACT_KIND, ACT.KIND), ACT.MAILS)
+                .from(ACT)
+                .orderBy(ACT.ACTED_AT.desc())
+                .limit(limit)
+                .fetch(Records.mapping(MailDesk.Change::new));
     }
 
     Optional<Act> latestAbout(UUID email) {

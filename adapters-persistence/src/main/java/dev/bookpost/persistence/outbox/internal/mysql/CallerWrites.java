@@ -13,6 +13,7 @@ import dev.bookpost.domain.outbox.References;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
@@ -31,9 +32,13 @@ import org.jspecify.annotations.Nullable;
  * back the application's work too.
  */
 @NullMarked
-record CallerWrites(DSLContext db) {
+record CallerWrites(DSLContext db, @Nullable String subject) {
 
     static final Condition IS_WITHDRAWABLE = Lane.IS_WAITING.or(Lane.DEAD.hasEmail());
+
+    CallerWrites keeping(String keptSubject) {
+        return new CallerWrites(db, keptSubject);
+    }
 
     UUID add(EncodedEmail email) {
         return add(RowIds.next(email.contentKey()), email);
@@ -145,6 +150,7 @@ record CallerWrites(DSLContext db) {
                 .set(EMAIL.EXPIRES_AT, message.expiresAt())
                 .set(EMAIL.STATE, MailState.PENDING.name())
                 .set(EMAIL.LOG, "[]")
+                .set(subject == null ? Map.of() : Map.of(EMAIL.SUBJECT, subject)) // the column may not be migrated yet
                 .execute();
     }
 

@@ -136,6 +136,7 @@ final class Erasure {
         removeMentions(email);
         if (isOwn) {
             email.setLog("[]");
+            email.setSubject(null);
             Sql.delete(db, BOUNCE.EMAIL_ID, List.of(email.getId()));
         }
         if (email.touched()) {

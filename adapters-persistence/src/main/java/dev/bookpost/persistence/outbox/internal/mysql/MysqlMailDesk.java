@@ -19,12 +19,14 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.studio.internal.CallRepository.Change;
 import dev.bookpost.persistence.outbox.internal.JooqCaptures;
 import dev.bookpost.persistence.outbox.internal.KeyRanges;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -129,6 +131,27 @@ record MysqlMailDesk(DSLContext db) implements MailDesk {
     @Override
     public List<Act> acts(int limit) {
         return new Acts(db).latest(limit);
+    }
+
+    @Override
+    public void logChange(String operator, String kind) {
+        new Acts(db).addChange(operator, kind);
+    }
+
+    @Override
+    public List<Change> changes(int limit) {
+        return new Acts(db).latestChanges(limit);
+    }
+
+    @Override
+    public Map<UUID, String> subjects(Collection<UUID> ids) {
+        return db.select(EMAIL.ID, EMAIL.SUBJECT)
+                .from(Sql.byKey(db, EMAIL))
+                .where(
+                        EMAIL.ID.in(ids),
+                        EMAIL.SUBJECT.isNotNull(),
+                        DSL.length(EMAIL.RECIPIENT).gt(0))
+                .fetchMap(EMAIL.ID, EMAIL.SUBJECT);
     }
 
     @Override

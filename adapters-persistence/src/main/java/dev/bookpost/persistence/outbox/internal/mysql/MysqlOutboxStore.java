@@ -73,6 +73,11 @@ public final class MysqlOutboxStore implements OperatorStore {
     }
 
     @Override
+    public UUID addWithSubject(Connection connection, List<EncodedEmail> copies, String subject) throws SQLException {
+        return write(connection, writes -> writes.keeping(subject).addCopies(copies));
+    }
+
+    @Override
     public boolean withdraw(Connection connection, UUID id) throws SQLException {
         return write(connection, writes -> writes.withdraw(id, () -> isWithdrawableNow(id)));
     }
@@ -91,7 +96,7 @@ public final class MysqlOutboxStore implements OperatorStore {
     /** Throws the driver's own exception, so that the application recognises a deadlock. */
     private <R> R write(Connection connection, Function<CallerWrites, R> work) throws SQLException {
         try {
-            return work.apply(new CallerWrites(transactions.on(connection)));
+            return work.apply(new CallerWrites(transactions.on(connection), null));
         } catch (DataAccessException e) {
             throw e.getCause() instanceof SQLException cause ? cause : new SQLException(e.getMessage(), e);
         }

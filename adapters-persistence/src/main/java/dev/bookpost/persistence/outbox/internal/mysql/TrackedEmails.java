@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 record TrackedEmails(DSLContext db) {
 
     private static final List<Field<?>> COLUMNS = Stream.of(EMAIL.fields())
-            .filter(column -> !column.equals(EMAIL.PAYLOAD))
+            .filter(column -> !column.equals(EMAIL.PAYLOAD) && !column.equals(EMAIL.SUBJECT))
             .toList();
 
     List<TrackedMail> oldestFirst(Condition condition) {

@@ -11,8 +11,11 @@ import dev.bookpost.domain.outbox.PayloadCipher;
 import dev.bookpost.domain.outbox.internal.ComposedEmails.Parts;
 import dev.bookpost.smtp.outbox.internal.StoredMessage;
 import jakarta.mail.MessagingException;
+import jakarta.mail.internet.MimeUtility;
 import java.io.IOException;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
@@ -47,6 +50,23 @@ public final class CaptureReader implements CapturedEmails {
         });
     }
 
+    /** Returns those of From, To, Cc and Reply-To that the message has, decoded. */
+    public static Map<String, String> addressHeadersOf(CapturedMessage captured) {
+        Map<String, String> headers = new LinkedHashMap<>();
+        try {
+            StoredMessage message = new StoredMessage(captured.source());
+            for (String name : List.of("From", "To", "Cc", "Reply-To")) {
+                String value = message.getHeader(name, ", ");
+                if (value != null) {
+                    headers.put(name, MimeUtility.decodeText(MimeUtility.unfold(value)));
+                }
+            }
+            return headers;
+        } catch (IOException | MessagingException unparsable) {
+            return headers;
+        }
+    }
+
     private CapturedEmail decoded(CapturedEmail stored) {
         String subject = Optional.ofNullable(stored.subject())
                 .flatMap(encoding::decode)
@@ -57,7 +77,7 @@ public final class CaptureReader implements CapturedEmails {
 
     private static Optional<Parts> partsOf(CapturedEmail email, byte[] source) {
         try {
-            return MessageParts.of(new StoredMessage(source), email.recipient());
+            return MessageParts.forDisplay(new StoredMessage(source), email.recipient());
         } catch (IOException | MessagingException | IllegalArgumentException unparsable) { // or an unknown charset
             return Optional.empty();
         }

@@ -7,6 +7,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.internal.ComposedEmails.Attachment;
 import dev.bookpost.domain.outbox.internal.ComposedEmails.Parts;
+import dev.bookpost.domain.outbox.internal.ContentIds;
 import dev.bookpost.smtp.outbox.internal.HeaderText;
 import jakarta.mail.Header;
 import jakarta.mail.MessagingException;
@@ -78,11 +79,24 @@ final class MessageParts {
     private @Nullable String text;
     private @Nullable String html;
 
-    private MessageParts() {}
+    private final boolean opensSigned;
+
+    private MessageParts(boolean opensSigned) {
+        this.opensSigned = opensSigned;
+    }
 
     /** Returns nothing if the message cannot be taken apart without damage. */
     static Optional<Parts> of(MimeMessage message, String recipient) throws IOException, MessagingException {
-        MessageParts parts = new MessageParts();
+        return read(message, recipient, new MessageParts(false));
+    }
+
+    /** Also takes a signed message or a report apart, because it is only shown. */
+    static Optional<Parts> forDisplay(MimeMessage message, String recipient) throws IOException, MessagingException {
+        return read(message, recipient, new MessageParts(true));
+    }
+
+    private static Optional<Parts> read(MimeMessage message, String recipient, MessageParts parts)
+            throws IOException, MessagingException {
         if (!parts.collect(message, 0)) {
             return Optional.empty();
         }
@@ -114,7 +128,9 @@ final class MessageParts {
     private boolean collect(MimePart part, int depth) throws IOException, MessagingException {
         ContentType type = new ContentType(part.getContentType());
         String baseType = type.getBaseType().toLowerCase(Locale.ROOT);
-        if (INDIVISIBLE.matcher(baseType).matches() && (depth == 0 || baseType.startsWith("multipart/"))) {
+        if (!opensSigned
+                && INDIVISIBLE.matcher(baseType).matches()
+                && (depth == 0 || baseType.startsWith("multipart/"))) {
             return false;
         }
         if (!baseType.startsWith("multipart/")) {
@@ -187,7 +203,7 @@ final class MessageParts {
             return null;
         }
         String id = header.strip().replaceAll("^<|>$", "");
-        return !isAttached || MessageContent.isInline(id, html) ? id : null;
+        return !isAttached || MessageContent.isInline(id, html) || ContentIds.isUsedIn(html, id) ? id : null;
     }
 
     private static @Nullable String fileName(MimePart part) throws IOException, MessagingException {

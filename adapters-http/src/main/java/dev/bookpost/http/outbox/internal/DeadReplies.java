@@ -1,0 +1,53 @@
+package dev.bookpost.http.outbox.internal;
+
+import dev.bookpost.application.outbox.internal.Operations;
+import dev.bookpost.domain.Page;
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.TrackedMail;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** The commonest replies for each reason, among the newest dead emails. */
+@NullMarked
+public record DeadReplies(List<TrackedMail> sample) {
+    private static final int SAMPLE = 200;
+    private static final int MOST_SHOWN = 3;
+
+    /** Addresses and ids, which differ between replies that mean the same. Enhanced status codes stay. */
+    private static final Pattern VARYING = Pattern.compile("\\s(?![245]\\.\\d+\\.\\d+\\s)\\S*[\\d@]\\S*");
+
+    /** Reads as an operator who may see everything, because all visitors share the result. */
+    static DeadReplies read(Operations operations) {
+        return new DeadReplies(operations
+                .transactions()
+                .manage(desk -> desk.list(Set.of(MailState.DEAD), MailDesk.Filter.ANY, new Page.Request(null, SAMPLE)))
+                .items());
+    }
+
+    /** Returns each reply with its number of emails, or only as an example if the sample lacks some of the group. */
+    public List<String> describe(MailDesk.DeadGroup group, Visit visit) {
+        List<TrackedMail> emails = sample.stream()
+                .filter(email -> email.reason() == group.reason())
+                .toList();
+        Stream<String> replies = emails.isEmpty()
+                ? Stream.ofNullable(group.reply())
+                : emails.stream()
+                        .filter(email -> !email.log().isEmpty())
+                        .map(email -> String.valueOf(email.log().getLast().text()));
+        String key = emails.size() == group.mails() ? "console.reply.count" : "console.reply.example";
+        return replies
+                .collect(Collectors.groupingBy(reply -> VARYING.matcher(reply).replaceAll("")))
+                .values()
+                .stream()
+                .sorted(Comparator.comparingInt(alike -> -alike.size()))
+                .limit(MOST_SHOWN)
+                .map(alike -> visit.text(key, visit.reply(alike.getFirst()), alike.size()))
+                .toList();
+    }
+}

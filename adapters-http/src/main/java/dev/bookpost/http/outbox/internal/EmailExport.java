@@ -1,0 +1,97 @@
+package dev.bookpost.http.outbox.internal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.bookpost.domain.Page;
+import dev.bookpost.domain.outbox.EmailQuery;
+import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.http.csv.internal.SpreadsheetText;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/** Writes the results of a search as CSV, newest first. Each batch is read in its own transaction when it is needed. */
+@NullMarked
+public final class EmailExport implements Iterator<byte[]> {
+    public static final int MAX_ROWS = 100_000;
+
+    private static final int BATCH = 500;
+
+    /** The byte order mark makes Excel read UTF-8. */
+    private static final String HEADER =
+            "\uFEFFid,recipient,subject,kind,reference,state,reason,enqueued_at,finished_at,last_reply\r\n";
+
+    private final Visit visit;
+    private final EmailQuery query;
+    private @Nullable String cursor;
+    private boolean hasMore = true;
+
+    private EmailExport(Visit visit, EmailQuery query) {
+        this.visit = visit;
+        this.query = query;
+    }
+
+    static ConsoleResponse download(Visit visit) {
+        EmailQuery query = visit.operations()
+                .upToNow(Search.query(visit, SearchText.of(visit))
+                        .in(Search.tab(visit.parameters()).states()));
+        if (visit.operations().count(query, MAX_ROWS + 1) > MAX_ROWS) {
+            throw ConsoleError.invalid("console.export.large");
+        }
+        return ConsoleResponse.download("emails.csv", HEADER.getBytes(UTF_8))
+                .with("Content-Type", "text/csv; charset=utf-8")
+                .followedBy(new EmailExport(visit, query));
+    }
+
+    @Override
+    public boolean hasNext() {
+        return hasMore;
+    }
+
+    @Override
+    public byte[] next() {
+        try {
+            Page<TrackedMail> batch = visit.operations().search(query, new Page.Request(cursor, BATCH));
+            Map<UUID, String> subjects = visit.subjectsOf(batch.items());
+            cursor = batch.next();
+            hasMore = cursor != null;
+            return batch.items().stream()
+                    .map(email -> row(email, subjects.get(email.id())))
+                    .collect(Collectors.joining())
+                    .getBytes(UTF_8);
+        } catch (RuntimeException e) { // the status has been sent, so only the file can say that it is incomplete
+            LoggerFactory.getLogger(EmailExport.class).warn("The console could not finish an export", e);
+            hasMore = false;
+            return (cell(visit.text("console.export.failed")) + "\r\n").getBytes(UTF_8);
+        }
+    }
+
+    private static String row(TrackedMail email, @Nullable String subject) {
+        return String.join(
+                        ",",
+                        cell(email.id()),
+                        cell(email.recipient()),
+                        cell(subject),
+                        cell(email.kind()),
+                        cell(email.referenceText()),
+                        cell(email.state()),
+                        cell(email.reason()),
+                        cell(email.enqueuedAt()),
+                        cell(email.finishedAt()),
+                        cell(
+                                email.log().isEmpty()
+                                        ? null
+                                        : email.log().getLast().text()))
+                + "\r\n";
+    }
+
+    private static String cell(@Nullable Object value) {
+        return value == null
+                ? ""
+                : '"' + SpreadsheetText.escape(value.toString()).replace("\"", "\"\"") + '"';
+    }
+}
