@@ -1,12 +1,10 @@
 package dev.bookpost.kafka.outbox;
 
+import dev.bookpost.domain.outbox.ForwardingGateway;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.OutboxRepository;
-import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
-import dev.bookpost.domain.outbox.SendReceipt;
-import dev.bookpost.domain.outbox.SendRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
@@ -14,21 +12,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Sends the mails whose records it reads. A record that was read before, or comes too late, matches no mail. */
-public final class KafkaMailConsumer implements MailGateway, AutoCloseable {
+public final class KafkaMailConsumer extends ForwardingGateway implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(KafkaMailConsumer.class);
 
     private static final Duration RETRY_AFTER = Duration.ofSeconds(10);
 
     private final Topic topic;
-    private final MailGateway relay;
     private KafkaConsumer<UUID, UUID> consumer;
     private Unreachable failure;
     private long failedAt;
@@ -37,7 +33,7 @@ public final class KafkaMailConsumer implements MailGateway, AutoCloseable {
     private final Map<UUID, UUID> records = new HashMap<>();
 
     public KafkaMailConsumer(Topic topic, MailGateway relay) {
-        this.relay = relay;
+        super(relay);
         this.topic = topic;
     }
 
@@ -103,7 +99,7 @@ public final class KafkaMailConsumer implements MailGateway, AutoCloseable {
 
     @Override
     public Optional<Unreachable> problem() {
-        return isFailing() ? Optional.of(failure) : topic.monitor.problem().or(relay::problem);
+        return isFailing() ? Optional.of(failure) : topic.monitor.problem().or(super::problem);
     }
 
     /** Also when enough records are here, or Kafka would give their partitions to another consumer. */
@@ -117,41 +113,6 @@ public final class KafkaMailConsumer implements MailGateway, AutoCloseable {
         if (records.keySet().remove(null)) {
             log.warn("Skipped records in {} that do not refer to an email", consumer.subscription());
         }
-    }
-
-    @Override
-    public SendOutcome send(Mail mail) {
-        return relay.send(mail);
-    }
-
-    @Override
-    public SendOutcome send(Mail mail, BooleanSupplier mayKeepWaiting) {
-        return relay.send(mail, mayKeepWaiting);
-    }
-
-    @Override
-    public boolean combines(Mail mail) {
-        return relay.combines(mail);
-    }
-
-    @Override
-    public List<SendReceipt> submitTogether(List<SendRequest> copies) {
-        return relay.submitTogether(copies);
-    }
-
-    @Override
-    public boolean recognisesRepeats() {
-        return relay.recognisesRepeats();
-    }
-
-    @Override
-    public Mail decrypted(Mail mail) {
-        return relay.decrypted(mail);
-    }
-
-    @Override
-    public SendReceipt submit(SendRequest request) {
-        return relay.submit(request);
     }
 
     @Override

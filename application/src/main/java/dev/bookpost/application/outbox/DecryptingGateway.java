@@ -1,13 +1,12 @@
 package dev.bookpost.application.outbox;
 
+import dev.bookpost.domain.outbox.ForwardingGateway;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
-import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.PayloadCipher;
 import dev.bookpost.domain.outbox.RejectionCause;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
-import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
 import dev.bookpost.domain.outbox.SendReceipt;
@@ -16,40 +15,28 @@ import dev.bookpost.domain.outbox.internal.EmailNames;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Decrypts payloads for another gateway. An email encrypted with another key stays queued, and is reported. */
 @NullMarked
-public final class DecryptingGateway implements MailGateway {
+public final class DecryptingGateway extends ForwardingGateway {
 
     private static final Logger log = LoggerFactory.getLogger(DecryptingGateway.class);
     private static final Reply MISSING_KEY = new Reply(
             0,
             "The email was encrypted with a secret key (BOOKPOST_SECRET_KEY, secretKey or bookpost.outbox.secret-key) that this process does not have.");
 
-    private final MailGateway next;
     private final PayloadCipher cipher;
     private final Duration reportFor;
     private volatile long reportUntil = System.nanoTime();
 
     /** Takes the retry delay, after which an unreadable email comes up again if it is still there. */
     public DecryptingGateway(MailGateway next, PayloadCipher cipher, Duration retryDelay) {
-        this.next = next;
+        super(next);
         this.cipher = cipher;
         this.reportFor = retryDelay.plusMinutes(1);
-    }
-
-    @Override
-    public SendOutcome send(Mail mail) {
-        return send(mail, () -> false);
-    }
-
-    @Override
-    public SendOutcome send(Mail mail, BooleanSupplier mayKeepWaiting) {
-        return submit(new SendRequest(mail, mayKeepWaiting)).outcome();
     }
 
     @Override
@@ -57,7 +44,7 @@ public final class DecryptingGateway implements MailGateway {
         Mail mail = request.mail();
         Optional<String> contents = cipher.decrypt(mail.contents());
         if (contents.isPresent()) {
-            return next.submit(request.withContents(contents.get()));
+            return super.submit(request.withContents(contents.get()));
         }
         if (!isKeyMissing()) {
             log.error("Email {} stays queued. {}", EmailNames.of(mail), MISSING_KEY.text());
@@ -72,40 +59,25 @@ public final class DecryptingGateway implements MailGateway {
 
     @Override
     public boolean combines(Mail mail) {
-        return next.combines(mail) && cipher.decrypt(mail.contents()).isPresent();
+        return super.combines(mail) && cipher.decrypt(mail.contents()).isPresent();
     }
 
     @Override
     public List<SendReceipt> submitTogether(List<SendRequest> copies) {
-        return next.submitTogether(copies.stream()
+        return super.submitTogether(copies.stream()
                 .map(copy ->
                         copy.withContents(cipher.decrypt(copy.mail().contents()).orElseThrow()))
                 .toList());
     }
 
     @Override
-    public boolean recognisesRepeats() {
-        return next.recognisesRepeats();
-    }
-
-    @Override
     public Mail decrypted(Mail mail) {
-        return next.decrypted(
+        return super.decrypted(
                 cipher.decrypt(mail.contents()).map(mail::withContents).orElse(mail));
     }
 
     @Override
     public Optional<Unreachable> problem() {
-        return isKeyMissing() ? Optional.of(new Unreachable(MISSING_KEY, RelayState.KEY_MISSING)) : next.problem();
-    }
-
-    @Override
-    public List<Mail> lockDue(OutboxRepository outbox, int limit) {
-        return next.lockDue(outbox, limit);
-    }
-
-    @Override
-    public Optional<Mail> lockLost(OutboxRepository outbox) {
-        return next.lockLost(outbox);
+        return isKeyMissing() ? Optional.of(new Unreachable(MISSING_KEY, RelayState.KEY_MISSING)) : super.problem();
     }
 }

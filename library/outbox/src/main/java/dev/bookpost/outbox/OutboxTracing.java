@@ -1,9 +1,8 @@
 package dev.bookpost.outbox;
 
+import dev.bookpost.domain.outbox.ForwardingGateway;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
-import dev.bookpost.domain.outbox.OutboxRepository;
-import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendReceipt;
 import dev.bookpost.domain.outbox.SendRequest;
 import dev.bookpost.smtp.outbox.internal.Payloads;
@@ -18,11 +17,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -120,57 +117,24 @@ public final class OutboxTracing {
         }
     }
 
-    private record TracedGateway(MailGateway next, OutboxTracing tracing) implements MailGateway {
+    private static final class TracedGateway extends ForwardingGateway {
 
-        @Override
-        public SendOutcome send(Mail mail) {
-            return send(mail, () -> false);
-        }
+        private final OutboxTracing tracing;
 
-        @Override
-        public SendOutcome send(Mail mail, BooleanSupplier mayKeepWaiting) {
-            return submit(new SendRequest(mail, mayKeepWaiting)).outcome();
+        TracedGateway(MailGateway next, OutboxTracing tracing) {
+            super(next);
+            this.tracing = tracing;
         }
 
         @Override
         public SendReceipt submit(SendRequest request) {
-            return tracing.send(request.mail(), () -> List.of(next.submit(request)))
+            return tracing.send(request.mail(), () -> List.of(super.submit(request)))
                     .getFirst();
         }
 
         @Override
-        public boolean combines(Mail mail) {
-            return next.combines(mail);
-        }
-
-        @Override
         public List<SendReceipt> submitTogether(List<SendRequest> copies) {
-            return tracing.send(copies.getFirst().mail(), () -> next.submitTogether(copies));
-        }
-
-        @Override
-        public boolean recognisesRepeats() {
-            return next.recognisesRepeats();
-        }
-
-        @Override
-        public Mail decrypted(Mail mail) {
-            return next.decrypted(mail);
-        }
-
-        @Override
-        public Optional<SendOutcome.Unreachable> problem() {
-            return next.problem();
-        }
-
-        @Override
-        public List<Mail> lockDue(OutboxRepository outbox, int limit) {
-            return next.lockDue(outbox, limit);
-        }
-
-        @Override
-        public Optional<Mail> lockLost(OutboxRepository outbox) {
-            return next.lockLost(outbox);
+            return tracing.send(copies.getFirst().mail(), () -> super.submitTogether(copies));
         }
     }
 }

@@ -1,78 +1,48 @@
 package dev.bookpost.application.outbox.internal;
 
+import dev.bookpost.domain.outbox.ForwardingGateway;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
-import dev.bookpost.domain.outbox.OutboxRepository;
-import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
 import dev.bookpost.domain.outbox.SendReceipt;
 import dev.bookpost.domain.outbox.SendRequest;
-import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * Passes emails to allowed recipients on, and captures all others. Each email has one envelope recipient, whatever its
- * headers list. It must be the outermost gateway, because the others do not pass on {@link #captures}.
+ * headers list.
  */
 @NullMarked
-public record AllowListGateway(Predicate<String> isAllowed, MailGateway next, MailGateway capture)
-        implements MailGateway {
+public final class AllowListGateway extends ForwardingGateway {
+
+    private final Predicate<String> isAllowed;
+    private final MailGateway capture;
+
+    public AllowListGateway(Predicate<String> isAllowed, MailGateway next, MailGateway capture) {
+        super(next);
+        this.isAllowed = isAllowed;
+        this.capture = capture;
+    }
 
     @Override
     public boolean captures(Mail mail) {
-        return !isAllowed.test(mail.recipient());
-    }
-
-    @Override
-    public SendOutcome send(Mail mail) {
-        return send(mail, () -> false);
-    }
-
-    @Override
-    public SendOutcome send(Mail mail, BooleanSupplier mayKeepWaiting) {
-        return submit(new SendRequest(mail, mayKeepWaiting)).outcome();
+        return !isAllowed.test(mail.recipient()) || super.captures(mail);
     }
 
     @Override
     public SendReceipt submit(SendRequest request) {
-        return (captures(request.mail()) ? capture : next).submit(request);
+        return isAllowed.test(request.mail().recipient()) ? super.submit(request) : capture.submit(request);
     }
 
     @Override
     public boolean combines(Mail mail) {
-        return !captures(mail) && next.combines(mail);
-    }
-
-    @Override
-    public List<SendReceipt> submitTogether(List<SendRequest> copies) {
-        return next.submitTogether(copies);
-    }
-
-    @Override
-    public boolean recognisesRepeats() {
-        return next.recognisesRepeats();
-    }
-
-    @Override
-    public Mail decrypted(Mail mail) {
-        return next.decrypted(mail);
+        return !captures(mail) && super.combines(mail);
     }
 
     @Override
     public Optional<Unreachable> problem() {
-        return next.problem().or(capture::problem);
-    }
-
-    @Override
-    public List<Mail> lockDue(OutboxRepository outbox, int limit) {
-        return next.lockDue(outbox, limit);
-    }
-
-    @Override
-    public Optional<Mail> lockLost(OutboxRepository outbox) {
-        return next.lockLost(outbox);
+        return super.problem().or(capture::problem);
     }
 }

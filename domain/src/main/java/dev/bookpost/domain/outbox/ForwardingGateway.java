@@ -1,0 +1,76 @@
+package dev.bookpost.domain.outbox;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Passes every call on to another gateway, so that a wrapper overrides only what it changes. To see every email, override
+ * {@link #submit} and {@link #submitTogether}. Both {@code send} methods call {@code submit}.
+ */
+@NullMarked
+public abstract class ForwardingGateway implements MailGateway {
+
+    private final MailGateway next;
+
+    /** Wraps the given gateway. */
+    protected ForwardingGateway(MailGateway next) {
+        this.next = next;
+    }
+
+    @Override
+    public SendOutcome send(Mail mail) {
+        return send(mail, () -> false);
+    }
+
+    @Override
+    public SendOutcome send(Mail mail, BooleanSupplier mayKeepWaiting) {
+        return submit(new SendRequest(mail, mayKeepWaiting)).outcome();
+    }
+
+    @Override
+    public SendReceipt submit(SendRequest request) {
+        return next.submit(request);
+    }
+
+    @Override
+    public boolean recognisesRepeats() {
+        return next.recognisesRepeats();
+    }
+
+    @Override
+    public Mail decrypted(Mail mail) {
+        return next.decrypted(mail);
+    }
+
+    @Override
+    public boolean captures(Mail mail) {
+        return next.captures(mail);
+    }
+
+    @Override
+    public boolean combines(Mail mail) {
+        return next.combines(mail);
+    }
+
+    @Override
+    public List<SendReceipt> submitTogether(List<SendRequest> copies) {
+        return next.submitTogether(copies);
+    }
+
+    @Override
+    public Optional<SendOutcome.Unreachable> problem() {
+        return next.problem();
+    }
+
+    @Override
+    public List<Mail> lockDue(OutboxRepository outbox, int limit) {
+        return next.lockDue(outbox, limit);
+    }
+
+    @Override
+    public Optional<Mail> lockLost(OutboxRepository outbox) {
+        return next.lockLost(outbox);
+    }
+}
