@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.toMap;
 
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
+import dev.bookpost.domain.outbox.internal.Causes;
 import dev.bookpost.http.internal.TransferFailure;
 import dev.bookpost.http.pages.Pages;
 import io.javalin.config.RoutesConfig;
@@ -18,9 +19,7 @@ import java.sql.SQLException;
 import java.sql.SQLTransientException;
 import java.util.Arrays;
 import java.util.Map;
-import java.util.Objects;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,8 +45,7 @@ record Refusals(Pages pages) {
 
     private void answerFailedTransfer(Exception e, Context ctx) {
         ctx.header("Connection", "close"); // the rest of the body is never read
-        if (Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
-                .anyMatch(Uploads.DroppedException.class::isInstance)) {
+        if (Causes.of(e).stream().anyMatch(Uploads.DroppedException.class::isInstance)) {
             answer(ctx, new Refusal(Code.UNAVAILABLE));
             return;
         }
@@ -65,7 +63,7 @@ record Refusals(Pages pages) {
 
     /** Whether a later retry can succeed. Any other failure is a bug. */
     private static boolean isOutage(Throwable failure) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        return Causes.of(failure).stream()
                 .anyMatch(cause -> cause instanceof SQLException sql && (sql instanceof SQLTransientException
                         || sql.getSQLState() == null
                         || OUTAGE_STATES.matcher(sql.getSQLState()).matches()));

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.bootstrap.settings.Secrets;
 import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.outbox.internal.Causes;
 import dev.bookpost.domain.text.Texts;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
@@ -82,7 +83,7 @@ final class CommandErrors {
         if (error instanceof Refusal refusal) {
             return explainRefusal(refusal);
         }
-        for (Throwable cause = error; cause != null; cause = cause.getCause()) {
+        for (Throwable cause : Causes.of(error)) {
             if (cause instanceof SQLException sql && isQueryOnOldSchema(error, sql)) {
                 return List.of(
                         "The database schema is missing or out of date. Check BOOKPOST_DB_URL.",

@@ -1,6 +1,7 @@
 package dev.bookpost.db.schema;
 
 import dev.bookpost.db.schema.internal.MigrationBackoff;
+import dev.bookpost.db.schema.internal.SqlCauses;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 import org.flywaydb.core.api.FlywayException;
@@ -134,11 +135,6 @@ public final class Migrator {
     }
 
     private static boolean hasState(Throwable error, String sqlState) {
-        for (Throwable cause = error; cause != null; cause = cause.getCause()) {
-            if (cause instanceof SQLException sql && sqlState.equals(sql.getSQLState())) {
-                return true;
-            }
-        }
-        return false;
+        return SqlCauses.of(error).anyMatch(sql -> sqlState.equals(sql.getSQLState()));
     }
 }

@@ -1,5 +1,6 @@
 package dev.bookpost.spring;
 
+import dev.bookpost.domain.outbox.internal.Causes;
 import dev.bookpost.outbox.MailOutbox;
 import java.util.List;
 import java.util.Map;
@@ -119,10 +120,11 @@ final class OutboxActivation implements BeanFactoryPostProcessor, SmartInitializ
         if (isRequired) {
             throw failure;
         }
-        Throwable reason = failure;
-        while (reason instanceof BeansException && reason.getCause() != null) {
-            reason = reason.getCause();
-        }
+        List<Throwable> causes = Causes.of(failure);
+        Throwable reason = causes.stream()
+                .dropWhile(BeansException.class::isInstance)
+                .findFirst()
+                .orElseGet(causes::getLast);
         LoggerFactory.getLogger(OutboxActivation.class)
                 .warn(
                         "The outbox is off. {}",

@@ -7,7 +7,6 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -188,8 +187,7 @@ public final class PrefixedMigrations {
     }
 
     private static boolean isDenied(Throwable failure) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .anyMatch(cause -> cause instanceof SQLException sql && ACCESS_DENIED.contains(sql.getErrorCode()));
+        return SqlCauses.of(failure).anyMatch(sql -> ACCESS_DENIED.contains(sql.getErrorCode()));
     }
 
     private void repairAndMigrate() {
