@@ -165,11 +165,12 @@ public final class DeliverySettings {
     private List<String> oauthErrors(Settings settings) {
         boolean anySet = Stream.of(smtpOauthTokenUrl, smtpOauthClientId, smtpOauthClientSecret, smtpOauthRefreshToken)
                 .anyMatch(Objects::nonNull);
-        boolean complete = Stream.of(smtpOauthTokenUrl, smtpOauthClientId, smtpOauthClientSecret, settings.smtpUser)
-                .allMatch(Objects::nonNull);
+        boolean complete = Stream.of(smtpOauthTokenUrl, smtpOauthClientId, settings.smtpUser)
+                        .allMatch(Objects::nonNull)
+                && (smtpOauthClientSecret != null || smtpOauthRefreshToken != null);
         return anySet && !complete
                 ? List.of("OAuth needs BOOKPOST_SMTP_USER, BOOKPOST_SMTP_OAUTH_TOKEN_URL, BOOKPOST_SMTP_OAUTH_CLIENT_ID"
-                        + " and BOOKPOST_SMTP_OAUTH_CLIENT_SECRET.")
+                        + " and BOOKPOST_SMTP_OAUTH_CLIENT_SECRET. With a refresh token, the secret is optional.")
                 : List.of();
     }
 
@@ -227,14 +228,15 @@ public final class DeliverySettings {
     }
 
     private @Nullable OAuthTokens oauth() {
-        if (smtpOauthTokenUrl == null || smtpOauthClientId == null || smtpOauthClientSecret == null) {
+        if (smtpOauthTokenUrl == null || smtpOauthClientId == null) {
             return null;
         }
         URI endpoint = httpUrl(smtpOauthTokenUrl)
                 .orElseThrow(
                         () -> new IllegalArgumentException("BOOKPOST_SMTP_OAUTH_TOKEN_URL must be an https:// URL."));
         return smtpOauthRefreshToken == null
-                ? OAuthTokens.clientCredentials(endpoint, smtpOauthClientId, smtpOauthClientSecret, smtpOauthScope)
+                ? OAuthTokens.clientCredentials(
+                        endpoint, smtpOauthClientId, requireNonNullElse(smtpOauthClientSecret, ""), smtpOauthScope)
                 : OAuthTokens.refreshToken(endpoint, smtpOauthClientId, smtpOauthClientSecret, smtpOauthRefreshToken);
     }
 

@@ -42,14 +42,13 @@ public final class DkimKey {
         this.key = key;
     }
 
-    /** Reads an unencrypted RSA or Ed25519 key from a PEM file in PKCS #8 format. */
+    /** Reads an unencrypted RSA or Ed25519 key from a PEM file in PKCS #8 or PKCS #1 format. */
     public static DkimKey read(String domain, String selector, Path file) throws IOException {
         if (!selector.matches("[\\w.-]+") || !domain.matches("[\\w.-]+\\.[\\w-]+")) {
             throw new IOException("'" + selector + "._domainkey." + domain + "' is not a valid DNS name.");
         }
         try {
-            PrivateKey key = decode(
-                    new PKCS8EncodedKeySpec(PemFile.read(file, "PRIVATE KEY").getFirst()));
+            PrivateKey key = decode(new PKCS8EncodedKeySpec(PemFile.readPrivateKey(file)));
             if (key instanceof RSAPrivateKey rsa && rsa.getModulus().bitLength() < MIN_RSA_BITS) {
                 throw new IOException("The RSA key in " + file + " must have at least " + MIN_RSA_BITS + " bits.");
             }

@@ -24,15 +24,18 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Fetches OAuth 2.0 access tokens for a mail server's XOAUTH2 login. The first token is fetched when it is needed, and
- * is replaced after four fifths of its lifetime. An instance is thread-safe, so SMTP and IMAP can share one. No token
- * or secret appears in a message or a log.
+ * is replaced after four fifths of its lifetime. If that fails, it stays in use until it expires. An instance is
+ * thread-safe, so SMTP and IMAP can share one. No token or secret appears in a message or a log.
  */
 @NullMarked
 public final class OAuthTokens {
@@ -44,16 +47,24 @@ public final class OAuthTokens {
     private static final String FAILURE = "Could not get an OAuth token from ";
     private static final Set<Integer> REJECTION_STATUSES = Set.of(400, 401, 403);
     private static final long DEFAULT_LIFETIME_SECONDS = 300;
+    private static final long RENEWAL_RETRY_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final Logger log = LoggerFactory.getLogger(OAuthTokens.class);
+
+    private record Token(String value, long renewAt, long expiresAt) {
+
+        boolean isValidAt(long now) {
+            return now - expiresAt < 0;
+        }
+    }
 
     private final LiveHttpClient http =
             new LiveHttpClient(HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1));
     private final ReentrantLock lock = new ReentrantLock();
     private final URI endpoint;
     private final Map<String, String> form;
-    private volatile @Nullable String token;
-    private long renewAt;
+    private final AtomicReference<@Nullable Token> token = new AtomicReference<>();
 
-    private OAuthTokens(URI endpoint, String clientId, String clientSecret, Map<String, String> grant) {
+    private OAuthTokens(URI endpoint, String clientId, @Nullable String clientSecret, Map<String, String> grant) {
         String host = requireNonNullElse(endpoint.getHost(), "");
         boolean isLocal = "http".equals(endpoint.getScheme()) && Loopback.matches(host);
         if (host.isEmpty() || !(isLocal || "https".equals(endpoint.getScheme()))) {
@@ -62,7 +73,9 @@ public final class OAuthTokens {
         this.endpoint = endpoint;
         form = new HashMap<>(grant);
         form.put("client_id", clientId);
-        form.put("client_secret", clientSecret);
+        if (clientSecret != null && !clientSecret.isBlank()) {
+            form.put("client_secret", clientSecret);
+        }
     }
 
     /**
@@ -81,37 +94,69 @@ public final class OAuthTokens {
      * kept only in memory.
      *
      * @param endpoint the token URL
+     * @param clientSecret null or empty for a public client, which has none
      * @throws IllegalArgumentException if that is not HTTPS, unless it is HTTP on this machine
      */
-    public static OAuthTokens refreshToken(URI endpoint, String clientId, String clientSecret, String refreshToken) {
+    public static OAuthTokens refreshToken(
+            URI endpoint, String clientId, @Nullable String clientSecret, String refreshToken) {
         return new OAuthTokens(
                 endpoint, clientId, clientSecret, Map.of("grant_type", "refresh_token", "refresh_token", refreshToken));
     }
 
     /** Returns a valid token by the deadline, which is on the clock of {@link System#nanoTime}. */
     String get(long deadline) throws IOException {
+        return get(deadline, System.nanoTime());
+    }
+
+    /** Like {@link #get(long)}, with the time by which the token's age is judged. */
+    String get(long deadline, long now) throws IOException {
+        Token current = token.get();
         try {
-            if (!lock.tryLock(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
-                throw failure("the request timed out");
+            if (current == null || !current.isValidAt(now)) {
+                return awaitNewToken(deadline, now);
             }
-            try {
-                String current = token;
-                return current != null && System.nanoTime() - renewAt < 0 ? current : fetch(deadline);
-            } finally {
-                lock.unlock();
-            }
+            return now - current.renewAt() < 0 ? current.value() : renewEarly(current, deadline, now);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw failure("the request was interrupted");
         }
     }
 
-    /** Forgets the token after a server rejected it. */
-    void invalidate() {
-        token = null;
+    private String awaitNewToken(long deadline, long now) throws IOException, InterruptedException {
+        if (!lock.tryLock(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+            throw failure("the request timed out");
+        }
+        try {
+            Token current = token.get(); // another thread may have fetched one
+            return current != null && current.isValidAt(now) ? current.value() : fetch(deadline, now);
+        } finally {
+            lock.unlock();
+        }
     }
 
-    private String fetch(long deadline) throws IOException, InterruptedException {
+    /** One caller spends up to a quarter of its time on the renewal. The others go on with the valid token. */
+    private String renewEarly(Token valid, long deadline, long now) throws InterruptedException {
+        Token postponed = new Token(valid.value(), now + RENEWAL_RETRY_NANOS, valid.expiresAt());
+        if (!token.compareAndSet(valid, postponed) || !lock.tryLock()) {
+            return valid.value();
+        }
+        try {
+            long start = System.nanoTime();
+            return fetch(start + (deadline - start) / 4, now);
+        } catch (IOException e) {
+            log.warn("The current OAuth token stays in use until it expires. {}", e.getMessage());
+            return valid.value();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Forgets the token after a server rejected it. */
+    void invalidate() {
+        token.set(null);
+    }
+
+    private String fetch(long deadline, long now) throws IOException, InterruptedException {
         HttpResponse<String> response = post(deadline);
         JsonNode body;
         try {
@@ -130,8 +175,7 @@ public final class OAuthTokens {
             form.replace("refresh_token", body.get("refresh_token").asText());
         }
         long lifetime = TimeUnit.SECONDS.toNanos(body.path("expires_in").asLong(DEFAULT_LIFETIME_SECONDS));
-        renewAt = System.nanoTime() + lifetime / 5 * 4;
-        token = fetched;
+        token.set(new Token(fetched, now + lifetime / 5 * 4, now + lifetime));
         return fetched;
     }
 

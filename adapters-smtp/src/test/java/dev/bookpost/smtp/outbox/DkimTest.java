@@ -3,6 +3,7 @@ package dev.bookpost.smtp.outbox;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MessageContent;
@@ -105,6 +106,28 @@ class DkimTest {
             assertThat(verify(source)).as(source).containsExactly("True", "True");
         }
         assertThat(verify(send(Wire.prebuilt(HEAD)).replace("Hello", "Hallo"))).containsExactly("False", "False");
+    }
+
+    @Test
+    void a_pkcs1_key_signs_like_its_pkcs8_form(@TempDir Path folder) throws Exception {
+        byte[] pkcs8 = rsa.getPrivate().getEncoded();
+        String pem = "-----BEGIN RSA PRIVATE KEY-----\n" + base64(Arrays.copyOfRange(pkcs8, 26, pkcs8.length))
+                + "\n-----END RSA PRIVATE KEY-----\n";
+        DkimKey key = DkimKey.read(Wire.SENDER.domain(), "mail", Files.writeString(folder.resolve("key.pem"), pem));
+
+        CanonicalMessage message = CanonicalMessage.of(Wire.parse(HEAD));
+        assertThat(key.signatureFor(message))
+                .isEqualTo(options.dkimKeys().getFirst().signatureFor(message));
+    }
+
+    @Test
+    void the_error_for_an_encrypted_key_names_the_conversion(@TempDir Path folder) throws IOException {
+        for (String start : List.of("ENCRYPTED PRIVATE KEY-----", "RSA PRIVATE KEY-----\nProc-Type: 4,ENCRYPTED")) {
+            Path file = Files.writeString(folder.resolve("key.pem"), "-----BEGIN " + start + "\nAAAA\n-----END");
+            assertThatIOException()
+                    .isThrownBy(() -> DkimKey.read("shop.example", "mail", file))
+                    .withMessageContaining("openssl pkey -in " + file);
+        }
     }
 
     private static List<String> verify(String source) throws IOException {

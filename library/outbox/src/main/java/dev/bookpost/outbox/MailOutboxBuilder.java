@@ -182,7 +182,7 @@ public final class MailOutboxBuilder {
     /**
      * Signs every email with DKIM, except over the APIs of Resend and Postmark. Call it once for each key.
      *
-     * @param key a PEM file with an unencrypted RSA or Ed25519 private key in PKCS #8 format
+     * @param key a PEM file with an unencrypted RSA or Ed25519 private key in PKCS #8 or PKCS #1 format
      * @throws IllegalArgumentException if the key cannot be read, or the domain or selector is invalid
      */
     public MailOutboxBuilder dkim(String domain, String selector, Path key) {

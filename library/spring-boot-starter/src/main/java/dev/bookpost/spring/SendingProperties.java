@@ -114,9 +114,10 @@ record SendingProperties(
             if (tokenUrl == null ? (clientId + clientSecret + refreshToken).isBlank() : tokenUrl.isBlank()) {
                 return null;
             }
-            if (tokenUrl == null || clientId.isBlank() || clientSecret.isBlank()) {
+            if (tokenUrl == null || clientId.isBlank() || (clientSecret + refreshToken).isBlank()) {
                 throw new OutboxSetupException(
-                        "bookpost.outbox.oauth is incomplete.", "Set its token-url, client-id and client-secret.");
+                        "bookpost.outbox.oauth is incomplete.",
+                        "Set its token-url, client-id and client-secret. With a refresh-token, the secret is optional.");
             }
             try {
                 URI endpoint = new URI(tokenUrl.strip());
