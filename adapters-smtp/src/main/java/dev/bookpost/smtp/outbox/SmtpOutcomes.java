@@ -10,6 +10,7 @@ import dev.bookpost.domain.outbox.SendOutcome.Delivered;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
 import dev.bookpost.domain.outbox.internal.MailFrom;
+import dev.bookpost.domain.outbox.internal.RelayDenial;
 import dev.bookpost.domain.outbox.internal.ReplyStatus;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
@@ -95,6 +96,9 @@ final class SmtpOutcomes {
     }
 
     private static Rejected refusal(Reply reply, RejectionCause cause, boolean atRecipient) {
+        if (RelayDenial.matches(reply)) { // some servers give it the status of a missing mailbox
+            return new Rejected(reply, null, false, false, cause, atRecipient);
+        }
         boolean namesRecipient =
                 atRecipient && NAMES_RECIPIENT.matcher(reply.text()).lookingAt();
         Reason forGood = null;

@@ -8,6 +8,7 @@ import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendOutcome.Delivered;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
+import dev.bookpost.domain.outbox.internal.RelayDenial;
 import dev.bookpost.smtp.outbox.Relay.Security;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
@@ -50,7 +51,7 @@ public record SmtpRelayCheck(Relay relay, EmailAddress sender, Duration deadline
                         new SmtpFeatures(false, false))) {
             SendOutcome outcome = gateway.send(mail);
             Reply reply = outcome.reply();
-            boolean denied = reply != null && RelayDenial.matches(reply);
+            boolean denied = reply != null && RelayDenial.matches(reply) && !SmtpReplies.concernsLogin(reply);
             Finding finding = denied ? Finding.RELAY_DENIED : finding(outcome);
             boolean isUnexplained = finding == Finding.OTHER || finding == Finding.RECIPIENT_REFUSED;
             boolean isTemporary = reply != null && reply.code() / 100 == 4;

@@ -3,6 +3,7 @@ package dev.bookpost.smtp.outbox;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.RejectionCause;
 import dev.bookpost.domain.outbox.Reply;
+import dev.bookpost.domain.outbox.internal.RelayDenial;
 import dev.bookpost.domain.outbox.internal.ReplyStatus;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -69,6 +70,10 @@ final class SmtpReplies {
     /** Postfix puts this before what the recipient's own server said, which is never about our account. */
     private static final String QUOTES_ANOTHER_SERVER = " said: ";
 
+    private static final Pattern MAILBOX_STATUS = Pattern.compile("\\d{3}[ -][45]\\.[12]\\.");
+
+    private static final Pattern LOGIN_STATUS = Pattern.compile("5\\d\\d[ -]5\\.7\\.(30|57)\\b");
+
     private SmtpReplies() {}
 
     /** The mail client reads each byte as one character. Servers that reply in other scripts use UTF-8. */
@@ -83,13 +88,31 @@ final class SmtpReplies {
                 || (atRecipient && (reply.code() == 552 || ReplyStatus.saysUnknownRecipient(reply)));
     }
 
+    /** Whether the reply is about an address or a mailbox, at whichever stage it came. */
+    static boolean concernsMailbox(Reply reply) {
+        return (MAILBOX_STATUS.matcher(reply.text()).lookingAt() || ReplyStatus.saysUnknownRecipient(reply))
+                && !RelayDenial.matches(reply);
+    }
+
+    /** Whether the status asks for a login, which allows more specific advice than a refusal to relay. */
+    static boolean concernsLogin(Reply reply) {
+        return LOGIN_STATUS.matcher(reply.text()).lookingAt() || reply.code() / 10 == 53;
+    }
+
+    /** Only the words of a refusal to relay count. For example, "451 4.7.1 Relaying denied" is not greylisting. */
+    private static Reply withoutMisleadingStatus(Reply reply) {
+        return RelayDenial.matches(reply) && !concernsLogin(reply)
+                ? new Reply(554, reply.text().replaceFirst("^[\\d. -]+", "554 5.7.1 "))
+                : reply;
+    }
+
     private static Rule rule(RejectionCause cause, String pattern) {
         return new Rule(cause, Pattern.compile(pattern, Pattern.CASE_INSENSITIVE));
     }
 
     static RejectionCause classify(Reply reply, EmailAddress sender, EmailAddress recipient) {
         // Servers repeat the recipient, and anybody can sign up as greylisted@example.com.
-        String text = reply.withoutAddresses();
+        String text = withoutMisleadingStatus(reply).withoutAddresses();
         String lowerCase = reply.text().toLowerCase(Locale.ROOT);
         if (lowerCase.contains(UNVERIFIED)) {
             boolean namesOnlyRecipient = lowerCase.contains(recipient.value()) && !lowerCase.contains(sender.value());

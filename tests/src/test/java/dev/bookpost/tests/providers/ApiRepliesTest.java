@@ -74,7 +74,9 @@ class ApiRepliesTest {
             ses | 400 | MessageRejected | Email address is not verified. Failed in US-EAST-1: ann@mail.example | recipient | production access
             ses | 400 | MessageRejected | Email address is not verified. Failed: hello@shop.example, ann@mail.example | SENDER | Verify the sender
             ses | 400 | MessageRejected | Message contains a virus. | bad message | enqueue it again
-            ses | 400 | BadRequestException | Illegal address: throttling@mail.example | bad recipient | Illegal address
+            ses | 400 | BadRequestException | Illegal address: throttling@mail.example | OTHER | Illegal address
+            ses | 400 | BadRequestException | Illegal address: ann@mail.example | bad recipient | recipient's address
+            ses | 400 | BadRequestException | Illegal address | OTHER | From, Reply-To
             ses | 403 | AccessDeniedException | Not authorized on resource arn:aws:ses:us-east-1:1:identity/a@shop.example | SENDER | IAM policy
             ses | 403 | AccessDeniedException | Not authorized | PASSWORD_REFUSED | IAM policy
             ses | 403 | InvalidSignatureException | Signature expired | PASSWORD_REFUSED | clock
@@ -100,6 +102,7 @@ class ApiRepliesTest {
             postmark | 422 | 300 | Invalid 'From' address: 'x'. | SENDER | sender's address
             postmark | 422 | 300 | Invalid 'To' address: 'x'. | bad recipient | recipient's address
             postmark | 422 | 300 | Provide either email TextBody or HtmlBody | bad message | enqueue it again
+            postmark | 422 | 300 | Error parsing 'ReplyTo': Illegal email address 'x'. | OTHER | Reply-To
             postmark | 422 | 401 | Not confirmed | SENDER | Verify
             postmark | 422 | 406 | Inactive recipient | bad recipient | suppressions
             postmark | 200 | 406 | Inactive recipient | bad recipient | suppressions

@@ -110,7 +110,7 @@ class ApiRequestsTest {
                 X-PM-Metadata-Order: 7
                 X-PM-Metadata-bookpost-id: forged
                 X-SES-MESSAGE-TAGS: order=7, not valid=1,
-                 bookpost-id=forged, shop=a-b
+                 bookpost-id=forged, shop=a-b, ses:feedback-id-a=x, ses:feedback-id-b=y, ses:caller-identity=z
 
                 Hi
                 """);
@@ -122,7 +122,7 @@ class ApiRequestsTest {
                 .containsOnly("Message-ID", TrackingCode.HEADER, "X-PM-KeepID", "X-SES-MESSAGE-TAGS");
         assertThat(requestFor("resend", mail).path("headers").has("Sender")).isFalse();
         assertThat(requestFor("ses", mail).path("EmailTags").findValuesAsText("Name"))
-                .containsExactly("bookpost-id", "order", "shop");
+                .containsExactly("bookpost-id", "order", "shop", "ses:feedback-id-a", "ses:feedback-id-b");
     }
 
     @ParameterizedTest

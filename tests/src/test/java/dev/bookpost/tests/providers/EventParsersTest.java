@@ -127,6 +127,8 @@ class EventParsersTest {
             postmark | HARD_BOUNCE | HardBounce   | Blocked                  | SOFT_BOUNCE
             postmark | HARD_BOUNCE | HardBounce   | AutoResponder            | ACCEPTED
             postmark | SUPPRESSED  | outbound     | newsletter               | FAILED
+            postmark | DELIVERED   | "Delivery"   | "SubscriptionChange","SuppressSending":true,"SuppressionReason":"SpamComplaint" | COMPLAINT
+            postmark | HARD_BOUNCE | 5.1.1        | 5.1.1 Relaying denied    | SOFT_BOUNCE
             postmark | DELIVERED   | "Delivery"   | "SubscriptionChange","SuppressSending":true  | HARD_BOUNCE
             postmark | DELIVERED   | "Delivery"   | "SubscriptionChange","SuppressSending":false | ACCEPTED
             """)

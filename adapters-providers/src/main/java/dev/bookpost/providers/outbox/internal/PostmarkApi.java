@@ -46,6 +46,8 @@ final class PostmarkApi implements ProviderApi {
                     "Set stream in the provider URL to the ID of a sending stream."),
             rule(Meaning.SUPPRESSED, error("406"), REACTIVATE),
             rule(Meaning.BAD_RECIPIENT, error("300") + ".*'To'", "Correct the recipient's address."),
+            // This can be the configured address, which every email has.
+            rule(Meaning.UNKNOWN, error("300") + ".*'Reply-?To'", "Correct the Reply-To address."),
             rule(Meaning.BAD_MESSAGE, error("300|411"), "Correct the email and enqueue it again."));
 
     /** What is wrong with an email's own stream, or suppressed in it, says nothing about other emails. */

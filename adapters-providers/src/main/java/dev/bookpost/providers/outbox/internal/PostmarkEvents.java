@@ -64,13 +64,20 @@ final class PostmarkEvents implements EventParser {
             case "Delivery" -> Type.DELIVERED;
             case "SpamComplaint" -> Type.COMPLAINT;
             case "Bounce" -> bounceType(event, details);
-            case "SubscriptionChange" ->
-                isOurStream && event.path("SuppressSending").asBoolean() ? Type.HARD_BOUNCE : Type.ACCEPTED;
+            case "SubscriptionChange" -> subscriptionType(event, isOurStream);
             default -> Type.ACCEPTED;
         };
         return type == Type.ACCEPTED
                 ? email.accepted(recipient, time)
                 : email.events(type == Type.SUPPRESSED && !isOurStream ? Type.FAILED : type, recipient, time, reason);
+    }
+
+    /** Postmark reports a complaint twice: as itself, and as the subscription change that it causes. */
+    private static Type subscriptionType(JsonNode event, boolean isOurStream) {
+        if (!isOurStream || !event.path("SuppressSending").asBoolean()) {
+            return Type.ACCEPTED;
+        }
+        return event.path("SuppressionReason").asText("").equals("SpamComplaint") ? Type.COMPLAINT : Type.HARD_BOUNCE;
     }
 
     private static Type bounceType(JsonNode event, String details) {

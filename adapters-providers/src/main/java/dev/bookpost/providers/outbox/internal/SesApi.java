@@ -46,7 +46,8 @@ import software.amazon.awssdk.services.sesv2.model.SendEmailRequest;
 final class SesApi implements ProviderApi {
 
     private static final Logger log = LoggerFactory.getLogger(SesApi.class);
-    private static final Pattern TAG = Pattern.compile("\\s*([\\w-]{1,256})\\s*=\\s*([\\w-]{1,256})\\s*");
+    private static final Pattern TAG =
+            Pattern.compile("\\s*([\\w-]{1,256}|ses:feedback-id-[ab])\\s*=\\s*([\\w-]{1,256})\\s*");
     private static final int MAX_MEBIBYTES = 40;
 
     private final ProviderUrl url;

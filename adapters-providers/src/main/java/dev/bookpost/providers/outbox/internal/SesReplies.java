@@ -22,6 +22,10 @@ final class SesReplies {
             Meaning.RECIPIENT_FOR_NOW,
             UNVERIFIED,
             "The SES sandbox sends only to verified recipients. Request production access.");
+    private static final String ILLEGAL = "illegal address";
+    private static final Rule ILLEGAL_RECIPIENT =
+            rule(Meaning.BAD_RECIPIENT, ILLEGAL, "Correct the recipient's address.");
+
     private static final List<Rule> RULES = List.of(
             rule(
                     Meaning.QUOTA,
@@ -50,7 +54,11 @@ final class SesReplies {
                     Meaning.BAD_KEY,
                     "^403 \\w|^\\d+ \\w*(Signature|Token|UnrecognizedClient)",
                     "Check the AWS access key and secret in the provider URL, or the role. SMTP credentials do not work here."),
-            rule(Meaning.BAD_RECIPIENT, "illegal address", "Correct the recipient's address."),
+            // SES seldom says which address. If it is the sender's, every email gets this reply.
+            rule(
+                    Meaning.UNKNOWN,
+                    ILLEGAL,
+                    "Check the names and addresses in From, Reply-To, To and Cc, and the envelope sender."),
             rule(
                     Meaning.BAD_MESSAGE,
                     "virus|illegal file ?name|message length|too (long|large)",
@@ -70,7 +78,9 @@ final class SesReplies {
         List<Rule> rules = Stream.concat(missingSet, RULES.stream()).toList();
         replies = new ReplyTable(url, rules);
         aboutRecipient = new ReplyTable(
-                url, Stream.concat(Stream.of(SANDBOX), rules.stream()).toList());
+                url,
+                Stream.concat(Stream.of(SANDBOX, ILLEGAL_RECIPIENT), rules.stream())
+                        .toList());
     }
 
     SendReceipt receipt(HttpReply reply, String from, String recipient) {

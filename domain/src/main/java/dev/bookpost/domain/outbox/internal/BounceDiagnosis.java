@@ -37,6 +37,7 @@ public final class BounceDiagnosis {
     /** Returns whether a text without addresses names a cause other than a missing address. */
     public static boolean namesAnotherCause(String words) {
         return OTHER_STATUS.matcher(requireNonNullElse(status(words), "")).matches()
-                || OTHER_WORDS.matcher(words).find();
+                || OTHER_WORDS.matcher(words).find()
+                || RelayDenial.isMentionedIn(words);
     }
 }

@@ -1,4 +1,4 @@
-package dev.bookpost.smtp.outbox;
+package dev.bookpost.domain.outbox.internal;
 
 import dev.bookpost.domain.outbox.Reply;
 import java.util.regex.Pattern;
@@ -6,7 +6,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Recognises a server that will not send to other domains for us. It often words this as a rejected recipient. */
 @NullMarked
-final class RelayDenial {
+public final class RelayDenial {
 
     private static final Pattern WORDINGS = Pattern.compile(
             String.join(
@@ -24,13 +24,15 @@ final class RelayDenial {
 
     private RelayDenial() {}
 
-    static boolean matches(Reply reply) {
+    /** Whether our own server refused to relay, whatever status it gave. */
+    public static boolean matches(Reply reply) {
         String text = reply.withoutAddresses();
-        boolean isAboutLogin = reply.code() / 10 == 53; // these codes have more specific advice
         boolean quotesAnotherServer = text.contains(" said: ");
-        return reply.code() >= 400
-                && !isAboutLogin
-                && !quotesAnotherServer
-                && WORDINGS.matcher(text).find();
+        return reply.code() >= 400 && !quotesAnotherServer && isMentionedIn(text);
+    }
+
+    /** Whether a text without addresses says that some server refused to relay. */
+    static boolean isMentionedIn(String words) {
+        return WORDINGS.matcher(words).find();
     }
 }
