@@ -2,6 +2,7 @@ package dev.bookpost.smtp.outbox;
 
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.smtp.outbox.internal.Payloads;
 import jakarta.mail.MessagingException;
@@ -19,17 +20,17 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class CombinedRecipients {
 
-    /** Sends RCPT, and returns the reply's code or -1. */
+    /** Sends RCPT, and returns the reply. Its code is -1 if there was none. */
     interface Offer {
-        int to(String address) throws MessagingException;
+        Reply to(String address) throws MessagingException;
     }
-
-    private static final int CLOSING = 421;
 
     private final List<EmailAddress> addresses = new ArrayList<>();
     private final List<String> spellings = new ArrayList<>();
-    private final List<Integer> codes = new ArrayList<>();
+    private final List<Reply> replies = new ArrayList<>();
     private List<Optional<SendOutcome>> outcomes = List.of();
+    private boolean wasInterrupted;
+    private boolean hasReachedLimit;
 
     /** @throws IllegalArgumentException if an address is damaged */
     CombinedRecipients(List<Mail> copies) throws IOException {
@@ -44,37 +45,49 @@ final class CombinedRecipients {
         return spellings;
     }
 
-    /** Returns whether the transaction can go on to DATA. */
-    boolean offerAll(Offer offer) throws MessagingException {
-        codes.clear();
-        for (String spelling : spellings) {
-            int code = offer.to(spelling);
-            codes.add(code);
-            if (code == CLOSING || (code / 100 != 2 && !CommandGroup.isRefusal(code))) {
+    /**
+     * Returns whether the transaction can go on to DATA. It stops offering at the server's limit, because servers close
+     * the connection after many refusals.
+     *
+     * @param isPipelined whether all recipients have already been sent, so that every reply must be read
+     */
+    boolean offerAll(Offer offer, boolean isPipelined) throws MessagingException {
+        replies.clear();
+        hasReachedLimit = false;
+        wasInterrupted = true;
+        for (int i = 0; i < spellings.size() && (isPipelined || !hasReachedLimit); i++) {
+            replies.add(offer.to(spellings.get(i)));
+            if (endsTransaction(replies.get(i).code())) {
                 return false;
             }
-            if (hasReachedLimit()) {
-                break;
-            }
+            hasReachedLimit |= isBeyondLimit(i) && isBeyondLimit(i - 1); // one such reply may be a full mailbox
         }
-        return hasAcceptedBefore(codes.size());
+        wasInterrupted = false;
+        return hasAcceptedBefore(replies.size());
     }
 
-    /** One such reply may only mean a full mailbox. Servers close the connection after many. */
-    private boolean hasReachedLimit() {
-        int last = codes.size() - 1;
-        return last > 0 && isBeyondLimit(last) && isBeyondLimit(last - 1);
+    private static boolean endsTransaction(int code) {
+        return code == CommandGroup.CLOSING || (code / 100 != 2 && !CommandGroup.isRefusal(code));
+    }
+
+    /** Whether the dialogue broke down while the recipients were being offered. */
+    boolean wasInterrupted() {
+        return wasInterrupted;
+    }
+
+    boolean hasReachedLimit() {
+        return hasReachedLimit;
     }
 
     private boolean hasAcceptedBefore(int index) {
-        return codes.subList(0, index).stream().anyMatch(code -> code / 100 == 2);
+        return replies.subList(0, index).stream().anyMatch(reply -> reply.code() / 100 == 2);
     }
 
     /** Call it when a transaction has ended, with whether it got as far as DATA. */
     void settle(boolean reachedData, Function<EmailAddress, SendOutcome> outcomeFor) {
         outcomes = new ArrayList<>();
         for (int i = 0; reachedData && i < addresses.size(); i++) {
-            boolean isAccepted = i < codes.size() && codes.get(i) / 100 == 2;
+            boolean isAccepted = i < replies.size() && replies.get(i).code() / 100 == 2;
             outcomes.add(isAccepted ? Optional.of(outcomeFor.apply(addresses.get(i))) : Optional.empty());
         }
     }
@@ -88,9 +101,17 @@ final class CombinedRecipients {
         return outcomes.get(index);
     }
 
-    /** Whether the server said "too many recipients" for it (RFC 5321, section 4.5.3.1.10), or it was not offered. */
+    /**
+     * Whether it was not offered, or its refusal may mean "too many recipients". RFC 5321 prescribes 452 or 552 for that,
+     * but servers use other codes too. A wrong guess only means that the recipient is offered in another transaction.
+     */
     boolean isBeyondLimit(int index) {
-        return index >= codes.size()
-                || ((codes.get(index) == 452 || codes.get(index) == 552) && hasAcceptedBefore(index));
+        if (index >= replies.size()) {
+            return true;
+        }
+        Reply reply = replies.get(index);
+        return reply.code() >= 400
+                && hasAcceptedBefore(index)
+                && (reply.code() == 452 || reply.code() == 552 || !SmtpReplies.concernsMailbox(reply));
     }
 }

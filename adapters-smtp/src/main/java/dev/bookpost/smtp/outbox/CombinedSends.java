@@ -10,6 +10,7 @@ import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
 import dev.bookpost.domain.outbox.SendReceipt;
 import dev.bookpost.domain.outbox.SendRequest;
 import dev.bookpost.domain.outbox.TrackingCode;
+import dev.bookpost.smtp.outbox.internal.Payloads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,6 +50,26 @@ final class CombinedSends {
         this.connections = connections;
     }
 
+    /**
+     * Returns the code for the Message-ID of all copies of this email's message. It is stored with each copy, so a retry has
+     * the same Message-ID whether or not it is combined, and even after a crash.
+     */
+    static Optional<TrackingCode> sharedCodeOf(Mail mail) {
+        try {
+            return Optional.ofNullable(Payloads.envelopeOf(mail).sharedId()).map(id -> new TrackingCode(id, id));
+        } catch (IOException damaged) { // composing the email reports that
+            return Optional.empty();
+        }
+    }
+
+    /** Adds the shared code to the receipt of a copy that was sent alone, for bounces that quote only the Message-ID. */
+    static SendReceipt withSharedCode(SendReceipt receipt, Mail mail) {
+        return sharedCodeOf(mail)
+                .filter(code -> receipt.outcome() instanceof Delivered)
+                .map(code -> new SendReceipt(receipt.outcome(), code.text(), Duration.ZERO))
+                .orElse(receipt);
+    }
+
     boolean accepts(Mail mail) {
         return !awaitsSingleSend && !mustGoAlone.contains(mail.id());
     }
@@ -66,9 +87,10 @@ final class CombinedSends {
         } catch (IOException | IllegalArgumentException damaged) {
             return separate(copies);
         }
-        TrackingCode code = new TrackingCode(copies.getFirst().id(), UUID.randomUUID());
+        TrackingCode code = sharedCodeOf(copies.getFirst())
+                .orElseGet(() -> new TrackingCode(copies.getFirst().id(), UUID.randomUUID()));
         Optional<SendOutcome> outcome = messages.run(
-                withSecret(copies.getFirst(), code.secret()),
+                withCode(copies.getFirst(), code),
                 message -> {},
                 message -> connections.send(message.toAll(recipients), requests.getFirst()));
         return switch (outcome.orElseGet(NotStarted::new)) {
@@ -111,9 +133,9 @@ final class CombinedSends {
         return receipts;
     }
 
-    private static Mail withSecret(Mail mail, UUID secret) {
+    private static Mail withCode(Mail mail, TrackingCode code) {
         return new Mail(
-                mail.id(),
+                code.emailId(),
                 mail.kind(),
                 mail.reference(),
                 mail.recipient(),
@@ -125,7 +147,7 @@ final class CombinedSends {
                 mail.readAt(),
                 mail.progress(),
                 mail.log(),
-                secret,
+                code.secret(),
                 mail.publication());
     }
 }

@@ -4,6 +4,7 @@ import jakarta.mail.MessagingException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -26,11 +27,15 @@ final class CommandGroup {
         int read() throws MessagingException;
     }
 
-    private static final int BAD_SEQUENCE = 503;
+    /** The server did not understand a command, or did not expect it. */
+    private static final Set<Integer> PROTOCOL_ERRORS = Set.of(500, 502, 503);
+
+    static final int CLOSING = 421;
 
     private final Channel channel;
     private final Deque<String> sentAhead;
     private boolean isBroken;
+    private boolean lacksReply;
 
     CommandGroup(Channel channel, List<String> recipients) {
         this.channel = channel;
@@ -48,7 +53,15 @@ final class CommandGroup {
      * command, because a server can hold its replies, or to a proxy that mishandles the group.
      */
     static boolean isRefusal(int code) {
-        return code >= 400 && code != BAD_SEQUENCE;
+        return code >= 400 && !PROTOCOL_ERRORS.contains(code);
+    }
+
+    /**
+     * Whether a failure with this code may be due to pipelining. A server that supports it answers every command of the
+     * group, even after refusing one, unless it says that it is closing the connection.
+     */
+    boolean mayHaveCaused(int code) {
+        return !isRefusal(code) || (lacksReply && code != CLOSING);
     }
 
     /** Takes the client's next command, and the code of the last reply that it has read. */
@@ -77,8 +90,10 @@ final class CommandGroup {
         while (!isBroken && sentAhead.pollFirst() != null) {
             isBroken = true; // also if the read fails
             if (isRefusal(lastCode)) {
+                lacksReply = true;
                 int code = channel.read();
-                isBroken = code < 200 || code / 100 == 3;
+                lacksReply = code < 200;
+                isBroken = lacksReply || code / 100 == 3;
             }
         }
         if (isBroken) {

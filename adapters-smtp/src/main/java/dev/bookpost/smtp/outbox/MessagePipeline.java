@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MessageContent;
+import dev.bookpost.domain.outbox.TrackingCode;
 import dev.bookpost.domain.outbox.internal.Causes;
 import dev.bookpost.domain.outbox.internal.EmailNames;
 import dev.bookpost.domain.outbox.internal.Envelope;
@@ -51,6 +52,7 @@ final class MessagePipeline implements AutoCloseable {
     private final @Nullable EmailAddress sender;
     private final SmtpOptions options;
     private final boolean isRepeatable;
+    private final boolean sharesIds;
     private final Mailer mailer;
     private final StreamProviderLoader fastStreams = new StreamProviderLoader();
 
@@ -58,8 +60,17 @@ final class MessagePipeline implements AutoCloseable {
     @SuppressWarnings("ThreadLocalUsage") // It is removed after each email.
     private final ThreadLocal<Transfer<?>> current = new ThreadLocal<>();
 
-    /** @param isRepeatable whether every attempt must have the same bytes; see {@link RepeatableMessage} */
-    MessagePipeline(Composer composer, @Nullable EmailAddress sender, SmtpOptions options, boolean isRepeatable) {
+    /**
+     * @param isRepeatable whether every attempt must have the same bytes; see {@link RepeatableMessage}
+     * @param sharesIds whether the copies of a message have one Message-ID; see {@link CombinedSends#sharedCodeOf}
+     */
+    MessagePipeline(
+            Composer composer,
+            @Nullable EmailAddress sender,
+            SmtpOptions options,
+            boolean isRepeatable,
+            boolean sharesIds) {
+        this.sharesIds = sharesIds;
         this.composer = composer;
         this.sender = sender;
         this.options = options;
@@ -172,7 +183,11 @@ final class MessagePipeline implements AutoCloseable {
         void finish(MimeMessage message) throws IOException, MessagingException {
             if (!hasFixedId) { // a generated id would change with each attempt
                 String domain = (sender == null ? MessageHeaders.from(message) : sender).domain();
-                message.setHeader("Message-ID", MessageHeaders.messageId(mail, domain));
+                Optional<TrackingCode> shared = sharesIds ? CombinedSends.sharedCodeOf(mail) : Optional.empty();
+                message.setHeader(
+                        "Message-ID",
+                        shared.map(code -> "<" + code.text() + "@" + domain + ">")
+                                .orElseGet(() -> MessageHeaders.messageId(mail, domain)));
             }
             if (isRepeatable && !hasStoredDate) { // a requeue would change it, and providers set their own
                 message.removeHeader("Date");

@@ -6,6 +6,7 @@ import dev.bookpost.domain.outbox.Mail;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
+import java.io.OutputStream;
 import org.eclipse.angus.mail.util.CRLFOutputStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ public final class MessageWriter {
 
     /** @param sender the default sender, or null if every message has its own */
     public MessageWriter(Composer composer, @Nullable EmailAddress sender, SmtpOptions options) {
-        this(new MessagePipeline(composer, sender, options, true));
+        this(new MessagePipeline(composer, sender, options, true, false));
     }
 
     private MessageWriter(MessagePipeline messages) {
@@ -32,7 +33,7 @@ public final class MessageWriter {
 
     /** Returns a writer whose messages have a Date header, and so may differ between attempts. */
     public static MessageWriter withDates(Composer composer, @Nullable EmailAddress sender, SmtpOptions options) {
-        return new MessageWriter(new MessagePipeline(composer, sender, options, false));
+        return new MessageWriter(new MessagePipeline(composer, sender, options, false, false));
     }
 
     /**
@@ -52,9 +53,14 @@ public final class MessageWriter {
 
     private static byte[] bytesOf(MimeMessage message) throws IOException, MessagingException {
         ByteArrayBuilder bytes = new ByteArrayBuilder(); // it grows without copying
-        CRLFOutputStream lines = new CRLFOutputStream(bytes);
+        writeAsSent(message, bytes);
+        return bytes.toByteArray();
+    }
+
+    /** Writes the message as a mail server receives it. */
+    static void writeAsSent(MimeMessage message, OutputStream out) throws IOException, MessagingException {
+        CRLFOutputStream lines = new CRLFOutputStream(out);
         message.writeTo(lines, OMITTED_HEADERS);
         lines.flush();
-        return bytes.toByteArray();
     }
 }

@@ -1,5 +1,8 @@
 package dev.bookpost.smtp.outbox;
 
+import dev.bookpost.domain.outbox.Attempt;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.SendOutcome;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.function.LongSupplier;
@@ -16,12 +19,18 @@ final class Pipelining {
     private final LongSupplier clock;
     private final RecentIds excluded = new RecentIds();
     private long resumesAt;
+    private boolean hasWorked;
 
     /** Takes a monotonic clock in nanoseconds. */
     Pipelining(boolean isEnabled, LongSupplier clock) {
         this.isEnabled = isEnabled;
         this.clock = clock;
         resumesAt = clock.getAsLong();
+    }
+
+    /** A retry is never pipelined, so an email can lose at most one attempt to a server that mishandles groups. */
+    boolean isAllowedFor(Mail mail) {
+        return mail.log().stream().allMatch(Attempt::recordsNoAttempt) && isAllowedFor(mail.id());
     }
 
     synchronized boolean isAllowedFor(UUID email) {
@@ -32,5 +41,14 @@ final class Pipelining {
     synchronized void onUnclearFailure(UUID email) {
         resumesAt = clock.getAsLong() + SUSPENSION.toNanos();
         excluded.add(email);
+        hasWorked = false;
+    }
+
+    /** Notes how a group ended. Until the server has accepted one, any unexplained refusal may be about pipelining. */
+    synchronized void onResult(UUID email, SendOutcome outcome) {
+        hasWorked |= outcome instanceof SendOutcome.Delivered;
+        if (!hasWorked && ConnectionRules.isUnexplained(outcome)) {
+            onUnclearFailure(email);
+        }
     }
 }

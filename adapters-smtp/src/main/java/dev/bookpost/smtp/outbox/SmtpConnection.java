@@ -1,7 +1,10 @@
 package dev.bookpost.smtp.outbox;
 
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
+import dev.bookpost.domain.outbox.internal.Causes;
 import dev.bookpost.smtp.outbox.Relay.Security;
 import dev.bookpost.smtp.outbox.SmtpOutcomes.Ending;
 import dev.bookpost.smtp.outbox.SmtpOutcomes.Stage;
@@ -46,6 +49,7 @@ final class SmtpConnection extends SMTPTransport {
     private String reply = "";
     private String greeting;
     private int messages;
+    private SizeLimit sizeLimit;
 
     SmtpConnection(Session session, Relay relay, EmailAddress sender, SmtpSocket socket, LongSupplier nanoTime) {
         super(session, null);
@@ -77,7 +81,7 @@ final class SmtpConnection extends SMTPTransport {
     }
 
     /** Greets the relay first, if that was not done yet. */
-    void send(AddressedMessage addressed, boolean mayPipeline) throws IOException, MessagingException {
+    void send(AddressedMessage addressed, Mail mail, boolean mayPipeline) throws IOException, MessagingException {
         sender = addressed.sender(configuredSender);
         combined = addressed.combined();
         returnPath = addressed.ownReturnPath().orElse(null);
@@ -86,6 +90,7 @@ final class SmtpConnection extends SMTPTransport {
                     ? SocketFetcher.startTLS(socket, relay.host(), session.getProperties(), "mail.smtp")
                     : socket);
             messageStream = new MessageStream(socket.applicationOutput(relay.security()));
+            sizeLimit = SizeLimit.parse(getExtensionParameter("SIZE"));
         }
         stage = Stage.CONNECT; // forgets the last mail, or a failure before MAIL would count as its success
         code = 0;
@@ -94,14 +99,32 @@ final class SmtpConnection extends SMTPTransport {
                 ? new CommandGroup(new PlainChannel(), addressed.spellings())
                 : null;
         messages++;
+        sizeLimit.check(addressed.message(), mail);
         sendMessage(addressed.message(), addressed.recipients());
     }
 
     /** Whether the email failed before its message, in a way that only an attempt without pipelining can explain. */
     boolean hasUnclearFailure() {
-        boolean isInGroup = stage == Stage.MAIL || (stage == Stage.RCPT && combined == null)
-                || (stage == Stage.DATA && code != 354);
-        return group != null && isInGroup && !CommandGroup.isRefusal(code);
+        if (!endedInGroup()) {
+            return false;
+        }
+        if (stage == Stage.RCPT && combined != null) { // a slow recipient must not delay the others a second time
+            return combined.wasInterrupted() && (!aborted || combined.hasReachedLimit());
+        }
+        return group.mayHaveCaused(code);
+    }
+
+    /** Whether the email was pipelined, and either accepted or stopped before its message. */
+    boolean hasTestedPipelining() {
+        return endedInGroup() || (group != null && stage == Stage.DOT && code / 100 == 2);
+    }
+
+    private boolean endedInGroup() {
+        return group != null && stage.compareTo(Stage.MAIL) >= 0 && !hasBegunUpload();
+    }
+
+    private boolean hasBegunUpload() {
+        return stage == Stage.DOT || (stage == Stage.DATA && code == 354);
     }
 
     private final class PlainChannel implements CommandGroup.Channel {
@@ -139,10 +162,14 @@ final class SmtpConnection extends SMTPTransport {
     protected void rcptTo() throws MessagingException {
         if (combined == null) {
             super.rcptTo();
-        } else if (!combined.offerAll(address -> simpleCommand(CommandGroup.rcptTo(address)))) {
+        } else if (!combined.offerAll(this::offer, group != null)) {
             inStep = false; // the transaction is still open
             throw new MessagingException("the mail server did not take the recipients together");
         }
+    }
+
+    private Reply offer(String address) throws MessagingException {
+        return new Reply(simpleCommand(CommandGroup.rcptTo(address)), getLastServerResponse());
     }
 
     /** Like {@link #outcome}, and also tells combined recipients theirs. */
@@ -168,7 +195,9 @@ final class SmtpConnection extends SMTPTransport {
     private SendOutcome outcome(EmailAddress recipient, Exception failure) {
         lastUsed = nanoTime.getAsLong();
         proved |= stage.compareTo(Stage.RCPT) >= 0;
-        return SmtpOutcomes.of(ending(failure), relay, sender, recipient);
+        return failure instanceof SizeLimit.ExceededException tooLarge
+                ? tooLarge.outcome()
+                : SmtpOutcomes.of(ending(failure), relay, sender, recipient);
     }
 
     private boolean usesOAuth() {
@@ -179,7 +208,7 @@ final class SmtpConnection extends SMTPTransport {
         if (code < 0 || code >= 400 || (stage == Stage.DOT && code / 100 == 2)) {
             return new Ending(stage, code, reply.replace("[EOF]", SmtpOutcomes.CLOSED), false);
         }
-        Throwable cause = causeOf(failure);
+        Throwable cause = Causes.of(failure).getLast();
         String why = aborted ? "timed out"
                 : cause instanceof GeneralSecurityException ? "certificate not accepted: " + cause.getMessage()
                 : String.valueOf(cause.getMessage());
@@ -194,13 +223,15 @@ final class SmtpConnection extends SMTPTransport {
         };
     }
 
-    private static Throwable causeOf(Throwable failure) {
-        return failure.getCause() == null ? failure : causeOf(failure.getCause());
-    }
-
     /** Relays close connections between two mails, or take only so many on one. Then the mail in hand needs another. */
     boolean isWornOut() {
         return proved && stage.compareTo(Stage.RCPT) < 0;
+    }
+
+    /** Whether earlier emails have used this connection, and a new one might not fail in this way. */
+    boolean mayBeStale(SendOutcome outcome, Exception failure) {
+        return messages > 1 && (failure instanceof SizeLimit.ExceededException
+                || ConnectionRules.deservesNewConnection(outcome, hasBegunUpload()));
     }
 
     /** Whether the relay waits for the next mail: it has answered all that was said, and not asked to come later. */

@@ -1,6 +1,7 @@
 package dev.bookpost.smtp.outbox;
 
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.RejectionCause;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
@@ -18,7 +19,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
@@ -38,7 +38,7 @@ final class SmtpConnectionPool implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(SmtpConnectionPool.class);
     private static final long CHECK_EVERY_MILLIS = 100;
 
-    private record Send(UUID email, long deadline, BooleanSupplier mayKeepWaiting) {}
+    private record Send(Mail email, long deadline, BooleanSupplier mayKeepWaiting) {}
 
     private final Relay relay;
     private final @Nullable EmailAddress sender;
@@ -94,8 +94,7 @@ final class SmtpConnectionPool implements AutoCloseable {
             if (closed) {
                 return new NotStarted();
             }
-            Send send =
-                    new Send(request.mail().id(), nanoTime.getAsLong() + timeout.toNanos(), request.mayKeepWaiting());
+            Send send = new Send(request.mail(), nanoTime.getAsLong() + timeout.toNanos(), request.mayKeepWaiting());
             SmtpConnection kept = idle.pollFirst();
             SendOutcome outcome = kept == null ? null : sendOn(kept, message, send);
             if (outcome == null || isTokenRejected(outcome)) {
@@ -150,7 +149,7 @@ final class SmtpConnectionPool implements AutoCloseable {
         busy.put(connection, send);
         Exception failure = null;
         try {
-            connection.send(message, pipelining.isAllowedFor(send.email()));
+            connection.send(message, send.email(), pipelining.isAllowedFor(send.email()));
         } catch (IOException | MessagingException | RuntimeException e) {
             failure = e;
         } catch (Error e) {
@@ -159,25 +158,37 @@ final class SmtpConnectionPool implements AutoCloseable {
             throw e;
         }
         SendOutcome outcome = connection.finish(message, failure);
+        SendOutcome result = review(connection, send, outcome, failure);
+        release(connection, send, ConnectionRules.mayKeepConnection(outcome));
+        return result;
+    }
+
+    /** Returns the outcome, unless the connection's age or pipelining may have caused it. See {@link #sendOn}. */
+    private @Nullable SendOutcome review(
+            SmtpConnection connection, Send send, SendOutcome outcome, @Nullable Exception failure) {
         long timeLeft = send.deadline() - nanoTime.getAsLong();
-        boolean isWornOut = outcome instanceof Unreachable && connection.isWornOut() && timeLeft > 0;
-        boolean isUnclear = connection.hasUnclearFailure();
-        release(connection, send, !isUnclear && !isTokenRejected(outcome));
-        if (isUnclear && !isWornOut) {
-            pipelining.onUnclearFailure(send.email());
+        if (outcome instanceof Unreachable && connection.isWornOut() && timeLeft > 0) {
+            return null;
+        }
+        boolean hasTimeToRepeat = timeLeft > timeout.toNanos() / 2;
+        if (connection.hasUnclearFailure()) {
+            pipelining.onUnclearFailure(send.email().id());
             log.info(
                     "Suspending SMTP pipelining to {}, after this failure: {}",
                     relay,
                     outcome.reply().withoutAddresses());
-            return timeLeft > timeout.toNanos() / 2 ? null : new NotStarted();
+            return hasTimeToRepeat ? null : new NotStarted();
         }
-        return isWornOut ? null : outcome;
+        if (connection.hasTestedPipelining()) {
+            pipelining.onResult(send.email().id(), outcome);
+        }
+        return hasTimeToRepeat && connection.mayBeStale(outcome, failure) ? null : outcome;
     }
 
-    private void release(SmtpConnection connection, Send send, boolean mayReuse) {
-        if (!busy.remove(connection, send) || !mayReuse || !connection.isReusable()) {
+    private void release(SmtpConnection connection, Send send, boolean mayKeep) {
+        if (!busy.remove(connection, send) || connection.hasUnclearFailure() || !connection.isReusable()) {
             connection.abort();
-        } else if (connection.hasReachedLimitOf(provider)) {
+        } else if (!mayKeep || connection.hasReachedLimitOf(provider)) {
             connection.close();
         } else {
             idle.addFirst(connection); // another thread may use it from here on

@@ -57,10 +57,10 @@ public final class SmtpMailGateway implements MailGateway, AutoCloseable {
             SmtpProvider provider, SmtpFeatures features, LongSupplier nanoTime) {
         this.provider = provider;
         this.relay = relay;
-        messages = new MessagePipeline(composer, sender, options, provider.needsRepeatableMessages());
+        combines = features.combinedRecipients() && provider.takesCombinedRecipients();
+        messages = new MessagePipeline(composer, sender, options, provider.needsRepeatableMessages(), combines);
         connections = new SmtpConnectionPool(
                 relay, sender, deadline, options, provider, new Pipelining(features.pipelining(), nanoTime), nanoTime);
-        combines = features.combinedRecipients() && provider.takesCombinedRecipients();
         combined = new CombinedSends(messages, connections);
     }
 
@@ -82,7 +82,8 @@ public final class SmtpMailGateway implements MailGateway, AutoCloseable {
                         message -> connections.send(message, request))
                 .orElseGet(() -> new Unsendable(new Reply(0, MessagePipeline.FAILURE)));
         combined.onSingleSend();
-        return provider.receiptFor(outcome, relay);
+        SendReceipt receipt = provider.receiptFor(outcome, relay);
+        return combines ? CombinedSends.withSharedCode(receipt, request.mail()) : receipt;
     }
 
     @Override

@@ -14,9 +14,12 @@ import dev.bookpost.smtp.outbox.Relay.Security;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CombinedSendsTest {
 
@@ -50,6 +53,31 @@ class CombinedSendsTest {
                 SmtpMailGateway gateway = gateway(relay)) {
             assertThat(sendCopies(gateway)).hasExactlyElementsOfTypes(Rejected.class, NotStarted.class);
             assertThat(copies).allMatch(gateway::combines);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"452 4.5.3 Too many recipients", "451 4.5.3 Too many recipients", "550 That is enough"})
+    void sixty_recipients_take_twelve_messages_on_one_connection_if_the_limit_is_five(String reply) throws IOException {
+        for (ScriptedRelay.Offer offer : List.of(ScriptedRelay.Offer.NONE, ScriptedRelay.Offer.HELD_REPLIES)) {
+            AtomicInteger offered = new AtomicInteger();
+            try (ScriptedRelay relay = new ScriptedRelay((step, connection, mail) ->
+                            offered.updateAndGet(count -> step.equals("RCPT") ? count + 1 : 0) > 5 ? reply : null);
+                    SmtpMailGateway gateway = gateway(relay)) {
+                relay.offer = offer;
+                List<SendRequest> requests = IntStream.range(0, 60)
+                        .mapToObj(i -> new SendRequest(mail(i + "@mail.example"), () -> false))
+                        .toList();
+                for (int sent = 0; sent < 60; sent += 5) {
+                    List<SendRequest> claimed = requests.subList(sent, Math.min(sent + 20, 60));
+                    assertThat(claimed).allMatch(request -> gateway.combines(request.mail()));
+                    assertThat(gateway.submitTogether(claimed))
+                            .filteredOn(receipt -> !(receipt.outcome() instanceof NotStarted))
+                            .hasSize(5);
+                }
+                assertThat(relay.messages).hasValue(12);
+                assertThat(relay.connections).hasValue(1);
+            }
         }
     }
 

@@ -3,6 +3,7 @@ package dev.bookpost.smtp.outbox;
 import static dev.bookpost.smtp.outbox.SmtpMailGatewayTest.mail;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendOutcome.Delivered;
@@ -13,15 +14,20 @@ import dev.bookpost.smtp.outbox.ScriptedRelay.Offer;
 import jakarta.mail.MessagingException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -178,6 +184,56 @@ class PipeliningTest {
         now.incrementAndGet();
         assertThat(pipelining.isAllowedFor(UUID.randomUUID())).isTrue();
         assertThat(pipelining.isAllowedFor(failed)).isFalse();
+    }
+
+    /** A proxy such as nginx can offer pipelining for a server that treats it as a protocol error. */
+    @ParameterizedTest
+    @CsvSource({
+        "MAIL, 500 5.5.1 Pipelining not supported, 503 No",
+        "RCPT, 502 Not implemented,                503 No",
+        "MAIL, 554 SMTP synchronization error,     drop the connection",
+        "RCPT, 550 5.7.0 Any other wording,        drop the connection"
+    })
+    void a_server_that_objects_to_groups_costs_no_attempt(String step, String answer, String atData)
+            throws IOException {
+        Map<String, String> objections = Map.of(step, answer, "DATA", atData);
+        try (ScriptedRelay relay = offering(
+                        Offer.PIPELINING, (asked, connection, mail) -> connection == 1 ? objections.get(asked) : null);
+                SmtpMailGateway gateway = gateway(relay, true)) {
+            assertThat(List.of(gateway.send(mail(ANN)), gateway.send(mail(ANN))))
+                    .allMatch(Delivered.class::isInstance);
+            assertThat(relay.pipelined).hasSize(2);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, false", "1, true"})
+    void an_unexplained_refusal_suspends_it_unless_it_has_worked_before(int accepted, boolean continues)
+            throws IOException {
+        AtomicBoolean refuses = new AtomicBoolean();
+        try (ScriptedRelay relay = offering(
+                        Offer.PIPELINING,
+                        (step, connection, mail) -> refuses.get() && step.equals("DATA") ? "421 Goodbye" : null);
+                SmtpMailGateway gateway = gateway(relay, true)) {
+            IntStream.range(0, accepted).forEach(i -> gateway.send(mail(ANN)));
+            refuses.set(true);
+            assertThat(gateway.send(mail(ANN))).isInstanceOf(Rejected.class);
+            refuses.set(false);
+            relay.pipelined.clear();
+
+            assertThat(gateway.send(mail(ANN))).isInstanceOf(Delivered.class);
+            assertThat(relay.pipelined).hasSize(continues ? 2 : 0);
+        }
+    }
+
+    @Test
+    void a_retry_is_never_pipelined() throws IOException {
+        try (ScriptedRelay relay = offering(Offer.PIPELINING, (step, connection, mail) -> null);
+                SmtpMailGateway gateway = gateway(relay, true)) {
+            Mail refused = mail(ANN).withLog(List.of(new Attempt(Instant.EPOCH, 554, "554 No")));
+            assertThat(gateway.send(refused)).isInstanceOf(Delivered.class);
+            assertThat(relay.pipelined).isEmpty();
+        }
     }
 
     private static ScriptedRelay offering(Offer offer, ScriptedRelay.Script script) throws IOException {

@@ -359,6 +359,7 @@ public final class OutgoingEmail {
                         envelopeFrom,
                         complete != null && complete.hasOwnId(),
                         retriesRefused,
+                        contentKey,
                         Map.of()),
                 contentKey);
     }

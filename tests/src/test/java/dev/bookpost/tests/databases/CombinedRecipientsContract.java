@@ -12,7 +12,6 @@ import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.delivery.MockProvider;
-import dev.bookpost.tests.delivery.MockProvider.Accepted;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.Duration;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -86,9 +86,14 @@ abstract class CombinedRecipientsContract extends StoreFixture {
                 .isEmpty());
     }
 
-    /** Each transaction has a tracking code of its own. */
     private long messages() {
-        return smtp.accepted.stream().map(Accepted::source).distinct().count();
+        return smtp.acceptedMessages.get();
+    }
+
+    private Stream<String> messageIds() {
+        return smtp.uploads.stream()
+                .map(source -> source.replaceFirst("(?s).*Message-ID:\\s*(<.*?>).*", "$1"))
+                .distinct();
     }
 
     @ParameterizedTest
@@ -214,7 +219,24 @@ abstract class CombinedRecipientsContract extends StoreFixture {
         sendAll();
 
         assertThat(all()).hasSize(5).allMatch(mail -> mail.state() == MailState.SENT && mail.uncertain());
+        assertThat(messageIds()).hasSize(1);
         assertThat(messages()).isEqualTo(5);
+    }
+
+    @Test
+    void identical_messages_keep_their_own_ids() {
+        commit(toMany(2));
+        commit(toMany(3));
+        sendAll();
+
+        assertThat(smtp.accepted)
+                .filteredOn(copy -> copy.source().equals(sourceFor(BCC)))
+                .hasSize(3);
+        assertThat(messageIds()).hasSize(2);
+    }
+
+    private String sourceFor(String recipient) {
+        return smtp.accepted.get(smtp.recipients().indexOf(recipient)).source();
     }
 
     @Test
@@ -278,6 +300,7 @@ abstract class CombinedRecipientsContract extends StoreFixture {
 
         assertThat(smtp.accepted).hasSize(13);
         assertThat(messages()).isEqualTo(8);
+        assertThat(messageIds()).hasSize(7); // one for each enqueue
     }
 
     @ParameterizedTest

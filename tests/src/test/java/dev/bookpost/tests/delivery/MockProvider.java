@@ -22,6 +22,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
 /** An SMTP server on loopback whose replies a test decides. It keeps the messages that it accepts. */
@@ -36,6 +37,11 @@ public final class MockProvider implements AutoCloseable {
     public record Accepted(String sender, String recipient, String source) {}
 
     public final List<Accepted> accepted = new CopyOnWriteArrayList<>();
+    public final AtomicInteger acceptedMessages = new AtomicInteger();
+
+    /** Every message that arrived completely, whatever the reply was. */
+    public final List<String> uploads = new CopyOnWriteArrayList<>();
+
     final Set<Socket> open = ConcurrentHashMap.newKeySet();
     public volatile Charset charset = UTF_8;
     public volatile Script script = (stage, argument) -> null;
@@ -151,8 +157,10 @@ public final class MockProvider implements AutoCloseable {
                 lines.append(line).append("\r\n");
             }
             String source = lines.toString();
+            uploads.add(source);
             String reply = reply("DOT", recipients.getFirst(), "250 Queued");
             if (reply.startsWith("250")) {
+                acceptedMessages.incrementAndGet();
                 recipients.forEach(recipient -> accepted.add(new Accepted(sender, recipient, source)));
             }
             return reply;

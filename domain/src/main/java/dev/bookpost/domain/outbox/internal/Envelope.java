@@ -3,6 +3,7 @@ package dev.bookpost.domain.outbox.internal;
 import static java.util.Objects.requireNonNullElse;
 
 import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param sender where bounces go, or {@link #NO_SENDER}; null for the usual address
  * @param keepsMessageId whether the application chose the Message-ID of its complete message
  * @param retriesRefused whether an earlier refusal of the address is ignored. Releases before 0.5 ignore this instead
+ * @param sharedId the same for all copies of a message; null if it has one recipient, or was enqueued before 0.6
  * @param trace the headers that continue a trace
  */
 @NullMarked
@@ -21,9 +23,10 @@ public record Envelope(
         @Nullable String sender,
         boolean keepsMessageId,
         boolean retriesRefused,
+        @Nullable UUID sharedId,
         Map<String, String> trace) {
 
-    public static final Envelope EMPTY = new Envelope(null, null, false, false, Map.of());
+    public static final Envelope EMPTY = new Envelope(null, null, false, false, null, Map.of());
 
     /** The sender of an email that must not cause a bounce. */
     public static final String NO_SENDER = "<>";
@@ -35,7 +38,7 @@ public record Envelope(
 
     /** Returns this envelope with another trace. */
     public Envelope withTrace(Map<String, String> headers) {
-        return new Envelope(recipient, sender, keepsMessageId, retriesRefused, headers);
+        return new Envelope(recipient, sender, keepsMessageId, retriesRefused, sharedId, headers);
     }
 
     /** Returns the address to send to. The stored spelling is ignored if the email has been given another recipient. */

@@ -19,6 +19,7 @@ public final class PayloadFields {
     // first.
     private static final Pattern FROM = Pattern.compile("\\{\"message\": ?\\{\"from\": ?\"([^\"]*)");
     private static final Pattern ENVELOPE_SENDER = Pattern.compile("\"sender\": ?\"([^\"]*)");
+    private static final Pattern SHARED_ID = Pattern.compile("\"sharedId\": ?\"([^\"]*)");
     private static final Pattern RETRIES_REFUSED = Pattern.compile("\"retriesRefused\": ?true");
     private static final Pattern NAMES_RECIPIENTS = Pattern.compile("\"name\": ?\"To\", ?\"value\"|\"mime\": ?\"");
 
@@ -47,11 +48,15 @@ public final class PayloadFields {
         return sharedMessage(mail).map(PayloadFields::digest).orElseGet(mail.id()::toString);
     }
 
-    /** Returns a key that is equal only for emails with the same message and the same envelope sender. */
+    /** Returns a key that is equal only for emails with the same message, Message-ID and envelope sender. */
     public static Optional<String> transactionOf(Mail mail) {
-        Matcher envelope = ENVELOPE_SENDER.matcher(mail.contents());
         return sharedMessage(mail)
-                .map(json -> digest(json) + (envelope.find(endOfMessage(mail)) ? envelope.group(1) : ""));
+                .map(json -> digest(json) + inEnvelope(SHARED_ID, mail) + inEnvelope(ENVELOPE_SENDER, mail));
+    }
+
+    private static String inEnvelope(Pattern field, Mail mail) {
+        Matcher value = field.matcher(mail.contents());
+        return value.find(endOfMessage(mail)) ? value.group(1) : "";
     }
 
     /** Returns the message, unless its To header is made from the email's own recipient. */
