@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 
+/** Creates claimed emails for tests. */
 public final class ClaimedEmails {
 
     private ClaimedEmails() {}
