@@ -73,7 +73,7 @@
             <tr>@if(acts)<td class="tick"><input type="checkbox" name="id" value="${mail.id().toString()}" aria-label="${words.text("console.choose.one", mail.recipient())}"></td>@endif<td>@template.outbox.recipient(visit = visit, mail = mail, name = name, subject = list.subjects().get(mail.id()))</td><td>@template.outbox.state(words = words, email = email)</td><td class="num opt">${ListPage.countedAttempts(mail)}</td><td class="num opt">${mail.log().isEmpty() ? "" : words.recent(mail.log().getLast().at())}</td><td class="num">${words.recent(mail.enqueuedAt())}</td></tr>
           @endfor
       </tbody></table>
-      <p><a href="${visit.link("/export")}${search.with("window", "").queryString()}">${words.text("console.export")}</a> <span class="soft small">${words.text("console.export.limit", EmailExport.MAX_ROWS)}</span></p>
+      <p class="line"><a href="${visit.link("/export")}${search.with("window", "").queryString()}">${words.text("console.export")}</a> <span class="soft small">${words.text("console.export.limit", EmailExport.MAX_ROWS)}</span></p>
       @if(list.next() != null)
         <p><a href="${search.with("cursor", list.next()).queryString()}">${words.text("console.older")}</a></p>
       @endif

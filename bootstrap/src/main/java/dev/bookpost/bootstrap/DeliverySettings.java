@@ -6,6 +6,7 @@ import dev.bookpost.application.outbox.internal.OutboxOptions;
 import dev.bookpost.domain.outbox.Backoff;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.internal.Loopback;
+import dev.bookpost.domain.outbox.internal.RecipientLimit;
 import dev.bookpost.smtp.outbox.DkimKey;
 import dev.bookpost.smtp.outbox.OAuthTokens;
 import dev.bookpost.smtp.outbox.Relay;
@@ -34,6 +35,18 @@ public final class DeliverySettings {
             names = "--smtp-max-per-second",
             description = "Maximum emails per second from this process, such as 14 or 0.5.")
     public @Nullable Double smtpMaxPerSecond;
+
+    @Option(
+            names = "--outbox-max-per-recipient",
+            description =
+                    "Most emails to one address in 24 hours, up to 10,000. Further ones become dead. There is no limit by default.")
+    public @Nullable Integer outboxMaxPerRecipient;
+
+    @Option(
+            names = "--outbox-unlimited-recipients",
+            split = ",",
+            description = "Addresses and *@domains that have no limit per recipient and cause no flood alert.")
+    public List<String> outboxUnlimitedRecipients = List.of();
 
     @Option(names = "--smtp-ca", description = "PEM file with the certificates to trust for SMTP and IMAP.")
     public @Nullable Path smtpCa;
@@ -150,6 +163,7 @@ public final class DeliverySettings {
             }
         }
         errors.addAll(bounceErrors());
+        errors.addAll(recipientLimitErrors());
         if (smtpMaxPerSecond != null && !(smtpMaxPerSecond >= 0.001)) {
             errors.add("BOOKPOST_SMTP_MAX_PER_SECOND must be at least 0.001.");
         }
@@ -160,6 +174,16 @@ public final class DeliverySettings {
             errors.add("BOOKPOST_ALERT_WEBHOOK_URL must be an http:// or https:// URL.");
         }
         return errors;
+    }
+
+    private List<String> recipientLimitErrors() {
+        try {
+            RecipientLimit.NONE.withMax(outboxMaxPerRecipient).exceptFor(outboxUnlimitedRecipients);
+            return List.of();
+        } catch (IllegalArgumentException e) {
+            return List.of(
+                    "BOOKPOST_OUTBOX_MAX_PER_RECIPIENT or BOOKPOST_OUTBOX_UNLIMITED_RECIPIENTS: " + e.getMessage());
+        }
     }
 
     private List<String> oauthErrors(Settings settings) {

@@ -142,7 +142,7 @@ final class OutboxCommands {
         }
         Requeued found = call(mails -> mails.requeue(SHELL, filter, true));
         if (found.skipped() > 0) {
-            System.out.printf("%,d skipped: expired, superseded or to a suppressed address.%n", found.skipped());
+            System.out.printf("%,d skipped: expired, over max-per-recipient, superseded or to a suppressed address.%n", found.skipped());
         }
         boolean meant = chosen.confirm("Requeue", found.requeued());
         int done = meant ? call(mails -> mails.requeue(SHELL, filter, false)).requeued() : found.requeued();

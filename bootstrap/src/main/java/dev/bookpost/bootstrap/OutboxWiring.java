@@ -75,6 +75,8 @@ final class OutboxWiring {
                 .countAllFailures(delivery.outboxCountAllFailures)
                 .backoff(delivery.outboxBackoff)
                 .holdUncertain(settings.legacy.outboxHoldUncertain)
+                .maxPerRecipient(delivery.outboxMaxPerRecipient)
+                .unlimitedRecipients(delivery.outboxUnlimitedRecipients)
                 .retention(settings.historyRetention)
                 .bouncePoll(delivery.bouncePoll);
         Optional.ofNullable(delivery.smtpMaxPerSecond).ifPresent(options::maxPerSecond);

@@ -67,6 +67,8 @@ class SameOptionsInAllHostsTest {
             outbox-backoff             backoff             backoff                      exponential
             outbox-count-all-failures  countAllFailures    count-all-failures           true
             outbox-hold-uncertain      holdUncertain       hold-uncertain               invoice,code
+            outbox-max-per-recipient   maxPerRecipient     max-per-recipient            100
+            outbox-unlimited-recipients unlimitedRecipients unlimited-recipients        *@shop.example
             history-retention          retention           retention                    7d
             secret-key                 secretKey           secret-key
             alert-webhook-url          alertWebhook        alert-webhook-url

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.channels.ServerSocketChannel;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.ZoneId;
@@ -178,6 +179,25 @@ class LibraryConsoleBrowserTest {
 
         Eventually.until(() -> browser.text().contains("spring.mail.password"));
         browser.save("outage");
+    }
+
+    @Test
+    void a_preview_opens_no_connection() throws SQLException, IOException {
+        try (ServerSocketChannel tracker = ServerSocketChannel.open().bind(new InetSocketAddress("127.0.0.1", 0))) {
+            tracker.configureBlocking(false);
+            String url = "http://127.0.0.1:" + tracker.socket().getLocalPort();
+            send(OutgoingEmail.to("dan@other.example")
+                    .subject("Tracked")
+                    .html("<link rel=preconnect href='%1$s'><iframe src='%1$s'></iframe><a href='%2$s/email'>Open</a>"
+                            .formatted(url, site)));
+
+            new Chromium(1280, true)
+                    .openUrl(site + "/proxy/outbox/inbox")
+                    .press("Tracked")
+                    .followInFrame("Open");
+
+            assertThat(tracker.accept()).isNull();
+        }
     }
 
     @Test

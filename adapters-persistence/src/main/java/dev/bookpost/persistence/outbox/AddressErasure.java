@@ -116,6 +116,7 @@ final class AddressErasure {
 
     private void eraseFromSmallTables(DSLContext db) {
         SharedContents.deleteUnused(db);
+        JooqOutboxStore.tally(db).erase(address);
         db.deleteFrom(EMAIL_CAPTURE)
                 .where(JooqOutboxStore.CAPTURES.names(address))
                 .execute();

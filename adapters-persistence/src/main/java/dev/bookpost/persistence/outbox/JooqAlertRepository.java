@@ -6,6 +6,7 @@ import static dev.bookpost.persistence.outbox.JooqOutboxRepository.currentInstan
 import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.persistence.jdbc.JdbcTransactions;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
+import java.time.Duration;
 import org.jooq.types.DayToSecond;
 import org.jspecify.annotations.NullMarked;
 
@@ -43,6 +44,14 @@ public final class JooqAlertRepository implements AlertRepository {
         transactions.call(db -> db.update(OUTBOX_ALERT)
                 .set(OUTBOX_ALERT.ACTIVE, active)
                 .set(OUTBOX_ALERT.CLAIMED_UNTIL, currentInstant())
+                .where(OUTBOX_ALERT.KIND.eq(kind))
+                .execute());
+    }
+
+    @Override
+    public void silence(String kind, Duration time) {
+        transactions.call(db -> db.update(OUTBOX_ALERT)
+                .set(OUTBOX_ALERT.CLAIMED_UNTIL, currentInstant().add(DayToSecond.valueOf(time)))
                 .where(OUTBOX_ALERT.KIND.eq(kind))
                 .execute());
     }

@@ -9,6 +9,7 @@ import static org.jooq.impl.DSL.*;
 
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
+import dev.bookpost.domain.outbox.BusyRecipient;
 import dev.bookpost.domain.outbox.CaptureRepository;
 import dev.bookpost.domain.outbox.DeliveryRepository;
 import dev.bookpost.domain.outbox.EmailAddress;
@@ -166,7 +167,7 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
         Condition isSuppressed = filter.reason() == Reason.NO_SUCH_ADDRESS ? falseCondition() : exists(selectOne()
                 .from(EMAIL_SUPPRESSION)
                 .where(EMAIL_SUPPRESSION.RECIPIENT.eq(EMAIL_OUTBOX.RECIPIENT)));
-        return db.select(
+        var rows = db.select(
                         EMAIL_OUTBOX.ID, EMAIL_OUTBOX.SEQ, EMAIL_OUTBOX.EXPIRES_AT, currentInstant(),
                         field(EMAIL_OUTBOX.GROUP_KEY.isNotNull().and(isSuperseded)), field(isSuppressed))
                 .from(EMAIL_OUTBOX)
@@ -178,8 +179,11 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
                 .and(EMAIL_OUTBOX.SEQ.gt(afterSeq))
                 .orderBy(EMAIL_OUTBOX.SEQ)
                 .limit(limit)
-                .fetch(mapping((id, seq, expiresAt, now, superseded, suppressed) ->
-                        new DeadMail(id, seq, RequeueRule.objection(expiresAt, now, superseded, suppressed))));
+                .fetch();
+        Set<UUID> free = JooqOutboxStore.FLOODS.followedOnlyByStopped(
+                db, rows.stream().filter(row -> row.value5()).map(row -> row.value1()).toList());
+        return rows.map(mapping((id, seq, expiresAt, now, superseded, suppressed) ->
+                new DeadMail(id, seq, RequeueRule.objection(expiresAt, now, superseded && !free.contains(id), suppressed))));
     }
 
     @Override
@@ -383,6 +387,12 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
     }
 
     @Override
+    public List<BusyRecipient> busyRecipients(int emails, Duration period) {
+        Instant now = now();
+        return JooqOutboxStore.FLOODS.busyRecipients(db, emails, now.minus(period), now);
+    }
+
+    @Override
     public Optional<DeliveryRepository> deliveries() {
         return Optional.of(new JooqDeliveries(db));
     }
@@ -480,6 +490,7 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
                         .forUpdate()
                         .skipLocked()),
                 MailState.DISCARDED, Reason.TOO_OLD);
-        return Math.max(Math.max(deleted, discarded), new JooqDeliveries(db).forget(before, limit));
+        int batch = Math.max(Math.max(deleted, discarded), new JooqDeliveries(db).forget(before, limit));
+        return batch == limit ? limit : Math.max(batch, JooqOutboxStore.tally(db).deleteOld(now(), limit));
     }
 }

@@ -12,6 +12,7 @@ import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.RecipientTally;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.persistence.generated.tables.EmailOutbox;
 import dev.bookpost.persistence.jdbc.SqlTemplate;
@@ -136,6 +137,11 @@ public record JooqOutboxRepository(DSLContext db, ClaimCursor cursor, Set<String
     @Override
     public boolean isOnlyRefused(String recipient) {
         return new Suppressions(db).isOnlyRefused(recipient);
+    }
+
+    @Override
+    public Optional<RecipientTally> tally() {
+        return Optional.of(JooqOutboxStore.tally(db));
     }
 
     @Override

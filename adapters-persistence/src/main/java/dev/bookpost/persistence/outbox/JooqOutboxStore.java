@@ -1,6 +1,8 @@
 package dev.bookpost.persistence.outbox;
 
+import static dev.bookpost.persistence.generated.Tables.EMAIL;
 import static dev.bookpost.persistence.generated.Tables.EMAIL_CAPTURE;
+import static dev.bookpost.persistence.generated.Tables.EMAIL_TALLY;
 import static dev.bookpost.persistence.generated.tables.EmailOutbox.EMAIL_OUTBOX;
 
 import dev.bookpost.domain.outbox.ActionResult;
@@ -21,8 +23,10 @@ import dev.bookpost.domain.outbox.internal.RequeueRule;
 import dev.bookpost.domain.outbox.internal.VersionedContents;
 import dev.bookpost.persistence.Json;
 import dev.bookpost.persistence.jdbc.JdbcTransactions;
+import dev.bookpost.persistence.outbox.internal.FloodQueries;
 import dev.bookpost.persistence.outbox.internal.JooqCaptures;
 import dev.bookpost.persistence.outbox.internal.JooqMailboxStatus;
+import dev.bookpost.persistence.outbox.internal.JooqTally;
 import dev.bookpost.persistence.outbox.internal.PostgresWriteCheck;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -59,6 +63,9 @@ public final class JooqOutboxStore implements OperatorStore {
             EMAIL_CAPTURE.MESSAGE,
             EMAIL_OUTBOX.ID,
             DSL.currentInstant());
+
+    static final FloodQueries FLOODS = new FloodQueries(
+            EMAIL, EMAIL.ID, EMAIL.SEQ, EMAIL.RECIPIENT, EMAIL.GROUP_KEY, EMAIL.STATE, EMAIL.REASON, EMAIL.DUE_AT);
 
     private final JdbcTransactions transactions;
     private final JdbcTransactions dispatcherTransactions;
@@ -187,5 +194,9 @@ public final class JooqOutboxStore implements OperatorStore {
         } catch (DataAccessException e) {
             throw new SQLException("Could not withdraw the email", e.sqlState(), e);
         }
+    }
+
+    static JooqTally tally(DSLContext db) {
+        return new JooqTally(db, EMAIL_TALLY.RECIPIENT_HASH, EMAIL_TALLY.DUE_AT, EMAIL_TALLY.EMAIL_ID);
     }
 }

@@ -5,6 +5,7 @@ import dev.bookpost.domain.outbox.DeliveryRepository;
 import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.OutboxRepository;
+import dev.bookpost.domain.outbox.RecipientTally;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.persistence.jdbc.ResultRow;
 import dev.bookpost.persistence.jdbc.SqlTemplate;
@@ -119,6 +120,11 @@ record LimitedClaims(JooqOutboxRepository repository, ClaimLimits limits) implem
     @Override
     public boolean isOnlyRefused(String recipient) {
         return repository.isOnlyRefused(recipient);
+    }
+
+    @Override
+    public Optional<RecipientTally> tally() {
+        return repository.tally();
     }
 
     @Override

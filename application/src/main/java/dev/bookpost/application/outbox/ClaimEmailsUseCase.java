@@ -13,6 +13,7 @@ import dev.bookpost.domain.outbox.ClaimLimits.Admission;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailRules;
+import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.Reply;
@@ -178,7 +179,7 @@ public final class ClaimEmailsUseCase {
                 locked.forEach(mail -> reached.accept(mail.id()));
                 List<Mail> decided = providers.assign(
                         outbox,
-                        locked.stream()
+                        transactions.screen(outbox, locked).stream()
                                 .map(mail -> decide(outbox, mail, lease, limits))
                                 .toList());
                 outbox.save(decided);
@@ -200,6 +201,9 @@ public final class ClaimEmailsUseCase {
     }
 
     private Mail decide(OutboxRepository outbox, Mail mail, Lease lease, ClaimReservations limits) {
+        if (mail.progress().state() == MailState.DEAD) {
+            return mail; // screening has stopped it
+        }
         boolean ignoresSuppression = mail.suppressed()
                 && PayloadFields.retriesRefusedAddress(mail)
                 && outbox.isOnlyRefused(mail.recipient());

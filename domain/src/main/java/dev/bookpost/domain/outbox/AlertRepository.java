@@ -1,5 +1,6 @@
 package dev.bookpost.domain.outbox;
 
+import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
 
 /** Remembers which alerts the operator has received, across processes. Each method is its own transaction. */
@@ -15,4 +16,7 @@ public interface AlertRepository {
 
     /** Records that the announcement was delivered. */
     void confirm(String kind, boolean active);
+
+    /** Keeps a reservation for this long instead of confirming it, for an alert that has no end but must not repeat sooner. */
+    default void silence(String kind, Duration time) {}
 }

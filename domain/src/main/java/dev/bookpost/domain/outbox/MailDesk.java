@@ -1,6 +1,7 @@
 package dev.bookpost.domain.outbox;
 
 import dev.bookpost.domain.Page;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -207,6 +208,14 @@ public interface MailDesk {
     /** The current failure of the bounce mailbox. Empty if it works, if nobody reads it, or if no status is stored. */
     default Optional<MailboxStatus.Failure> mailboxFailure() {
         return Optional.empty();
+    }
+
+    /**
+     * Returns the addresses to which more than this many emails became due in the period up to now, and were not cancelled.
+     * Only the newest {@link #MOST_COUNTED} emails are read. By default there are none.
+     */
+    default List<BusyRecipient> busyRecipients(int emails, Duration period) {
+        return List.of();
     }
 
     /** Returns the providers' records in this transaction, if the store keeps any. */

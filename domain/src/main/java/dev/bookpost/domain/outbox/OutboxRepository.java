@@ -91,4 +91,9 @@ public interface OutboxRepository {
     default Optional<DeliveryRepository> deliveries() {
         return Optional.empty();
     }
+
+    /** Returns the tally in this transaction. A store without one supports no limit per recipient. */
+    default Optional<RecipientTally> tally() {
+        return Optional.empty();
+    }
 }

@@ -16,7 +16,7 @@ public enum Reason {
     UNSENDABLE,
     /** Its address does not exist, as a relay has said before. */
     SUPPRESSED,
-    /** An operator discarded it. */
+    /** An operator discarded it. If it is dead, it is over the limit per recipient that an operator has set. */
     OPERATOR,
     /** It was dead for so long that its contents had to go. */
     TOO_OLD

@@ -240,7 +240,8 @@ public abstract class JdbcMailOutbox implements MailOutbox {
      * Retries all dead emails that match, except those that {@link #requeue} would refuse. It uses many short transactions,
      * so call it again if it throws.
      *
-     * @param reason why they died, or null for any. {@link Reason#NO_SUCH_ADDRESS} also lifts their suppressions
+     * @param reason why they died, or null for any. {@link Reason#NO_SUCH_ADDRESS} also lifts their suppressions.
+     *     Emails over {@link MailOutboxBuilder#maxPerRecipient} are skipped unless it is {@link Reason#OPERATOR}
      * @param dryRun whether only to count them
      */
     public BulkResult requeueAll(EmailFilter filter, @Nullable Reason reason, boolean dryRun) {

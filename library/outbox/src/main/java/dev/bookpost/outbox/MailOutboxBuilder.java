@@ -18,7 +18,6 @@ import dev.bookpost.smtp.outbox.SmtpFeatures;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.smtp.outbox.TrustedCertificates;
 import dev.bookpost.wiring.outbox.internal.ProviderChoice;
-import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,7 +44,6 @@ import org.jspecify.annotations.Nullable;
 public final class MailOutboxBuilder {
 
     private static final int MAX_CONNECTIONS = 100;
-    private static final int MIN_KEY_LENGTH = 32;
 
     private final @Nullable DataSource dataSource;
     private final @Nullable LibraryStore store;
@@ -186,11 +184,7 @@ public final class MailOutboxBuilder {
      * @throws IllegalArgumentException if the key cannot be read, or the domain or selector is invalid
      */
     public MailOutboxBuilder dkim(String domain, String selector, Path key) {
-        try {
-            dkimKeys.add(DkimKey.read(domain, selector, key));
-        } catch (IOException e) {
-            throw new IllegalArgumentException(e.getMessage(), e);
-        }
+        dkimKeys.add(OptionChecks.read(() -> DkimKey.read(domain, selector, key)));
         return this;
     }
 
@@ -201,11 +195,7 @@ public final class MailOutboxBuilder {
      * @throws IllegalArgumentException if the file cannot be read
      */
     public MailOutboxBuilder trustedCertificates(Path file) {
-        try {
-            trusted = TrustedCertificates.read(file);
-        } catch (IOException e) {
-            throw new IllegalArgumentException(e.getMessage(), e);
-        }
+        trusted = OptionChecks.read(() -> TrustedCertificates.read(file));
         authority = file;
         return this;
     }
@@ -266,6 +256,18 @@ public final class MailOutboxBuilder {
      */
     public MailOutboxBuilder maxPerSecond(double limit) {
         options.maxPerSecond(limit);
+        return this;
+    }
+
+    /** Makes the emails to one address dead, even urgent ones, beyond this many in 24 hours (up to 10,000). It is off by default. */
+    public MailOutboxBuilder maxPerRecipient(int emails) {
+        options.maxPerRecipient(emails);
+        return this;
+    }
+
+    /** Exempts entries like those of {@link #allowedRecipients} from {@link #maxPerRecipient}, and from the alert about floods. */
+    public MailOutboxBuilder unlimitedRecipients(String... entries) {
+        options.unlimitedRecipients(List.of(entries));
         return this;
     }
 
@@ -459,10 +461,7 @@ public final class MailOutboxBuilder {
 
     /** Posts the {@link #alerts} to a Slack-compatible HTTP or HTTPS webhook, instead of any other channel. */
     public MailOutboxBuilder alertWebhook(URI webhook) {
-        require(
-                webhook.getHost() != null && List.of("http", "https").contains(String.valueOf(webhook.getScheme())),
-                "The alert webhook must be an http or https URL");
-        return alerts(new WebhookAlertChannel(webhook, ""));
+        return alerts(new WebhookAlertChannel(OptionChecks.webhook(webhook), ""));
     }
 
     /** Adds a listener for every {@link OutboxEvent}. Listeners are called in the order in which they were added. */
@@ -484,10 +483,7 @@ public final class MailOutboxBuilder {
      * @param key random text of at least 32 characters
      */
     public MailOutboxBuilder secretKey(String key) {
-        require(
-                key.length() >= MIN_KEY_LENGTH,
-                "The secret key must have at least 32 characters. Generate one with: openssl rand -hex 32");
-        cipher = new AesPayloadCipher(key);
+        cipher = new AesPayloadCipher(OptionChecks.secretKey(key));
         return this;
     }
 
@@ -529,7 +525,9 @@ public final class MailOutboxBuilder {
         sending.warnAboutUnencryptedLogins();
         return new PostgresMailOutbox(
                 checked,
-                store == null ? openDatabase() : store,
+                store == null
+                        ? OutboxStoreException.translating(this::openDatabase)
+                        : OptionChecks.ownStore(store, checked),
                 new LibraryWiring(
                         sending,
                         kafka,
@@ -547,8 +545,7 @@ public final class MailOutboxBuilder {
     }
 
     private LibraryStore openDatabase() {
-        OutboxDatabase database = new OutboxDatabase(Objects.requireNonNull(dataSource), schema);
-        return OutboxStoreException.translating(() -> database.open(migrate, migrationDataSource));
+        return new OutboxDatabase(Objects.requireNonNull(dataSource), schema).open(migrate, migrationDataSource);
     }
 
     private ProviderChoice providers() {

@@ -36,7 +36,10 @@ record ConsoleProperties(
 
     /** Returns the name of the property that says who gets in. */
     String accessProperty() {
-        return PREFIX + (!authority.isBlank() ? ".authority" : hasRole() ? ".role" : ".password");
+        if (!authority.isBlank()) {
+            return PREFIX + ".authority";
+        }
+        return PREFIX + (hasRole() ? ".role" : ".password");
     }
 
     private void requireOneGrant() {

@@ -35,6 +35,8 @@ record SendingProperties(
         @DefaultValue("true") boolean pipelining,
         boolean combineRecipients,
         boolean keepSubjects,
+        @Nullable Integer maxPerRecipient,
+        @DefaultValue List<String> unlimitedRecipients,
         @Nullable Integer messagesPerConnection,
         @Nullable Integer batch,
         @Nullable Backoff backoff,
@@ -61,6 +63,8 @@ record SendingProperties(
         set(
                 "messages-per-connection",
                 () -> Optional.ofNullable(messagesPerConnection).ifPresent(builder::messagesPerConnection));
+        set("max-per-recipient", () -> Optional.ofNullable(maxPerRecipient).ifPresent(builder::maxPerRecipient));
+        set("unlimited-recipients", () -> builder.unlimitedRecipients(unlimitedRecipients.toArray(String[]::new)));
         Optional.ofNullable(batch).ifPresent(builder::batch);
         Optional.ofNullable(backoff).ifPresent(builder::backoff);
         builder.countAllFailures(countAllFailures).holdUncertain(holdUncertain.toArray(String[]::new));

@@ -28,9 +28,11 @@ abstract class KafkaContract extends StoreFixture {
             Map<String, String> client = Map.of("bootstrap.servers", broker.address(), "group.id", "shop");
             List<UUID> ids = List.of(commit(welcome(ANN)), commit(welcome(ANN).text("x".repeat(50_000))));
 
+            UUID excess = commit(welcome(ANN));
             for (KafkaTransport.Mode mode : List.of(KafkaTransport.Mode.PUBLISH, KafkaTransport.Mode.CONSUME)) {
                 MailState expected = mode == KafkaTransport.Mode.PUBLISH ? MailState.PUBLISHED : MailState.SENT;
                 outbox = builder()
+                        .maxPerRecipient(2)
                         .kafka(new KafkaTransport("emails", client, mode))
                         .open();
                 Eventually.within(
@@ -38,6 +40,7 @@ abstract class KafkaContract extends StoreFixture {
                         () -> ids.stream().allMatch(id -> status(id).state() == expected));
                 outbox.close();
             }
+            assertThat(status(excess).state()).isEqualTo(MailState.DEAD);
         }
         assertThat(sent()).hasSize(2);
     }

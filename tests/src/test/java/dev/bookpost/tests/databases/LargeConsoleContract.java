@@ -12,6 +12,7 @@ import dev.bookpost.outbox.OutboxConsole;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -150,6 +151,9 @@ abstract class LargeConsoleContract extends StoreFixture {
             console.page(page);
             byPage.put(page, reads.get());
         }
+        reads.set(0);
+        counting((OperatorStore) database.store).manage(desk -> desk.busyRecipients(100, Duration.ofDays(30)));
+        byPage.put("the flood check", reads.get());
         return byPage;
     }
 

@@ -40,6 +40,7 @@ public record ConsoleResponse(int status, Map<String, String> headers, byte[] bo
     }
 
     /** Returns the whole body, which can be read once. */
+    @SuppressWarnings("JdkObsolete") // SequenceInputStream takes no Iterator.
     public InputStream open() {
         return new SequenceInputStream(
                 new ByteArrayInputStream(body), new SequenceInputStream(new Enumeration<InputStream>() {

@@ -8,6 +8,7 @@ import dev.bookpost.domain.outbox.MailPreview;
 import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.Captures;
+import dev.bookpost.domain.outbox.internal.RecipientLimit;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
@@ -96,6 +97,9 @@ public record EmailPage(
     public static Step stepOf(Attempt attempt) {
         if (Captures.isCapture(attempt)) {
             return new Step("off", "x", "captured");
+        }
+        if (RecipientLimit.NOTE.text().equals(attempt.text())) {
+            return new Step("bad", "alert", "stopped");
         }
         if (attempt.recordsNoAttempt()) {
             return new Step("wait", "clock", "held");

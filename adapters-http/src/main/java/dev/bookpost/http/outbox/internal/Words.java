@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.internal.RecipientLimit;
 import java.text.MessageFormat;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -44,7 +45,7 @@ public record Words(Function<String, @Nullable String> patterns, Locale locale, 
 
     /** Returns the key that says why a dead email is dead. */
     public static String keyOfDeath(Reason reason) {
-        return "reason." + reason;
+        return reason == RecipientLimit.REASON ? "reason.limit" : "reason." + reason;
     }
 
     /** Returns a count such as {@code 1,204}, or {@code 10,000+} if counting stopped there. */

@@ -6,6 +6,7 @@ import dev.bookpost.domain.outbox.DeskTransactions;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
 import dev.bookpost.domain.outbox.MailDesk.DeadMail;
+import dev.bookpost.domain.outbox.internal.RecipientLimit;
 import dev.bookpost.domain.outbox.internal.RequeueRule;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -79,6 +80,11 @@ public record DeadSelection(DeadFilter filter, @Nullable Instant enqueuedBefore)
                         .map(RequeueRule::resultOf)
                         .orElse(ActionResult.DONE)));
         List<UUID> ids = List.copyOf(results.keySet());
+        if (requeues
+                && filter.reason() != RecipientLimit.REASON) { // resending for another cause must not release a flood
+            desk.findDead(new DeadFilter(MailDesk.Filter.ANY, ids, RecipientLimit.REASON, null), 0, Operations.BATCH)
+                    .forEach(mail -> results.put(mail.id(), ActionResult.WRONG_STATE));
+        }
         if (enqueuedBefore != null) {
             MailDesk.Filter tooLate = new MailDesk.Filter(null, null, null, enqueuedBefore);
             desk.findDead(new DeadFilter(tooLate, ids, null, null), 0, Operations.BATCH)

@@ -7,6 +7,7 @@ import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.EmailNames;
+import dev.bookpost.domain.outbox.internal.RecipientLimit;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,7 +29,8 @@ record GivenUpLog(OutboxStore store) {
     private void logIfGivenUp(Mail mail) {
         Reason reason = mail.progress().reason();
         switch (mail.progress().state()) {
-            case DEAD -> warn(mail, "is dead: " + reason);
+            case DEAD ->
+                warn(mail, "is dead: " + reason + (reason == RecipientLimit.REASON ? " (over max-per-recipient)" : ""));
             case DISCARDED -> warn(mail, (reason == Reason.SUPPRESSED ? SUPPRESSION : "") + "was discarded: " + reason);
             case EXPIRED -> warn(mail, "expired before it could be sent");
             default -> {}

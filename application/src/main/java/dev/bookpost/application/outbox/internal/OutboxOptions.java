@@ -6,7 +6,9 @@ import dev.bookpost.application.outbox.DispatcherSettings;
 import dev.bookpost.domain.outbox.Backoff;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.RetryPolicy;
+import dev.bookpost.domain.outbox.internal.RecipientLimit;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +27,8 @@ public record OutboxOptions(
         int publishers,
         Duration retention,
         Duration bouncePoll,
-        boolean keepsSubjects) {
+        boolean keepsSubjects,
+        RecipientLimit recipientLimit) {
 
     public static final OutboxOptions DEFAULT = new Builder().build();
 
@@ -51,6 +54,7 @@ public record OutboxOptions(
         private Duration retention = Duration.ofDays(30);
         private Duration bouncePoll = Duration.ofMinutes(1);
         private boolean keepsSubjects;
+        private RecipientLimit recipientLimit = RecipientLimit.NONE;
 
         public Builder connections(int value) {
             connections = atLeastOne("connections", value);
@@ -131,6 +135,16 @@ public record OutboxOptions(
             return this;
         }
 
+        public Builder maxPerRecipient(@Nullable Integer value) {
+            recipientLimit = recipientLimit.withMax(value);
+            return this;
+        }
+
+        public Builder unlimitedRecipients(List<String> entries) {
+            recipientLimit = recipientLimit.exceptFor(entries);
+            return this;
+        }
+
         public Builder keepSubjects(boolean value) {
             keepsSubjects = value;
             return this;
@@ -158,7 +172,8 @@ public record OutboxOptions(
                     requireNonNullElse(publishers, connections),
                     retention,
                     bouncePoll,
-                    keepsSubjects);
+                    keepsSubjects,
+                    recipientLimit);
         }
 
         private static int atLeastOne(String name, int value) {

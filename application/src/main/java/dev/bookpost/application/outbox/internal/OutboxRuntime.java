@@ -11,9 +11,12 @@ import dev.bookpost.application.outbox.RecordBounceUseCase;
 import dev.bookpost.application.outbox.SendDueUseCase;
 import dev.bookpost.application.outbox.internal.OutboxAdapters.Role;
 import dev.bookpost.domain.outbox.AlertChannel;
+import dev.bookpost.domain.outbox.BusyRecipient;
+import dev.bookpost.domain.outbox.DeskTransactions;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.OutboxStore;
+import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.internal.EventParser;
@@ -31,6 +34,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,6 +65,7 @@ public final class OutboxRuntime implements AutoCloseable {
     private final Running running = new Running();
     private final AtomicBoolean wasStalled = new AtomicBoolean();
     private volatile boolean wasIdle;
+    private volatile @Nullable FloodAlert floodAlert;
     private volatile List<Dispatcher> dispatchers = List.of();
 
     public OutboxRuntime(OutboxOptions options, OutboxStore store, InstantSource clock) {
@@ -75,11 +80,14 @@ public final class OutboxRuntime implements AutoCloseable {
     public synchronized void start(OutboxAdapters adapters) {
         wasIdle = false;
         Set<Role> roles = adapters.providers().keySet();
-        DispatchObserver observer = new GivenUpLog(store).before(adapters.metrics());
+        FloodAlert floods = new FloodAlert(
+                this::busyRecipients, options.recipientLimit(), store.alerts(), adapters.alerts(), clock);
+        floodAlert = floods;
+        DispatchObserver observer = new GivenUpLog(store).before(floods.before(adapters.metrics()));
         dispatchers = roles.stream()
                 .sorted()
                 .map(role -> running.add(new Dispatcher(
-                        store,
+                        limited(),
                         options.rules(),
                         settings(role, roles),
                         observer,
@@ -91,6 +99,7 @@ public final class OutboxRuntime implements AutoCloseable {
         if (!roles.isEmpty()) {
             running.everyUntilShutdown(PARKING_PERIOD, () -> repeatWhile(() -> !wasIdle && store.parkLongGroups()));
             running.everyUntilShutdown(CHECK_PERIOD, this::logStall);
+            running.everyUntilShutdown(CHECK_PERIOD, floods::checkIfDue);
         }
         if (adapters.appliesRetention()) {
             running.everyUntilShutdown(
@@ -108,6 +117,16 @@ public final class OutboxRuntime implements AutoCloseable {
         if (alerts != null) {
             running.every(CHECK_PERIOD, new AlertOperatorUseCase(store, this::isStalled, alerts, clock)::check);
         }
+    }
+
+    private OutboxTransactions limited() {
+        return new LimitingTransactions(store, options.recipientLimit());
+    }
+
+    private List<BusyRecipient> busyRecipients(int emails, Duration period) {
+        return store instanceof DeskTransactions desks
+                ? desks.manage(desk -> desk.busyRecipients(emails, period))
+                : List.of();
     }
 
     private boolean checkIdle() {
@@ -146,7 +165,11 @@ public final class OutboxRuntime implements AutoCloseable {
     public int sendDue(Providers providers, DispatchObserver metrics) {
         MailGateway gateway = providers.primary().gateway();
         return new SendDueUseCase(
-                        store, gateway, options.rules(), options.dispatching(), new GivenUpLog(store).before(metrics))
+                        limited(),
+                        gateway,
+                        options.rules(),
+                        options.dispatching(),
+                        new GivenUpLog(store).before(metrics))
                 .run(providers);
     }
 
@@ -178,6 +201,7 @@ public final class OutboxRuntime implements AutoCloseable {
             while (isSending(store.stats()) && end - System.nanoTime() > 0) {
                 Thread.sleep(DRAIN_POLL); // other processes send too, so only the store knows when it is done
             }
+            Optional.ofNullable(floodAlert).ifPresent(FloodAlert::check); // a short job ends before the periodic check
             return store.activitySince(clock.instant()).waiting();
         });
         Thread.ofPlatform().daemon().name("outbox-drain").start(left);

@@ -49,7 +49,7 @@ record DeadEmails(DSLContext db) {
         Condition isSuppressed = askedFor == Reason.NO_SUCH_ADDRESS
                 ? DSL.falseCondition()
                 : DSL.exists(DSL.selectOne().from(SUPPRESSION).where(SUPPRESSION.RECIPIENT.eq(EMAIL.RECIPIENT)));
-        return db.select(
+        var rows = db.select(
                         EMAIL.ID,
                         EMAIL.SEQ,
                         EMAIL.EXPIRES_AT,
@@ -58,8 +58,16 @@ record DeadEmails(DSLContext db) {
                         DSL.field(isSuppressed))
                 .from(Sql.byKey(db, EMAIL))
                 .where(byKey)
-                .fetch(Records.mapping((id, seq, expiresAt, now, superseded, suppressed) ->
-                        new DeadMail(id, seq, RequeueRule.objection(expiresAt, now, superseded, suppressed))));
+                .fetch();
+        Set<UUID> free = MysqlOutboxStore.floods(EMAIL)
+                .followedOnlyByStopped(
+                        db,
+                        rows.stream()
+                                .filter(row -> row.value5())
+                                .map(row -> row.value1())
+                                .toList());
+        return rows.map(Records.mapping((id, seq, expiresAt, now, superseded, suppressed) -> new DeadMail(
+                id, seq, RequeueRule.objection(expiresAt, now, superseded && !free.contains(id), suppressed))));
     }
 
     /**

@@ -29,8 +29,9 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 record EmailSearch(DSLContext db, EmailQuery query) {
 
-    /** Only dead emails have these. */
-    private static final Set<Reason> REASONS_OF_DEATH = EnumSet.range(Reason.REFUSED, Reason.UNSENDABLE);
+    /** Only dead emails have these, except that discarded ones share the reason of those over the limit per recipient. */
+    private static final Set<Reason> REASONS_OF_DEATH =
+            EnumSet.complementOf(EnumSet.of(Reason.SUPPRESSED, Reason.TOO_OLD));
 
     /** Returns the ids of the first emails, in the order of enqueueing or its reverse. */
     List<UUID> first(Condition also, SortOrder order, int limit) {
@@ -89,11 +90,12 @@ record EmailSearch(DSLContext db, EmailQuery query) {
         if (ofFilter != null) {
             return ofFilter;
         }
-        if (Set.of(MailState.DEAD).equals(query.states())) {
-            return "by_reason";
-        }
+
         if (isQueue() && isFew(query.states(), MailDesk.Filter.ANY)) {
             return "by_lane";
+        }
+        if (Set.of(MailState.DEAD).equals(query.states())) {
+            return "by_reason";
         }
         return query.filter().kind() == null ? "by_seq" : "by_kind";
     }

@@ -83,6 +83,7 @@ final class Erasure {
         transactions.run(db -> {
             new Contents(db).deleteUnused();
             new Acts(db).eraseOperator(address);
+            MysqlOutboxStore.tally(db).erase(address);
             Sql.deleteFew(db, CAPTURE, MysqlOutboxStore.CAPTURES.names(address));
             Sql.delete(db, SUPPRESSION.RECIPIENT, List.of(address));
         });

@@ -4,6 +4,7 @@ import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.AL
 
 import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
+import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.NullMarked;
 
@@ -29,6 +30,14 @@ record MysqlAlertRepository(OwnTransactions transactions) implements AlertReposi
         transactions.run(db -> db.update(ALERT)
                 .set(ALERT.ACTIVE, active)
                 .set(ALERT.RESERVED_UNTIL, Instant.EPOCH)
+                .where(ALERT.NAME.eq(kind))
+                .execute());
+    }
+
+    @Override
+    public void silence(String kind, Duration time) {
+        transactions.run(db -> db.update(ALERT)
+                .set(ALERT.RESERVED_UNTIL, Sql.after(time))
                 .where(ALERT.NAME.eq(kind))
                 .execute());
     }

@@ -5,6 +5,7 @@ import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EM
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.SUPPRESSION;
 
 import dev.bookpost.domain.Page;
+import dev.bookpost.domain.outbox.BusyRecipient;
 import dev.bookpost.domain.outbox.CaptureRepository;
 import dev.bookpost.domain.outbox.DeliveryRepository;
 import dev.bookpost.domain.outbox.EmailAddress;
@@ -23,6 +24,7 @@ import dev.bookpost.domain.studio.internal.CallRepository.Change;
 import dev.bookpost.persistence.outbox.internal.JooqCaptures;
 import dev.bookpost.persistence.outbox.internal.KeyRanges;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -211,6 +213,13 @@ record MysqlMailDesk(DSLContext db) implements MailDesk {
     }
 
     @Override
+    public List<BusyRecipient> busyRecipients(int emails, Duration period) {
+        Instant now = now();
+        return MysqlOutboxStore.floods(Sql.forceIndex(db, EMAIL, "by_seq"))
+                .busyRecipients(db, emails, now.minus(period), now);
+    }
+
+    @Override
     public Optional<DeliveryRepository> deliveries() {
         return Optional.of(new MysqlDeliveries(db));
     }
@@ -246,6 +255,9 @@ record MysqlMailDesk(DSLContext db) implements MailDesk {
 
     @Override
     public int forget(Instant before, int limit) {
-        return new Cleanup(db, before).apply(limit);
+        int batch = new Cleanup(db, before).apply(limit);
+        return batch == limit
+                ? limit
+                : Math.max(batch, MysqlOutboxStore.tally(db).deleteOld(now(), limit));
     }
 }

@@ -9,6 +9,7 @@ import dev.bookpost.domain.outbox.DeliveryRepository;
 import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.OutboxRepository;
+import dev.bookpost.domain.outbox.RecipientTally;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.time.Duration;
@@ -111,6 +112,11 @@ record MysqlOutboxRepository(DSLContext db, Claims claims) implements OutboxRepo
     @Override
     public boolean isOnlyRefused(String recipient) {
         return new Suppressions(db).isOnlyRefused(recipient);
+    }
+
+    @Override
+    public Optional<RecipientTally> tally() {
+        return Optional.of(MysqlOutboxStore.tally(db));
     }
 
     @Override

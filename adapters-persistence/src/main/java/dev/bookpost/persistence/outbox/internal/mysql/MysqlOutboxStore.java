@@ -2,6 +2,7 @@ package dev.bookpost.persistence.outbox.internal.mysql;
 
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.CAPTURE;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.TALLY;
 
 import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.AlertRepository;
@@ -16,7 +17,9 @@ import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.RequeueRule;
 import dev.bookpost.persistence.outbox.internal.Autocommit;
+import dev.bookpost.persistence.outbox.internal.FloodQueries;
 import dev.bookpost.persistence.outbox.internal.JooqCaptures;
+import dev.bookpost.persistence.outbox.internal.JooqTally;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -26,7 +29,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import javax.sql.DataSource;
+import org.jooq.DSLContext;
 import org.jooq.SQLDialect;
+import org.jooq.Table;
 import org.jooq.exception.DataAccessException;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
@@ -155,5 +160,14 @@ public final class MysqlOutboxStore implements OperatorStore {
     @Override
     public AlertRepository alerts() {
         return new MysqlAlertRepository(transactions);
+    }
+
+    static JooqTally tally(DSLContext db) {
+        return new JooqTally(db, TALLY.RECIPIENT_HASH, TALLY.DUE_AT, TALLY.EMAIL_ID);
+    }
+
+    static FloodQueries floods(Table<?> emails) {
+        return new FloodQueries(
+                emails, EMAIL.ID, EMAIL.SEQ, EMAIL.RECIPIENT, EMAIL.GROUP_KEY, EMAIL.STATE, EMAIL.REASON, EMAIL.DUE_AT);
     }
 }

@@ -1,0 +1,78 @@
+package dev.bookpost.persistence.outbox.internal;
+
+import dev.bookpost.domain.outbox.BusyRecipient;
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.internal.RecipientLimit;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.Table;
+import org.jooq.impl.DSL;
+import org.jooq.impl.SQLDataType;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The queries about too many emails to one address, which are the same on every database.
+ *
+ * @param emails all queued and finished emails, with the columns that follow
+ */
+@NullMarked
+public record FloodQueries(
+        Table<?> emails,
+        Field<UUID> id,
+        Field<Long> seq,
+        Field<String> recipient,
+        Field<String> group,
+        Field<String> state,
+        Field<String> reason,
+        Field<Instant> dueAt) {
+    private static final List<String> CANCELLED =
+            List.of(MailState.WITHDRAWN.name(), MailState.EXPIRED.name(), MailState.DISCARDED.name());
+
+    /** Implements {@link MailDesk#busyRecipients}, for emails that became due between the two times. */
+    public List<BusyRecipient> busyRecipients(DSLContext db, int most, Instant from, Instant to) {
+        long newest = db.select(seq)
+                .from(emails)
+                .orderBy(seq.desc())
+                .limit(1)
+                .fetchOptional(seq)
+                .orElse(0L);
+        return db.select(recipient, DSL.count(), DSL.max(id.cast(SQLDataType.CHAR(36))))
+                .from(emails)
+                .where(
+                        seq.gt(newest - MailDesk.MOST_COUNTED),
+                        dueAt.between(from, to),
+                        state.notIn(CANCELLED),
+                        DSL.length(recipient).gt(0))
+                .groupBy(recipient)
+                .having(DSL.count().gt(most))
+                .fetch(row -> new BusyRecipient(row.value1(), row.value2(), UUID.fromString(row.value3())));
+    }
+
+    /** Returns those of the emails that are over the limit, and are followed in their group only by others that were stopped. */
+    public Set<UUID> followedOnlyByStopped(DSLContext db, List<UUID> ids) {
+        String stopped = RecipientLimit.REASON.name();
+        var excess = db.select(id, seq, group)
+                .from(emails)
+                .where(id.in(ids), reason.eq(stopped), group.isNotNull())
+                .fetch();
+        if (excess.isEmpty()) {
+            return Set.of();
+        }
+        Map<String, Long> lastOther = db.select(group, DSL.max(seq))
+                .from(emails)
+                .where(group.in(excess.intoSet(group)), reason.isDistinctFrom(stopped))
+                .groupBy(group)
+                .fetchMap(group, DSL.max(seq));
+        return excess.stream()
+                .filter(row -> row.value2() > lastOther.getOrDefault(row.value3(), 0L))
+                .map(row -> row.value1())
+                .collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,89 @@
+package dev.bookpost.application.outbox.internal;
+
+import dev.bookpost.application.outbox.DispatchObserver;
+import dev.bookpost.domain.outbox.AlertChannel;
+import dev.bookpost.domain.outbox.AlertRepository;
+import dev.bookpost.domain.outbox.BusyRecipient;
+import dev.bookpost.domain.outbox.internal.RecipientLimit;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Tells the operator, at most once a day, that one address is getting very many emails. An idle outbox is not checked. */
+@NullMarked
+public final class FloodAlert {
+    private static final Logger log = LoggerFactory.getLogger(FloodAlert.class);
+    private static final String KIND = "flood";
+    private static final int USUAL_MOST = 100;
+    private static final Duration CHECK_EVERY = Duration.ofMinutes(1);
+
+    private final BiFunction<Integer, Duration, List<BusyRecipient>> busyRecipients;
+    private final RecipientLimit limit;
+    private final AlertRepository alerts;
+    private final AlertChannel channel;
+    private final InstantSource clock;
+    private volatile boolean hasNewEmails;
+    private Instant nextCheck = Instant.MIN;
+
+    /** Takes a function that calls {@link MailDesk#busyRecipients}, and logs the alert if there is no channel. */
+    public FloodAlert(
+            BiFunction<Integer, Duration, List<BusyRecipient>> busyRecipients,
+            RecipientLimit limit,
+            AlertRepository alerts,
+            @Nullable AlertChannel channel,
+            InstantSource clock) {
+        this.busyRecipients = busyRecipients;
+        this.limit = limit;
+        this.alerts = alerts;
+        this.channel = channel == null ? log::warn : channel;
+        this.clock = clock;
+    }
+
+    /** Returns an observer that notes that there is something to check, and passes everything on to the given one. */
+    public DispatchObserver before(DispatchObserver next) {
+        return new WrittenEmails(mail -> hasNewEmails = true, next);
+    }
+
+    /** Checks at most once a minute. Call it every few seconds. */
+    public synchronized void checkIfDue() {
+        if (!clock.instant().isBefore(nextCheck)) {
+            check();
+        }
+    }
+
+    /** Checks now, unless this process has claimed nothing since the last check. One that fails is repeated later. */
+    public synchronized void check() {
+        if (!hasNewEmails) {
+            return;
+        }
+        hasNewEmails = false;
+        nextCheck = clock.instant().plus(CHECK_EVERY);
+        try {
+            BusyRecipient busiest = busyRecipients.apply(USUAL_MOST, RecipientLimit.PERIOD).stream()
+                    .filter(busy -> !limit.exempts(busy.address()))
+                    .max(Comparator.comparingInt(BusyRecipient::emails))
+                    .orElse(null);
+            if (busiest != null && alerts.reserve(KIND, true)) {
+                channel.post(
+                        busiest.emails() + " emails were queued for one address in 24 hours, such as email "
+                                + busiest.emailId()
+                                + ". If that is a bug, pause sending and discard them. If it is expected, add the address to unlimited-recipients.");
+                alerts.silence(KIND, RecipientLimit.PERIOD);
+            }
+        } catch (IOException e) {
+            hasNewEmails = true;
+            log.warn("Could not deliver an alert, and will retry: {}", e.getMessage());
+        } catch (RuntimeException e) {
+            hasNewEmails = true;
+            log.debug("Could not count the emails per recipient", e); // the dispatcher reports the database's outages
+        }
+    }
+}
