@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -155,24 +156,35 @@ public final class MemberReader {
                 ? Typed.line("%.100s".formatted(line.filled().findFirst().orElseThrow()), MAX_TEXT)
                         .orElse("")
                 : "";
-        String objection = cells.isEmpty() ? "" : quote(line, PassLimits::rulesOut);
+        String objection = cells.isEmpty() ? "" : quote(line, statusColumns.stream(), PassLimits::rulesOut);
         if (!objection.isEmpty()) {
             cells.put(ColumnMeaning.STATUS, objection);
         }
         boolean extra =
                 !line.cells().stream().skip(table.headings().cells().size()).allMatch(String::isBlank);
-        Row row = new Row(line.number(), cells, phoneColumn, lone, extra, quote(line, PassLimits::castsDoubt));
+        Row row = new Row(line.number(), cells, phoneColumn, lone, extra, doubt(line));
         names.survey(row.get(ColumnMeaning.NAME), row.get(ColumnMeaning.LAST_NAME));
         balances.survey(row.number(), row::get);
         loneRows += lone.isEmpty() ? 0 : 1;
         return rows.add(row);
     }
 
-    /** Returns the first status cell that passes a test, with its heading, or an empty string. */
-    private String quote(CsvLine line, BiPredicate<String, String> test) {
+    /** A list without a status column often has "(refunded)" beside the name or phone number. */
+    private String doubt(CsvLine line) {
+        String status = quote(line, statusColumns.stream(), PassLimits::castsDoubt);
+        Stream<Integer> personal = Stream.concat(
+                Stream.of(ColumnMeaning.NAME, ColumnMeaning.FIRST_NAME, ColumnMeaning.LAST_NAME)
+                        .map(this::column),
+                phoneColumns.stream());
+        return status.isEmpty()
+                ? quote(line, personal, (heading, cell) -> PassLimits.mentionsEndBesideName(cell))
+                : status;
+    }
+
+    /** Returns the first cell of these columns that passes a test, with its heading, or an empty string. */
+    private String quote(CsvLine line, Stream<Integer> numbers, BiPredicate<String, String> test) {
         CsvLine headings = table.headings();
-        return statusColumns.stream()
-                .filter(number -> test.test(headings.cell(number), line.cell(number)))
+        return numbers.filter(number -> test.test(headings.cell(number), line.cell(number)))
                 .findFirst()
                 .map(number -> headings.cell(number) + ": " + line.cell(number))
                 .orElse("");
@@ -236,7 +248,9 @@ public final class MemberReader {
     /** Undoes what a spreadsheet does to a phone number that it takes for a number, where that is possible. */
     private String phone(Row row) {
         String text = first(row.get(ColumnMeaning.PHONE));
-        if (text.length() > MAX_TEXT || ROUNDED_NUMBER.matcher(text).matches()) {
+        if (text.length() > MAX_TEXT) {
+            errors.add(row.number(), row.phoneColumn(), "fault.csv.phone.long", "");
+        } else if (ROUNDED_NUMBER.matcher(text).matches()) {
             errors.add(row.number(), row.phoneColumn(), "fault.csv.phone", text);
         }
         Matcher whole = WHOLE_NUMBER.matcher(text);

@@ -22,6 +22,11 @@ final class PassLimits {
                     + "(" + ENDED_EN + "|on hold|(" + ENDED_KO
                     + ") ?(완료|처리|됨|함|중)?)( ?($|[.,;:()\\n])| (in|on|since|until) | \\d+[./-]\\d)");
 
+    /** Three syllables that start like a status, such as 정지은, are a name unless they end like one, as 정지중 does. */
+    private static final Pattern KOREAN_NAME = Pattern.compile("(?<![가-힣])(정지|양도)[가-힣&&[^중됨함]](?![가-힣])");
+
+    private static final Pattern PUNCTUATION = Pattern.compile("\\p{P}");
+
     private static final Pattern PERSON_HEADING = Pattern.compile(
             "(teacher|instructor|trainer|coach|guardian|parent)(name)?|(담당)?(강사|선생님|트레이너|코치|담당자?|보호자|추천인)(명|이름)?");
     private static final Pattern PAYMENT_HEADING =
@@ -66,6 +71,12 @@ final class PassLimits {
     static boolean mentionsEnd(String heading, String cell) {
         return MENTION.matcher(plain(cell)).find()
                 && !PERSON_HEADING.matcher(letters(heading)).matches();
+    }
+
+    /** Whether a name comes with a status word, as in "Bia Paz - cancelled". It is only ever a reason to ask. */
+    static boolean mentionsEndBesideName(String cell) {
+        String words = PUNCTUATION.matcher(plain(cell)).replaceAll(" ");
+        return MENTION.matcher(KOREAN_NAME.matcher(words).replaceAll("")).find();
     }
 
     /** Whether the pass is left out unless staff add it. Under a heading such as Status, an unknown value counts too. */
