@@ -12,7 +12,7 @@
         @if(relative != null)
           <p>${page.text("calls.family", relative.name())} <strong>@if(relative.phone().isEmpty())${relative.emailText()}@else@template.phone(number = relative.phone(), id = "family-" + id)@endif</strong></p>
         @endif
-        <p><strong>@if(member.phone().isEmpty() && relative == null)${page.text("calls.noPhone")}@else@template.phone(number = member.phone(), id = "phone-" + id)@endif</strong> <span class="soft small">${page.text(member.hasEmail() ? "calls.undelivered" : "group.noEmail")}</span></p>
+        <p><strong>@if(member.phone().isEmpty() && relative == null)${page.text("calls.noPhone")}@else@template.phone(number = member.phone(), id = "phone-" + id)@endif</strong> <span class="soft small">${call.why()}</span></p>
       </div>
       @if(page.runsDesk())
         <form method="post" action="${page.base()}/studio/calls">

@@ -4,9 +4,11 @@
 @param Resource resource
 @param SettingsPages.LeftBehind left
 !{var calledOff = left.calledOff(resource);}
+!{var canMove = !left.times().isEmpty() && page.isForOperator();}
+!{var wording = ClassMoveForm.wording(left.times());}
 !{Content bookings = @`
   <strong>${page.text("settings.stranded", left.total())}</strong>
-  <p>${page.text(calledOff.isPresent() ? "untold.text" : "settings.stranded.stays")}</p>
+  @if(calledOff.isEmpty())<p>${page.text("settings.stranded.stays")}</p>@elseif(!canMove)<p>${page.text("untold.text")}</p>@endif
   @if(left.total() > left.visits().size())<p>${page.text("settings.stranded.more", left.visits().size())}</p>@endif
   @for(var visit : left.visits())
     !{var when = page.times(resource.rules().zone()).dayAndSpan(visit.booking().slot());}
@@ -21,10 +23,10 @@
   @endif
 `;}
 @if(!left.result().isEmpty())<p class="panel" role="status">${left.result()}</p>@endif
-@if(!left.times().isEmpty() && page.isForOperator())
+@if(canMove)
   <form class="panel wait stack" method="post" action="${page.base()}${path}/moves">
-    <h2>${page.text("moves.title")}</h2>
-    <p>${page.text("moves.text")}</p>
+    <h2>${page.text(wording + ".title")}</h2>
+    <p>${page.text(wording + ".text")}</p>
     <div class="fields moves">
       @for(var old : left.times())
         !{var name = ClassMoveForm.FIELD + old.from();}
@@ -32,22 +34,23 @@
         <div class="field">
           <label for="${id}">${page.join(ClassMoveForm.text(page, old.from()), page.text("schedule.count", old.bookings()))}</label>
           <select id="${id}" name="${name}">
-            <option value="">${page.text("moves.keep")}</option>
+            <option value="">${page.text(wording + ".keep")}</option>
             @for(var choice : old.choices())
-              <option value="${choice.toString()}" selected="${choice.equals(old.suggested())}">${ClassMoveForm.choice(page, resource, old.from(), choice)}</option>
+              <option value="${choice.toString()}" selected="${choice.equals(old.suggested())}">${ClassMoveForm.choice(page, resource, old, choice)}</option>
             @endfor
           </select>
           @if(old.atRisk() > 0)<p class="state wait small">@template.icon(name = "alert")${page.text("moves.atRisk", old.atRisk())}</p>@endif
         </div>
       @endfor
     </div>
+    @if(left.times().stream().anyMatch(old -> old.overlaps()))<p class="state wait">@template.icon(name = "alert")${page.text("moves.overlaps")}</p>@endif
     @template.unreachable(page = page, filter = Reach.anyTime(resource.id()), times = slot -> !resource.rules().isScheduled(slot))
-    <div class="line"><button class="go">${page.text("moves.button")}</button>${cancel}</div>
+    <div class="line"><button class="go">${page.text(wording + ".button")}</button>${cancel}</div>
     <p class="small">${page.text("untold.text")}</p>
     <details><summary class="plain">${page.text("moves.each")}</summary><div class="stack tight">${bookings}</div></details>
   </form>
 @elseif(!left.visits().isEmpty())
   <div class="panel wait stack tight" role="status">${bookings}<p>${cancel}</p></div>
 @endif
-@if(resource.id() != null)@template.newdetails(page = page, resourceId = resource.id(), action = path + "/details")@endif
+@if(resource.id() != null)@template.newdetails(page = page, resourceId = resource.id(), action = path + "/details", explained = canMove || calledOff.isPresent())@endif
 @if(resource.id() != null)@template.calls(page = page, filter = Reach.anyTime(resource.id()), back = path)@endif

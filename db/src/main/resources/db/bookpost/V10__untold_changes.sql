@@ -10,13 +10,23 @@ create index family_contact_contact on family_contact (contact_id);
 -- What a member knows about a booked session. Without a row, they expect it to take place as it was booked.
 create table booking_notice (
     booking_id      uuid    primary key references booking on delete cascade,
-    changed         text[]  not null default '{}',  -- the details that have changed since they were last told
     -- The other columns apply only while the booking has these two values, because a move has its own email.
     starts_at       timestamptz,
     status_fixed_at timestamptz,
     called_off      boolean not null default false, -- they were told that it does not take place
     ends_at         timestamptz,                    -- the end that they were told
-    noticed_at      timestamptz                     -- since when staff have had time to decide
+    noticed_at      timestamptz,                    -- since when staff have had time to decide
+    noticed_news    bigint  not null default 0      -- about what; other news starts that time again
+);
+
+-- A place, teacher or time zone that has changed since the member was last told.
+create table booking_change (
+    booking_id uuid        not null references booking on delete cascade,
+    detail     text        not null,
+    told       uuid,                 -- a digest of the value that they know, if it was recorded
+    starts_at  timestamptz not null, -- the booking's start at the time of the change
+    changed_at timestamptz not null,
+    primary key (booking_id, detail)
 );
 
 -- The confirmed time that the member gave up by asking for another one.

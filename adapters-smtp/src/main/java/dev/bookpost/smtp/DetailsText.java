@@ -22,13 +22,16 @@ final class DetailsText {
         String text = topics.stream()
                 .map(topic -> texts.get("news." + topic + ".text"))
                 .collect(Collectors.joining(" "));
-        MailText.Look look = topics.contains(Topic.NOT_MOVED.name()) ? MailText.Look.GONE : MailText.Look.NEW;
+        MailText.Look look = topics.contains(Topic.CALLED_OFF.name()) ? MailText.Look.GONE : MailText.Look.NEW;
+        // Under "New class length", the booked end would read as the new one.
+        boolean withEnd = !topics.contains(Topic.LENGTH.name());
         return mailTexts.notice(
                 DetailsNotice.KIND,
                 details.notice(),
                 texts,
                 look,
                 title,
-                text + "\n\n" + details.notice().detail());
+                text + "\n\n" + details.notice().detail(),
+                withEnd);
     }
 }

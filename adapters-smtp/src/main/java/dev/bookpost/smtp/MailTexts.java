@@ -99,13 +99,11 @@ record MailTexts(String publicUrl) {
             facts.values().removeIf(String::isEmpty);
         }
         Times atHome = new Times(texts, booking.memberZone());
-        if (!atHome.agree(times, booking.slot().start())) {
-            facts.put(texts.get("mail.elsewhere", atHome.place()), atHome.dayAndSpan(booking.slot()));
-        }
+        String home = atHome.dayAndSpan(booking.slot());
         if (!gone && booking.freeCancelUntil().isAfter(state.fixedAt())) {
-            String until = texts.get("mail.until", times.dayAndClock(booking.freeCancelUntil()));
-            facts.put(texts.get("mail.cancel"), atHome.agree(times, booking.freeCancelUntil())
-                    ? until : texts.get("mail.zoned", until, zone));
+            Instant until = booking.freeCancelUntil();
+            facts.put(texts.get("mail.cancel"), texts.get("mail.until", times.dayAndClock(until)));
+            home += "\n" + texts.get("mail.elsewhere.until", atHome.dayAndClock(until));
         }
         if (calendarMethod(kind, booking) == CalendarMethod.REQUEST) {
             facts.put(texts.get("mail.calendar"), texts.get("mail.attached"));
@@ -115,6 +113,9 @@ record MailTexts(String publicUrl) {
             facts.put(texts.get("mail.status." + requireNonNullElse(state.failure(), state.status())), when);
         } else {
             facts.put(texts.get("mail.cancelled"), texts.get("mail.cancelled.by." + state.cancelledBy(), when));
+        }
+        if (!atHome.agree(times, booking.slot().start())) { // last, because every row above is in the studio's zone
+            facts.put(texts.get("mail.elsewhere", atHome.place()), home);
         }
         return facts;
     }
@@ -139,10 +140,11 @@ record MailTexts(String publicUrl) {
                     SummaryNotice.SERIES_FAILED, SummaryNotice.CANCELLATION_EXCUSED -> Look.GONE;
             default -> Look.DONE;
         };
-        return notice(kind, notice, texts, look, texts.get(kind + ".title"), texts.get(kind + ".text", notice.detail()));
+        return notice(kind, notice, texts, look, texts.get(kind + ".title"),
+                texts.get(kind + ".text", notice.detail()), true);
     }
 
-    MailText notice(String kind, Notice notice, Texts texts, Look look, String title, String text) {
+    MailText notice(String kind, Notice notice, Texts texts, Look look, String title, String text, boolean withEnd) {
         Times times = new Times(texts, notice.zone());
         Slot first = notice.slots().getFirst();
         String why = texts.has(kind + ".why") ? kind + ".why" : why(look);
@@ -152,7 +154,8 @@ record MailTexts(String publicUrl) {
                 texts.has(kind + ".more") ? texts.get(kind + ".more") : "");
         return new MailText(
                 texts, notice.studio(), look, withReason(words, reason, texts), notice.resource(), title,
-                List.of(times.format("day.headline", first.start().atZone(notice.zone())), times.span(first)),
+                List.of(times.format("day.headline", first.start().atZone(notice.zone())),
+                        withEnd ? times.span(first) : times.clock(first.start())),
                 notice.resource(), texts.get(kind + ".button"), publicUrl + notice.path(),
                 facts(kind, notice, texts, times),
                 texts.get(BookingMails.isForStaff(kind) ? "mail.why.subscribed" : why), null);
@@ -181,8 +184,6 @@ record MailTexts(String publicUrl) {
         ZonedDateTime local = moment.atZone(times.zone());
         boolean twice = times.zone().getRules().getValidOffsets(local.toLocalDateTime()).size() > 1;
         String clock = times.format(twice ? "clock.exact.twice" : "clock.exact", local);
-        return texts.get(
-                "mail.zoned", texts.get("day.time", times.format("day.year", local), clock),
-                texts.get("zone", times.place()));
+        return texts.get("day.time", times.format("day.year", local), clock);
     }
 }

@@ -74,8 +74,8 @@ class BookpostComposerTest {
         "confirmed, ko, 12월 18일 (금) 19:00에 만나요, '민지 님, 예약이 확정됐어요.'",
         "changed, en, 'New time: Friday 18 December, 19:00', 'The previous time was Thursday 17 December, 19:00 – 19:50.'",
         "changed, ko, 시간 변경: 12월 18일 (금) 19:00, 원래 시간은 12월 17일 (목) 19:00~19:50이었어요.",
-        "cancelled, en, 'Cancelled: Friday 18 December, 19:00', 'Tuesday 15 December 2026, 09:12:00 (Seoul time), by us'",
-        "cancelled, ko, 예약 취소: 12월 18일 (금) 19:00, '2026년 12월 15일 화요일 09:12:00 (서울 시간), 스튜디오'",
+        "cancelled, en, 'Cancelled: Friday 18 December, 19:00', 'Tuesday 15 December 2026, 09:12:00, by us'",
+        "cancelled, ko, 예약 취소: 12월 18일 (금) 19:00, '2026년 12월 15일 화요일 09:12:00, 스튜디오'",
         "received, en, 'Your request: Friday 18 December, 19:00', 'will respond by Wednesday 16 December, 09:12.'",
         "received, ko, 예약 요청: 12월 18일 (금) 19:00, 12월 16일 (수) 09:12까지 알려 드려요.",
         "toConfirm, en, 'Confirm your booking: Friday 18 December, 19:00', https://hangang.example/confirm?token=secret",
@@ -150,7 +150,7 @@ class BookpostComposerTest {
         for (Locale locale : List.of(Locale.ENGLISH, Locale.KOREAN)) {
             Email email = compose(mail(name, member(locale, "Min-ji")));
             assertThat(List.of(email.getPlainText(), email.getHTMLText())).allSatisfy(text -> assertThat(text)
-                    .containsPattern("2026.*09:12:00 \\((Seoul time|서울 시간)")
+                    .containsPattern("2026.*09:12:00")
                     .containsPattern("2026.*19:50 \\((Seoul time|서울 시간)"));
         }
     }

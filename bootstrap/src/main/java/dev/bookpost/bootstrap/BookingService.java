@@ -16,7 +16,7 @@ import dev.bookpost.application.member.Staff;
 import dev.bookpost.application.notice.internal.Calls;
 import dev.bookpost.application.outbox.internal.Running;
 import dev.bookpost.application.studio.StudioLifecycle;
-import dev.bookpost.application.timetable.internal.DetailsEmails;
+import dev.bookpost.application.timetable.internal.Announcements;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.member.Passwords;
 import dev.bookpost.domain.outbox.MailPreview;
@@ -77,7 +77,7 @@ final class BookingService {
         running.every(Duration.ofSeconds(5), () -> transactions.run(approvals::expireHolds));
         running.every(Duration.ofSeconds(1), () -> reminders.refreshQueued(transactions, REMINDER_BATCH));
         running.every(Duration.ofSeconds(5), useCases.waitlists()::review);
-        running.every(Duration.ofSeconds(15), new DetailsEmails(transactions, lifecycle, clock)::sendDue);
+        running.every(Duration.ofSeconds(15), new Announcements(transactions, lifecycle, clock)::sendDue);
         running.every(Duration.ofMinutes(1), useCases.resources()::returnClosedVisits);
         running.every(Duration.ofHours(1), useCases.accounts()::forget);
         running.every(Duration.ofHours(1), new Calls(transactions, clock)::cleanUp);

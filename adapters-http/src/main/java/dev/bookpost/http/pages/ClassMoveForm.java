@@ -3,15 +3,18 @@ package dev.bookpost.http.pages;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.timetable.internal.ClassMoves;
+import dev.bookpost.application.timetable.internal.ClassMoves.Obstacle;
 import dev.bookpost.application.timetable.internal.ClassMoves.WeeklyTime;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.member.Member;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.time.format.TextStyle;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** The offers on a resource's settings page: to move the bookings at its old times, and to email its new details. */
@@ -37,19 +40,22 @@ record ClassMoveForm(Pages pages) {
                         field -> WeeklyTime.parse(form.typed(field)),
                         (first, repeated) -> first));
         ClassMoves.Result result = pages.classMoves().move(actor, id, moves);
-        pages.go(ctx, "/studio/resources/" + id + "?moved=" + result.moved() + "&left=" + result.left());
+        String reasons = result.stayed().entrySet().stream()
+                .map(left -> "&left." + left.getKey() + "=" + left.getValue())
+                .collect(Collectors.joining());
+        pages.go(ctx, "/studio/resources/" + id + "?moved=" + result.moved() + reasons);
     }
 
     private void announce(Context ctx) {
         Form form = Form.of(pages.page(ctx), ctx);
         UUID id = ResourcePages.id(ctx);
-        pages.detailsEmails().decide(pages.member(form.page()), id, form.has("send"));
+        pages.announcements().decide(pages.member(form.page()), id, form.has("send"));
         pages.go(ctx, "/studio/resources/" + id + (form.has("send") ? "?done=announced" : ""));
     }
 
     private void announceAll(Context ctx) {
         Form form = Form.of(pages.page(ctx), ctx);
-        pages.detailsEmails().decide(pages.member(form.page()), null, form.has("send"));
+        pages.announcements().decide(pages.member(form.page()), null, form.has("send"));
         pages.go(ctx, "/studio/resources" + (form.has("send") ? "?saved=announced" : ""));
     }
 
@@ -59,17 +65,27 @@ record ClassMoveForm(Pages pages) {
             return requireNonNullElse(query.done(), "");
         }
         Page page = query.page();
-        int left = query.count("left");
-        return page.text("moves.done", query.count("moved")) + (left == 0 ? "" : " " + page.text("moves.left", left));
+        String left = Stream.of(Obstacle.values())
+                .filter(why -> query.count("left." + why) > 0)
+                .map(why -> " " + page.text("moves.left", query.count("left." + why), page.text("obstacle." + why)))
+                .collect(Collectors.joining());
+        return page.text("moves.done", query.count("moved"))
+                + (left.isEmpty() ? "" : left + " " + page.text("moves.left.told"));
     }
 
     static String text(Page page, WeeklyTime time) {
         return time.day().getDisplayName(TextStyle.FULL, page.texts().locale()) + " " + time.time();
     }
 
-    static String choice(Page page, Resource resource, WeeklyTime from, WeeklyTime to) {
-        return from.equals(to)
+    /** Returns the prefix of the form's texts, which differ if only the class's length has changed. */
+    static String wording(List<ClassMoves.OldTime> times) {
+        return times.stream().allMatch(ClassMoves.OldTime::keepsStart) ? "resize" : "moves";
+    }
+
+    static String choice(Page page, Resource resource, ClassMoves.OldTime old, WeeklyTime to) {
+        return old.from().equals(to)
                 ? page.text("moves.length", resource.rules().shortestLength())
-                : page.text("moves.to", text(page, to));
+                : page.join(
+                        page.text("moves.to", text(page, to)), old.held().contains(to) ? page.text("moves.held") : "");
     }
 }

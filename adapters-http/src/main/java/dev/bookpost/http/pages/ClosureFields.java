@@ -3,6 +3,8 @@ package dev.bookpost.http.pages;
 import dev.bookpost.application.booking.StudioForm.ClosureForm;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.booking.Closure;
+import dev.bookpost.domain.text.Times;
+import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
@@ -57,5 +59,22 @@ record ClosureFields(Form form) {
                 false,
                 "fault.closures",
                 closure -> closure.toClosure().hasEnded(zone, form.page().now()));
+    }
+
+    /** Writes whole days as dates, and any other closure with both of its times: {@code Friday 1 January 2027, 00:00 – 15:00}. */
+    String describe(Closure closure) {
+        Page page = form.page();
+        Times times = page.times(page.studio().zone());
+        String firstDay = times.format("day.year", closure.from());
+        String lastDay = times.format("day.year", closure.to().minusNanos(1));
+        boolean untilMidnight = closure.to().toLocalTime().equals(LocalTime.MIDNIGHT);
+        if (untilMidnight && closure.from().toLocalTime().equals(LocalTime.MIDNIGHT)) {
+            return firstDay.equals(lastDay) ? firstDay : page.text("span", firstDay, lastDay);
+        }
+        String end = untilMidnight ? "24:00" : times.format("clock", closure.to());
+        return page.text(
+                "span",
+                page.text("day.time", firstDay, times.format("clock", closure.from())),
+                firstDay.equals(lastDay) ? end : page.text("day.time", lastDay, end));
     }
 }

@@ -6,7 +6,7 @@ import dev.bookpost.application.member.Members.Session;
 import dev.bookpost.application.member.Profile;
 import dev.bookpost.application.timetable.internal.ClassMoves;
 import dev.bookpost.application.timetable.internal.ClosedBookings;
-import dev.bookpost.application.timetable.internal.DetailsEmails;
+import dev.bookpost.application.timetable.internal.Announcements;
 import dev.bookpost.application.timetable.internal.Rosters;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
@@ -99,8 +99,8 @@ public record Pages(UseCases useCases, HttpSettings settings, LimitedMembers lim
         return new ClassMoves(useCases.bookings().transactions(), useCases.approvals().lifecycle(), useCases.clock());
     }
 
-    DetailsEmails detailsEmails() {
-        return Reach.detailsEmails(useCases);
+    Announcements announcements() {
+        return Reach.announcements(useCases);
     }
 
     static String encode(String parameter) {

@@ -3,7 +3,7 @@ package dev.bookpost.http.pages;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.notice.internal.Calls;
-import dev.bookpost.application.timetable.internal.DetailsEmails;
+import dev.bookpost.application.timetable.internal.Announcements;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.CalendarEntry;
@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
 record Reach(UseCases useCases, Page page) {
     private static final int MAX_CALLS = 100;
 
-    /** A member to call, what to tell them, and the ids of those entries, separated by commas. */
-    record Call(Member member, @Nullable Member relative, List<String> news, String ids) {}
+    /** A member to call, why no email told them, what to tell them, and the ids of those entries, separated by commas. */
+    record Call(Member member, @Nullable Member relative, String why, List<String> news, String ids) {}
 
     /** The first calls to make. */
     record CallList(List<Call> shown, boolean hasMore) {}
@@ -98,10 +98,20 @@ record Reach(UseCases useCases, Page page) {
                         .map(call -> new Call(
                                 call.member(),
                                 relatives.get(call.member().id()),
+                                why(call),
                                 news(call.changes(), resources),
                                 call.ids().stream().map(String::valueOf).collect(Collectors.joining(","))))
                         .toList(),
                 open.size() > MAX_CALLS);
+    }
+
+    private String why(CallRepository.Call call) {
+        return call.member().hasEmail()
+                ? page.join(call.emails().stream()
+                        .sorted()
+                        .map(state -> page.text("calls.email." + state))
+                        .toArray(String[]::new))
+                : page.text("group.noEmail");
     }
 
     private List<String> news(List<CallRepository.Change> changes, Map<UUID, Resource> resources) {
@@ -109,7 +119,7 @@ record Reach(UseCases useCases, Page page) {
         for (CallRepository.Change change : changes) {
             Resource resource = resources.computeIfAbsent(change.resourceId(), useCases.resources()::get);
             Times times = page.times(resource.rules().zone());
-            String before = change.movedFrom() == null ? "" : times.near(change.movedFrom(), page.now());
+            String before = change.movedFrom() == null ? "" : times.moment(change.movedFrom(), page.now());
             String news = describe(change, resource, before);
             boolean endedAfterMove =
                     !before.isEmpty() && (change.topic() == Topic.CANCELLED || change.topic() == Topic.DECLINED);
@@ -123,7 +133,7 @@ record Reach(UseCases useCases, Page page) {
     }
 
     private String describe(CallRepository.Change change, Resource resource, String before) {
-        if (change.topic() == Topic.NOT_MOVED && resource.rules().isClosed(change.slot())) {
+        if (change.topic() == Topic.CALLED_OFF && resource.rules().isClosed(change.slot())) {
             return page.text("call.CLOSED");
         }
         String value = switch (change.topic()) {
@@ -140,12 +150,12 @@ record Reach(UseCases useCases, Page page) {
     }
 
     /** Returns what staff can email about a resource or, with null, about all of them. */
-    DetailsEmails.Offer newDetails(@Nullable UUID resourceId) {
-        return detailsEmails(useCases).offer(reader(), resourceId);
+    Announcements.Offer newDetails(@Nullable UUID resourceId) {
+        return announcements(useCases).offer(reader(), resourceId);
     }
 
-    static DetailsEmails detailsEmails(UseCases useCases) {
-        return new DetailsEmails(
+    static Announcements announcements(UseCases useCases) {
+        return new Announcements(
                 useCases.bookings().transactions(), useCases.approvals().lifecycle(), useCases.clock());
     }
 

@@ -25,11 +25,9 @@ import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.text.Texts;
-import dev.bookpost.domain.text.Times;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.time.Duration;
-import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
@@ -90,15 +88,8 @@ public record SettingsPages(Pages pages) {
             return resources.stream().map(Resource::requirements).map(name).distinct().toList();
         }
 
-        /** {@code Thursday 31 December 2026, 15:00 – Friday 1 January 2027}, or a single day */
         String text(ClosureForm closure) {
-            Times times = form.page().times(form.page().studio().zone());
-            List<String> ends = Stream.of(closure.from(), closure.to())
-                    .distinct()
-                    .map(end -> times.format("day.year", LocalDate.parse(end.substring(0, 10)))
-                            + end.substring(10).replace("T", ", "))
-                    .toList();
-            return ends.size() == 1 ? ends.getFirst() : form.page().text("span", ends.toArray());
+            return new ClosureFields(form).describe(closure.toClosure());
         }
 
         String lengths() {

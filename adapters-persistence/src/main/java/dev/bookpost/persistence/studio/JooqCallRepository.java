@@ -9,9 +9,7 @@ import static dev.bookpost.persistence.generated.Tables.EMAIL_SUPPRESSION;
 import static dev.bookpost.persistence.generated.Tables.FAMILY_CONTACT;
 import static dev.bookpost.persistence.generated.Tables.MEMBER;
 import static dev.bookpost.persistence.generated.Tables.MEMBER_CALL;
-import static dev.bookpost.persistence.generated.Tables.SESSION_SUCCESSOR;
 import static dev.bookpost.persistence.generated.Tables.WAITLIST_ENTRY;
-import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.BookingState.Status;
@@ -31,16 +29,15 @@ import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.JSONB;
-import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jooq.types.DayToSecond;
 import org.jspecify.annotations.NullMarked;
@@ -48,89 +45,35 @@ import org.jspecify.annotations.Nullable;
 
 @NullMarked
 record JooqCallRepository(DSLContext db) implements CallRepository {
-    private static final Set<Topic> TOPICS_OF_EVERY_RELEASE = EnumSet.range(Topic.CANCELLED, Topic.DETAILS);
+    static final Set<Topic> TOPICS_OF_EVERY_RELEASE = EnumSet.range(Topic.CANCELLED, Topic.DETAILS);
 
     static final Condition IS_LIVE = BOOKING.STATUS.in(Status.PENDING.name(), Status.CONFIRMED.name());
 
     private static final Condition HAS_NO_ADDRESS = MEMBER.EMAIL.endsWith("@" + Member.NO_EMAIL_DOMAIN);
 
+    static final Condition HAS_NO_WORKING_ADDRESS = HAS_NO_ADDRESS.or(isSuppressed(MEMBER.EMAIL));
+
     /** An earlier release erases members without knowing this table. */
-    private static final Condition IS_ERASED = MEMBER.EMAIL.endsWith("@" + Member.ERASED_DOMAIN);
+    static final Condition IS_ERASED = MEMBER.EMAIL.endsWith("@" + Member.ERASED_DOMAIN);
 
     /** It is read from the outbox each time, so a late bounce adds a call and a successful retry removes it. */
-    private static final Field<Boolean> FAILED = DSL.coalesce(
+    static final Field<Boolean> FAILED = DSL.coalesce(
             DSL.field(DSL.select(DSL.field(emailFailed())).from(EMAIL).where(EMAIL.ID.eq(MEMBER_CALL.EMAIL_ID))),
             MEMBER_CALL.FAILED);
 
-    private static final Condition IS_DELAYED = DSL.or(
+    static final Condition IS_DELAYED = DSL.or(
             EMAIL_OUTBOX.LOG.ne(JSONB.valueOf("[]")),
             EMAIL_OUTBOX.ENQUEUED_AT.lt(DSL.currentInstant().minus(DayToSecond.valueOf(Duration.ofMinutes(1)))));
 
     static final Condition CALLED_OFF_WITHOUT_EMAIL =
-            MEMBER_CALL.TOPIC.eq(Topic.NOT_MOVED.name()).and(MEMBER_CALL.EMAIL_ID.isNull());
-
-    private static final Table<?> CALL_AND_BOOKING =
-            MEMBER_CALL.leftJoin(BOOKING).on(BOOKING.ID.eq(MEMBER_CALL.BOOKING_ID));
-
-    /** An entry follows its booking to a new time. */
-    private static final Field<Instant> START = DSL.coalesce(BOOKING.STARTS_AT, MEMBER_CALL.STARTS_AT);
-
-    private static final Field<Instant> END = DSL.coalesce(BOOKING.ENDS_AT, MEMBER_CALL.ENDS_AT);
-
-    private static final Condition IS_SUCCESSOR = DSL.and(
-            SESSION_SUCCESSOR.RESOURCE_ID.eq(MEMBER_CALL.RESOURCE_ID),
-            SESSION_SUCCESSOR.OLD_START.eq(MEMBER_CALL.STARTS_AT));
-
-    private static final Condition STILL_APPLIES = DSL.or(TOPICS_OF_EVERY_RELEASE.stream()
-            .map(topic -> MEMBER_CALL.TOPIC.eq(topic.name()).and(stillApplies(topic)))
-            .toList());
-
-    /** Compares an entry with the present state, so that it does not matter who made a later change. */
-    private static Condition stillApplies(Topic topic) {
-        Condition atThatTime = IS_LIVE.and(BOOKING.STARTS_AT.eq(MEMBER_CALL.STARTS_AT));
-        return switch (topic) {
-            case CANCELLED, DECLINED -> DSL.not(hasBookedAgain());
-            case WAITLIST_ENDED -> DSL.not(hasBookedAgain().or(isWaiting()));
-            case APPROVED, PROMOTED, DETAILS, RESTORED, LENGTH, ZONE, PLACE, REGULAR_TEACHER -> IS_LIVE;
-            case MOVED, TEACHER, NOT_MOVED -> atThatTime;
-            case WAITLIST_MOVED -> isWaiting();
-        };
-    }
-
-    private static Condition isWaiting() {
-        return DSL.exists(DSL.selectOne()
-                .from(WAITLIST_ENTRY)
-                .where(
-                        WAITLIST_ENTRY.RESOURCE_ID.eq(MEMBER_CALL.RESOURCE_ID),
-                        WAITLIST_ENTRY.MEMBER_ID.eq(MEMBER_CALL.MEMBER_ID),
-                        WAITLIST_ENTRY.STARTS_AT.eq(MEMBER_CALL.STARTS_AT)));
-    }
-
-    /** A second seat that the member already had does not count. */
-    private static Condition hasBookedAgain() {
-        var again = BOOKING.as("again");
-        return DSL.exists(DSL.selectOne()
-                .from(again)
-                .where(
-                        again.MEMBER_ID.eq(MEMBER_CALL.MEMBER_ID),
-                        again.RESOURCE_ID.eq(MEMBER_CALL.RESOURCE_ID),
-                        again.STARTS_AT.eq(MEMBER_CALL.STARTS_AT),
-                        again.STATUS.in(Status.PENDING.name(), Status.CONFIRMED.name()),
-                        BOOKING.ID.isNull().or(again.STATUS_FIXED_AT.ge(BOOKING.STATUS_FIXED_AT))));
-    }
-
-    private static Condition isUntold(Urgency urgency) {
-        return DSL.or(
-                DSL.condition(FAILED),
-                isNear(urgency.ifDelayed()).and(isQueued(IS_DELAYED.or(isNear(urgency.always())))));
-    }
+            MEMBER_CALL.TOPIC.eq(storedName(Topic.CALLED_OFF)).and(MEMBER_CALL.EMAIL_ID.isNull());
 
     /** A member must hear of a move before the earlier of its two times. */
-    private static Condition isNear(Instant startsBy) {
+    static Condition isNear(Instant startsBy) {
         return DSL.least(MEMBER_CALL.STARTS_AT, MEMBER_CALL.MOVED_FROM).le(startsBy);
     }
 
-    private static Condition isQueued(Condition condition) {
+    static Condition isQueued(Condition condition) {
         return DSL.exists(DSL.selectOne()
                 .from(EMAIL_OUTBOX)
                 .where(EMAIL_OUTBOX.ID.eq(MEMBER_CALL.EMAIL_ID), EMAIL_OUTBOX.DEAD.isFalse(), condition));
@@ -141,10 +84,15 @@ record JooqCallRepository(DSLContext db) implements CallRepository {
         return db.fetchExists(MEMBER_CALL, isNear(startsBy), isQueued(IS_DELAYED));
     }
 
+    /** Returns the name that release 0.5 also reads and writes. */
+    static String storedName(Topic topic) {
+        return topic == Topic.CALLED_OFF ? "NOT_MOVED" : topic.name();
+    }
+
     /** A later release may have stored a topic that this one does not know. */
     static Topic toTopic(String name) {
         return Stream.of(Topic.values())
-                .filter(topic -> topic.name().equals(name))
+                .filter(topic -> storedName(topic).equals(name))
                 .findFirst()
                 .orElse(Topic.DETAILS);
     }
@@ -183,7 +131,7 @@ record JooqCallRepository(DSLContext db) implements CallRepository {
                         .limit(1)
                         .fetchOne(EMAIL_OUTBOX.ID);
         List<UUID> calledOff = changes.stream()
-                .filter(change -> change.topic() == Topic.NOT_MOVED)
+                .filter(change -> change.topic() == Topic.CALLED_OFF)
                 .map(Change::bookingId)
                 .toList();
         if (email != null && !calledOff.isEmpty()) { // the email takes the place of a call
@@ -201,88 +149,23 @@ record JooqCallRepository(DSLContext db) implements CallRepository {
                                 change.resourceId(),
                                 member.id(),
                                 change.bookingId(),
-                                (TOPICS_OF_EVERY_RELEASE.contains(change.topic()) ? change.topic() : Topic.DETAILS)
-                                        .name(),
+                                storedName(
+                                        TOPICS_OF_EVERY_RELEASE.contains(change.topic())
+                                                ? change.topic()
+                                                : Topic.DETAILS),
                                 change.slot().start(),
                                 change.slot().end(),
                                 change.movedFrom(),
                                 email,
                                 email == null,
-                                change.topic().name()))
+                                storedName(change.topic())))
                         .toList())
                 .execute();
     }
 
     @Override
-    public List<Call> open(Filter filter, Urgency urgency) {
-        Field<Instant> earliest = DSL.field(DSL.select(DSL.min(START))
-                .from(CALL_AND_BOOKING)
-                .where(MEMBER_CALL.MEMBER_ID.eq(MEMBER.ID), STILL_APPLIES)
-                .and(isUntold(urgency)));
-        List<Member> members = db.selectFrom(MEMBER)
-                .where(MEMBER.ID.in(DSL.select(MEMBER_CALL.MEMBER_ID)
-                        .from(MEMBER_CALL)
-                        .where(matches(filter, MEMBER_CALL.RESOURCE_ID, MEMBER_CALL.STARTS_AT, MEMBER_CALL.ENDS_AT)
-                                .or(startsWithin(filter, MEMBER_CALL.MOVED_FROM))
-                                .orExists(DSL.selectOne()
-                                        .from(SESSION_SUCCESSOR)
-                                        .where(IS_SUCCESSOR, startsWithin(filter, SESSION_SUCCESSOR.NEW_START))))
-                        .and(isUntold(urgency))))
-                .and(earliest.isNotNull())
-                .andNot(IS_ERASED)
-                .and(isWanted(filter))
-                .orderBy(earliest, MEMBER.NAME, MEMBER.ID)
-                .fetch(JooqMemberRepository::toMember);
-        if (members.isEmpty()) {
-            return List.of();
-        }
-        Field<Boolean> applies = DSL.coalesce(DSL.field(STILL_APPLIES), false);
-        Map<UUID, List<Entry>> missed = db.select(MEMBER_CALL.fields())
-                .select(START, END, applies)
-                .from(CALL_AND_BOOKING)
-                .where(MEMBER_CALL.MEMBER_ID.in(members.stream().map(Member::id).toList()))
-                .and(isUntold(urgency))
-                .orderBy(START, MEMBER_CALL.ID)
-                .fetchGroups(
-                        MEMBER_CALL.MEMBER_ID,
-                        row -> new Entry(
-                                row.get(MEMBER_CALL.ID),
-                                new Change(
-                                        toTopic(requireNonNullElse(
-                                                row.get(MEMBER_CALL.EXACT_TOPIC), row.get(MEMBER_CALL.TOPIC))),
-                                        row.get(MEMBER_CALL.RESOURCE_ID),
-                                        row.get(MEMBER_CALL.BOOKING_ID),
-                                        new Slot(row.get(START), row.get(END)),
-                                        row.get(MEMBER_CALL.MOVED_FROM)),
-                                row.get(applies)));
-        return members.stream()
-                .flatMap(member -> Stream.ofNullable(missed.get(member.id()))
-                        .map(entries -> new Call(
-                                member,
-                                entries.stream()
-                                        .filter(Entry::applies)
-                                        .map(entry -> withKnownTime(entry.change(), entries))
-                                        .distinct()
-                                        .toList(),
-                                entries.stream().map(Entry::id).toList())))
-                .toList();
-    }
-
-    private record Entry(long id, Change change, boolean applies) {}
-
-    /** A member who missed a move still expects the time before it, so a later move or cancellation names that time. */
-    private static Change withKnownTime(Change change, List<Entry> missed) {
-        if (!Set.of(Topic.MOVED, Topic.CANCELLED, Topic.DECLINED).contains(change.topic())) {
-            return change;
-        }
-        return missed.stream()
-                .map(Entry::change)
-                .filter(move -> move.topic() == Topic.MOVED && Objects.equals(move.bookingId(), change.bookingId()))
-                .findFirst()
-                .map(Change::movedFrom)
-                .filter(known -> !known.equals(change.slot().start()))
-                .map(known -> new Change(change.topic(), change.resourceId(), change.bookingId(), change.slot(), known))
-                .orElse(change);
+    public List<Call> open(Filter filter, Urgency urgency, BiPredicate<UUID, Slot> isCalledOff, int limit) {
+        return new OpenCallQueries(db, urgency).list(filter, isCalledOff, limit);
     }
 
     @Override
@@ -319,7 +202,7 @@ record JooqCallRepository(DSLContext db) implements CallRepository {
                 .from(seats)
                 .join(MEMBER)
                 .on(MEMBER.ID.eq(BOOKING.MEMBER_ID))
-                .where(HAS_NO_ADDRESS.or(isSuppressed(MEMBER.EMAIL)))
+                .where(HAS_NO_WORKING_ADDRESS)
                 .and(isWanted(filter))
                 .orderBy(MEMBER.NAME, MEMBER.ID)
                 .fetch()
@@ -368,10 +251,6 @@ record JooqCallRepository(DSLContext db) implements CallRepository {
                 filter.resourceId() == null ? DSL.trueCondition() : resource.eq(filter.resourceId()),
                 filter.from() == null ? DSL.noCondition() : end.gt(filter.from()),
                 filter.to() == null ? DSL.noCondition() : start.lt(filter.to()));
-    }
-
-    private static Condition startsWithin(Filter filter, Field<Instant> start) {
-        return matches(filter, MEMBER_CALL.RESOURCE_ID, start, start.plus(DayToSecond.valueOf(Duration.ofSeconds(1))));
     }
 
     private static Condition isWanted(Filter filter) {

@@ -99,7 +99,7 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
                 .filter(row -> row.getKey().isAhead(clock.instant())
                         && !row.getKey().slot().overlaps(period))
                 .forEach(row -> CallRepository.follow(
-                        tx, row.getValue(), null, List.of(Change.of(Topic.NOT_MOVED, row.getKey()))));
+                        tx, row.getValue(), null, List.of(Change.of(Topic.CALLED_OFF, row.getKey()))));
     }
 
     private static boolean isApproval(BookingEvent.StatusChanged changed) {

@@ -151,6 +151,11 @@ public final class Seats {
                 lifecycle.apply(locks, new BookingEvent.Moved(booking, booking.movedTo(unit.getAsInt(), slot, state))));
     }
 
+    /** Gives a locked booking a new revision, so that calendars accept the entry in its next email. */
+    public Booking revise(Booking booking) {
+        return lifecycle.annotate(locks, booking.with(booking.state()), booking.details());
+    }
+
     /** Saves a locked resource whose closures have changed without affecting a booking. */
     public void saveClosures(Resource resource) {
         locks.save(resource);

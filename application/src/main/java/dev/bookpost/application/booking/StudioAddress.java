@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
 /** Treats a new address of the studio as a new place for each of its resources. */
 @NullMarked
 record StudioAddress(BookingLifecycle lifecycle) {
-    /** Saves the locked studio. */
+    /** Saves the locked studio. Revising all of its bookings would keep every resource locked for too long, so each is revised with its email. */
     void save(Transaction tx, Studio before, Studio after) {
         BookingLocks locks = new BookingLocks(tx, lifecycle);
         if (!before.address().equals(after.address())) {
@@ -18,9 +18,7 @@ record StudioAddress(BookingLifecycle lifecycle) {
         }
         tx.resources().save(after);
         for (UUID id : locks.resourceIds()) {
-            if (ChangedDetails.record(tx, locks.resource(id), tx.resources().get(id), lifecycle.now())) {
-                lifecycle.revise(locks, id);
-            }
+            ChangedDetails.record(tx, locks.resource(id), tx.resources().get(id), lifecycle.now());
         }
     }
 }

@@ -107,10 +107,15 @@ public record Resource(
         return ownRules.slotAt(start, ownRules.shortestLength());
     }
 
+    /** Whether the timetable has a session with this start, regardless of closures. */
+    public boolean hasSessionAt(Instant start) {
+        return ownRules.isScheduled(sessionAt(start)) && !new BackToBack(ownRules).isMidSession(start);
+    }
+
     /** Whether a booked time will not take place: it is closed, or its class is archived or no longer meets then. */
     public boolean isCalledOff(Slot slot) {
         return rules().isClosed(slot) || isClass()
-                && (archived || !ownRules.isScheduled(slot) && !ownRules.isScheduled(sessionAt(slot.start())));
+                && (archived || !ownRules.isScheduled(slot) && !hasSessionAt(slot.start()));
     }
 
     /** Like {@link #isCalledOff(Slot)}, but today's timetable says nothing about a session that began before a moment. */

@@ -144,6 +144,7 @@ public record TimeRules(
                         opening.start(), start -> start.isBefore(opening.end()), start -> start.plus(step)))
                 .filter(start -> LocalDate.ofInstant(start, zone).equals(day))
                 .distinct() // openings can overlap
+                .filter(start -> !new BackToBack(this).isMidSession(start))
                 .map(start -> slotAt(start, minutes))
                 .filter(slot -> objectionTo(slot, now).isEmpty())
                 .toList();

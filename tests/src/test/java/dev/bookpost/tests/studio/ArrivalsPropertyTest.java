@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.notice.internal.Calls;
+import dev.bookpost.application.timetable.internal.Announcements;
 import dev.bookpost.application.timetable.internal.ClassMoves;
 import dev.bookpost.application.timetable.internal.ClassMoves.WeeklyTime;
-import dev.bookpost.application.timetable.internal.DetailsEmails;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
@@ -56,8 +56,8 @@ class ArrivalsPropertyTest {
     private final Member owner = STUDIO.operator.member();
     private final ClassMoves moves =
             new ClassMoves(STUDIO.transactions, useCases.approvals().lifecycle(), CLOCK);
-    private final DetailsEmails details =
-            new DetailsEmails(STUDIO.transactions, useCases.approvals().lifecycle(), CLOCK);
+    private final Announcements details =
+            new Announcements(STUDIO.transactions, useCases.approvals().lifecycle(), CLOCK);
     private final List<Member> members = IntStream.range(0, 8)
             .mapToObj(n -> STUDIO.member("Member " + n).member())
             .toList();
@@ -104,6 +104,7 @@ class ArrivalsPropertyTest {
         members.forEach(this::bookOrWait);
         deliver();
         for (int step = 0; step < steps; step++) {
+            CLOCK.now = CLOCK.now.plusSeconds(1);
             switch (random.nextInt(16)) {
                 case 0, 1, 2, 3 -> edit();
                 case 4, 5 -> decideMoves();

@@ -200,10 +200,10 @@ class CallsTest extends StudioFixture {
         move(STUDIO.operator, id, 40 + WEEK).expect(200);
         move(STUDIO.operator, id, 40 + 2 * WEEK).expect(200);
         assertThat(toCall()).containsExactly("Child MOVED");
-        assertThat(STUDIO.operator.page("/bookings/" + id)).contains("Moved from Tomorrow");
+        assertThat(STUDIO.operator.page("/bookings/" + id)).contains("Moved from 16:00 tomorrow");
         act(STUDIO.operator, id, "cancel").expect(200);
         assertThat(toCall()).containsExactly("Child CANCELLED");
-        assertThat(STUDIO.operator.page("/bookings/" + id)).contains("Originally Tomorrow");
+        assertThat(STUDIO.operator.page("/bookings/" + id)).contains("Originally 16:00 tomorrow");
     }
 
     @Test

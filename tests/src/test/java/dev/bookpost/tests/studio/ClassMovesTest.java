@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bookpost.application.timetable.internal.ClassMoves;
+import dev.bookpost.application.timetable.internal.ClassMoves.Obstacle;
 import dev.bookpost.application.timetable.internal.ClassMoves.Result;
 import dev.bookpost.application.timetable.internal.ClassMoves.WeeklyTime;
 import dev.bookpost.domain.member.Member;
@@ -49,7 +50,7 @@ class ClassMovesTest extends StudioFixture {
         assertThat(moves.list(owner, group))
                 .extracting(old -> old.from() + " " + old.bookings() + " " + old.suggested())
                 .containsExactly("TUESDAY 16:00 4 TUESDAY 16:30");
-        assertThat(move("TUESDAY 16:00", "TUESDAY 16:30")).isEqualTo(new Result(4, 2, 0));
+        assertThat(move("TUESDAY 16:00", "TUESDAY 16:30")).isEqualTo(new Result(4, 2, Map.of()));
 
         assertThat(moves.list(owner, group)).isEmpty();
         assertThat(emails(regular)).containsExactly("series-booked", "class-moved");
@@ -71,7 +72,7 @@ class ClassMovesTest extends StudioFixture {
         book(guest, group, 41);
         edit(group, "'hours': {'tue': '16:30-18:30'}");
         assertThat(move("TUESDAY 16:00", "TUESDAY 16:30", "TUESDAY 17:00", "TUESDAY 17:30"))
-                .isEqualTo(new Result(4, 2, 0));
+                .isEqualTo(new Result(4, 2, Map.of()));
         assertThat(QueuedEmails.of(STUDIO, regular, "class-moved")
                         .getFirst()
                         .getAttachments()
@@ -89,7 +90,8 @@ class ClassMovesTest extends StudioFixture {
         book(guest, group, 64);
         book(STUDIO.member("Last"), group, 64);
         edit(group, "'hours': {'wed': '16:00-17:00'}, 'closures': [{'from': '2027-03-10', 'to': '2027-03-10'}]");
-        assertThat(move("TUESDAY 16:00", "WEDNESDAY 16:00")).isEqualTo(new Result(0, 0, 2));
+        assertThat(move("TUESDAY 16:00", "WEDNESDAY 16:00"))
+                .isEqualTo(new Result(0, 0, Map.of(Obstacle.FULL, 1, Obstacle.CLOSED, 1)));
         assertThat(emails(regular)).containsExactly("booking-confirmed", "booking-confirmed", "details-changed");
         assertThatThrownBy(() -> move("TUESDAY 16:00", "WEDNESDAY 17:00")).hasMessage("off-grid");
         assertThatThrownBy(() -> WeeklyTime.parse("TUESDAY")).hasMessage("invalid-request");
@@ -140,7 +142,7 @@ class ClassMovesTest extends StudioFixture {
         book(regular, group, 40);
         book(regular, group, 40);
         edit(group, "'hours': {'wed': '16:00-17:00'}");
-        assertThat(move("TUESDAY 16:00", "WEDNESDAY 16:00")).isEqualTo(new Result(2, 1, 0));
+        assertThat(move("TUESDAY 16:00", "WEDNESDAY 16:00")).isEqualTo(new Result(2, 1, Map.of()));
         assertThat(email(regular, "class-moved")).containsOnlyOnce("Wednesday 3 March, 16:00 – 17:00");
     }
 
@@ -154,7 +156,7 @@ class ClassMovesTest extends StudioFixture {
         edit(group, "'hours': {'tue': '16:30-17:30'}");
         String rebooked = request(group, 40 + 2 * WEEK, "").replace(":00:00Z", ":30:00Z");
         guest.client().post("/api/bookings", rebooked).expect(201);
-        assertThat(move("TUESDAY 16:00", "TUESDAY 16:30")).isEqualTo(new Result(1, 1, 2));
+        assertThat(move("TUESDAY 16:00", "TUESDAY 16:30")).isEqualTo(new Result(1, 1, Map.of(Obstacle.CLASH, 2)));
         assertThat(emails(regular)).endsWith("booking-changed");
     }
 }

@@ -10,6 +10,7 @@ import dev.bookpost.domain.text.Times;
 import dev.bookpost.tests.booking.TestStudio;
 import java.io.IOException;
 import java.time.Instant;
+import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
@@ -17,6 +18,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Plays the mail server and the members: it accepts or defers emails, and members believe only the accepted ones. */
@@ -75,20 +78,35 @@ final class Expectations {
     private static Map<UUID, Expectation> read(String kind, String payload, List<Booking> bookings) {
         Map<UUID, Expectation> said = new HashMap<>();
         Times times = new Times(new Texts(Locale.ENGLISH), ZoneOffset.UTC);
-        boolean calledOff = kind.equals("booking-cancelled") || payload.contains("NOT_MOVED");
+        boolean calledOff = kind.equals("booking-cancelled") || payload.contains("CALLED_OFF");
         String hall = payload.replaceFirst(".*(Hall \\d+).*", "$1");
         List<Slot> slots = slots(payload);
         for (Booking booking : bookings) {
             Instant start = booking.slot().start();
             slots.stream()
                     .filter(slot -> slot.start().equals(start))
-                    .forEach(slot ->
-                            said.put(booking.id(), new Expectation(start, calledOff ? NOTHING : plan(slot, hall))));
+                    .forEach(slot -> said.put(
+                            booking.id(),
+                            new Expectation(
+                                    start, calledOff ? NOTHING : plan(withStatedEnd(slot, payload, times), hall))));
             if (payload.matches(".*couldn’t move[^.]*" + times.dayAndClock(start) + ".*")) {
                 said.put(booking.id(), new Expectation(start, NOTHING));
             }
         }
         return said;
+    }
+
+    private static Slot withStatedEnd(Slot booked, String payload, Times times) {
+        Matcher stated = Pattern.compile("now runs [^.]*?" + times.clock(booked.start()) + " – ([0-9:]+)")
+                .matcher(payload);
+        return stated.find()
+                ? new Slot(
+                        booked.start(),
+                        booked.start()
+                                .atZone(times.zone())
+                                .with(LocalTime.parse(stated.group(1)))
+                                .toInstant())
+                : booked;
     }
 
     private static List<Slot> slots(String payload) {

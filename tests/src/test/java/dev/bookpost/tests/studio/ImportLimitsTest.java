@@ -215,4 +215,36 @@ class ImportLimitsTest extends StudioFixture {
         assertThat(upload(OWNER, csv).expect(200).json().toString()).contains("issue a pass");
         assertThat(passes()).containsExactly("5");
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Name,Bia Paz (refunded),true",
+        "Name,Bia Paz - CANCELLED,true",
+        "Name,Bia Paz-expired,true",
+        "First name,[on hold] Bia,true",
+        "이름,김하나(환불),true",
+        "이름,김하나환불,true",
+        "이름,정지은 정지중,true",
+        "'Name,Phone','Bia,010-5550-1234 refunded',true",
+        "이름,정지은,false",
+        "이름,양도현 (초등),false",
+        "Name,Ana Voidescu,false"
+    })
+    void a_status_word_beside_a_name_is_asked_about(String heading, String cell, boolean asked) {
+        ImportBrowser page =
+                new ImportBrowser(OWNER, heading + ",Email,Remaining visits\n" + cell + "," + email + ",5\n");
+        assertThat(page.text().contains("Leave out the pass on line 2")).isEqualTo(asked);
+        page.save();
+        assertThat(passes()).containsExactly("5");
+    }
+
+    @Test
+    void the_error_for_a_long_phone_number_states_the_limit() {
+        String phone = "1".repeat(101);
+        assertThat(List.of(
+                        upload(OWNER, file("Phone", phone)),
+                        OWNER.post("/api/members", "{'name': 'Ann', 'phone': '" + phone + "'}")))
+                .allSatisfy(answer ->
+                        assertThat(answer.expect(400).json().toString()).contains("100 characters"));
+    }
 }

@@ -177,7 +177,7 @@ class TimetableChangesTest extends StudioFixture {
                         .getAttachments()
                         .getFirst()
                         .readAllData())
-                .contains("LOCATION:Annex", "SEQUENCE:1");
+                .contains("LOCATION:Annex", "SEQUENCE:2");
     }
 
     @Test

@@ -3,97 +3,17 @@ package dev.bookpost.tests.studio;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.booking.internal.Untold;
-import dev.bookpost.application.notice.internal.Calls;
-import dev.bookpost.application.timetable.internal.DetailsEmails;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.booking.TestStudio;
-import dev.bookpost.tests.booking.TestStudio.Person;
-import java.time.Instant;
 import java.util.List;
-import java.util.UUID;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members hear of every change before their session, also if staff decide nothing or the email is stuck. */
-class UntoldTest {
-    private static final MovableClock CLOCK = new MovableClock();
-    private static final Instant START = TestStudio.at(40);
-    private static final String CLOSED = "'closures': [{'from': '2027-03-02', 'to': '2027-03-02'}]";
-
-    @AutoClose
-    private static final TestStudio STUDIO = new TestStudio("untold", CLOCK, 1_000);
-
-    private static final Person OWNER = STUDIO.operator;
-
-    private final Calls calls = new Calls(STUDIO.transactions, CLOCK);
-    private final UUID group =
-            STUDIO.resource("'capacity': 2, 'lengths': [60], 'everyMinutes': 60, 'hours': {'tue': '16:00-18:00'}");
-    private final String settings = "/studio/resources/" + group;
-    private final Person member = STUDIO.member("Regular");
-    private final String booking = member.book(group, 40, 41).expect(201).text("id");
-
-    @AfterEach
-    void reset() {
-        STUDIO.db.execute("truncate resource, email_outbox cascade");
-        STUDIO.db.execute("update studio set closures = '[]'");
-        CLOCK.now = TestStudio.NOW;
-    }
-
-    private void edit(String fields) {
-        OWNER.client()
-                .send("PATCH", "/api/resources/" + group, "{" + fields + "}")
-                .expect(200);
-    }
-
-    private void minutesBefore(int minutes) {
-        CLOCK.now = START.minusSeconds(60L * minutes);
-    }
-
-    private void runJob(int... minutesBefore) {
-        for (int minutes : minutesBefore) {
-            minutesBefore(minutes);
-            new DetailsEmails(STUDIO.transactions, STUDIO.useCases.approvals().lifecycle(), CLOCK).sendDue();
-        }
-    }
-
-    private List<String> toCall() {
-        return calls.open(OWNER.member(), new Filter(null, group, null, null, null), 10).stream()
-                .flatMap(call -> call.changes().stream())
-                .map(change -> change.topic().name())
-                .toList();
-    }
-
-    private List<String> emails(String kind) {
-        return QueuedEmails.of(STUDIO, member, kind).stream()
-                .map(email -> email.getPlainText())
-                .toList();
-    }
-
-    private List<String> news() {
-        return emails("details-changed").stream()
-                .map(text -> text.substring(0, text.indexOf(':')))
-                .toList();
-    }
-
-    private void cancel() {
-        OWNER.client()
-                .post("/api/bookings/" + booking + "/cancel", "{'reason': 'Burst pipe'}")
-                .expect(200);
-    }
-
-    private String shownEntries() {
-        return Browser.valueOf("entries", OWNER.page("/studio/day"));
-    }
-
-    private void tick(String entries) {
-        OWNER.submit("/studio/calls", "member=" + member.member().id(), "entries=" + entries);
-    }
-
+class UntoldTest extends UntoldFixture {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -102,7 +22,7 @@ class UntoldTest {
                 "'hours': {'thu': '16:00-17:00'}|Not taking place",
                 CLOSED + "|Not taking place",
                 "'archived': true|Not taking place",
-                "'lengths': [90]|New end time",
+                "'lengths': [90]|New class length",
                 "'locations': {'en': 'Annex'}|New location",
                 "'teacher': 'Kim'|New teacher",
                 "'timeZone': 'Europe/Berlin'|New local time"
@@ -159,7 +79,7 @@ class UntoldTest {
         String outdated = shownEntries();
         edit(CLOSED);
         tick(outdated);
-        assertThat(toCall()).containsExactly("NOT_MOVED");
+        assertThat(toCall()).containsExactly("CALLED_OFF");
 
         tick(shownEntries());
         runJob(120, 110);
@@ -239,9 +159,8 @@ class UntoldTest {
 
     @Test
     void a_new_address_is_offered_as_an_email() {
-        OWNER.client()
-                .send("PATCH", "/api/studio", "{'names': {'en': 'Studio'}, 'address': {'en': '5 River Road'}}")
-                .expect(200);
+        setAddress("'en': '1 Hill Street'");
+        setAddress("'en': '5 River Road'");
         assertThat(OWNER.page("/studio/resources")).contains("Email the new details");
         member.submit("/studio/details", "send=1");
         assertThat(news()).isEmpty();
@@ -341,8 +260,16 @@ class UntoldTest {
         assertThat(OWNER.page("/studio/week")).contains("lesson wait", "Regular · Not confirmed yet");
     }
 
-    @Test
-    void a_confirmation_does_not_repeat_the_time_zone_for_its_deadline() {
-        assertThat(emails("booking-confirmed").getFirst()).containsPattern("(?m)until Tuesday 2 March, 16:00$");
+    @ParameterizedTest
+    @ValueSource(strings = {"UTC", "Europe/Berlin"})
+    void a_confirmation_names_each_time_zone_once(String zone) {
+        member.client()
+                .send("PATCH", "/api/members/me", "{'timeZone': '" + zone + "'}")
+                .expect(200);
+        member.book(group, 41, 42).expect(201);
+        assertThat(emails("booking-confirmed").getLast())
+                .containsOnlyOnce("UTC")
+                .containsOnlyOnce(zone.replace("Europe/", ""))
+                .containsPattern("(?m)until Tuesday 2 March, 17:00$");
     }
 }

@@ -6,12 +6,15 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.studio.internal.CallRepository.Topic;
 import dev.bookpost.domain.studio.internal.NoticeRepository;
+import dev.bookpost.domain.studio.internal.NoticeRepository.Edit;
 import dev.bookpost.domain.studio.internal.ScheduleRepository;
+import dev.bookpost.domain.text.Localized;
 import dev.bookpost.domain.text.Texts;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /** Notes the edits to a resource or its studio that a booking's own row cannot show, for {@link Untold}. */
@@ -21,23 +24,45 @@ public final class ChangedDetails {
 
     /** Returns whether calendars need an update. The resource must be locked. */
     public static boolean record(Transaction tx, Resource before, Resource after, Instant now) {
-        boolean newPlace = !places(before).equals(places(after));
-        boolean newTeacher =
-                !before.requirements().teacher().equals(after.requirements().teacher());
-        if (newPlace) {
-            mark(tx, after, Topic.PLACE, now, slot -> true);
+        Edit place = new Edit(after, Topic.PLACE, places(before), places(after), now);
+        Edit teacher = new Edit(
+                after,
+                Topic.REGULAR_TEACHER,
+                before.requirements().teacher(),
+                after.requirements().teacher(),
+                now);
+        Edit zone = new Edit(
+                after,
+                Topic.ZONE,
+                before.ownRules().zone().getId(),
+                after.ownRules().zone().getId(),
+                now);
+        if (!isSamePlace(before, after)) {
+            mark(tx, place, slot -> true);
         }
-        if (newTeacher) {
-            mark(tx, after, Topic.REGULAR_TEACHER, now, slot -> true);
-        }
-        if (!before.ownRules().zone().equals(after.ownRules().zone())) {
-            mark(tx, after, Topic.ZONE, now, slot -> showsOtherTime(before, after, slot) && !after.isCalledOff(slot));
-        }
-        boolean revised = newPlace || newTeacher || !before.name().equals(after.name());
+        mark(tx, teacher, slot -> true);
+        mark(tx, zone, slot -> showsOtherTime(before, after, slot));
+        boolean revised = differs(place) || differs(teacher) || !before.name().equals(after.name());
         if (revised) {
             ScheduleRepository.of(tx).ifPresent(stored -> stored.revise(after.id()));
         }
         return revised;
+    }
+
+    private static boolean differs(Edit edit) {
+        return !edit.before().equals(edit.after());
+    }
+
+    /** The studio's first address, or an added translation, only describes the place that members already go to. */
+    private static boolean isSamePlace(Resource before, Resource after) {
+        return before.requirements().room().equals(after.requirements().room())
+                && before.location().equals(Localized.NONE) == after.location().equals(Localized.NONE)
+                && onlyAdds(before.location(), after.location())
+                && onlyAdds(before.studio().address(), after.studio().address());
+    }
+
+    private static boolean onlyAdds(Localized before, Localized after) {
+        return after.byLanguage().entrySet().containsAll(before.byLanguage().entrySet());
     }
 
     /** Whether a new time zone changes the local time at which a booking starts. */
@@ -46,18 +71,24 @@ public final class ChangedDetails {
                 .equals(LocalDateTime.ofInstant(slot.start(), after.ownRules().zone()));
     }
 
-    private static void mark(Transaction tx, Resource resource, Topic detail, Instant now, Predicate<Slot> affected) {
-        List<Instant> starts =
-                tx.bookings().countLiveByTime(new Filter(null, resource.id(), null, now, null)).keySet().stream()
-                        .filter(affected)
-                        .map(Slot::start)
-                        .toList();
-        NoticeRepository.of(tx).ifPresent(notices -> notices.markChanged(resource.id(), starts, detail));
+    private static void mark(Transaction tx, Edit edit, Predicate<Slot> affected) {
+        if (!differs(edit)) {
+            return;
+        }
+        List<Instant> starts = tx
+                .bookings()
+                .countLiveByTime(new Filter(null, edit.resource().id(), null, edit.at(), null))
+                .keySet()
+                .stream()
+                .filter(affected)
+                .map(Slot::start)
+                .toList();
+        NoticeRepository.of(tx).ifPresent(notices -> notices.markChanged(edit, starts));
     }
 
-    private static List<String> places(Resource resource) {
+    private static String places(Resource resource) {
         return Texts.LANGUAGES.stream()
                 .map(locale -> Remarks.place(resource, locale))
-                .toList();
+                .collect(Collectors.joining("\n"));
     }
 }

@@ -115,6 +115,7 @@ public record ChangedSessions(Transaction tx, Resource before, Resource after, I
                 .filter(start -> !isSession(start) && cancelled.add(start))
                 .forEach(start -> all.add(new Successor(start, start, true)));
         tx.bookings().countLiveByTime(new Filter(null, after.id(), null, now, null)).keySet().stream()
+                .filter(slot -> !after.ownRules().isScheduled(slot))
                 .map(Slot::start)
                 .filter(start -> start.isAfter(now) && !isSession(start) && held.add(start))
                 .forEach(start -> all.add(new Successor(start, start, false)));
@@ -183,6 +184,6 @@ public record ChangedSessions(Transaction tx, Resource before, Resource after, I
     }
 
     private boolean isSession(Instant start) {
-        return after.ownRules().isScheduled(after.sessionAt(start));
+        return after.hasSessionAt(start);
     }
 }

@@ -6,6 +6,7 @@ import dev.bookpost.domain.booking.CalendarEntry;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.pass.Pass;
+import dev.bookpost.domain.studio.internal.ChangePolicy;
 import dev.bookpost.domain.studio.internal.TermsRepository;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.domain.text.Times;
@@ -50,6 +51,17 @@ public record Remarks(BookingFacts facts, Texts texts) {
                         teachers(resource, slots).stream(),
                         place.isEmpty() ? Stream.empty() : Stream.of(texts.get("remark.place", place)))
                 .toList();
+    }
+
+    /** Says how long a class runs now, if these booked times still have its old length. */
+    public List<String> newLength(Resource resource, List<Slot> booked) {
+        String spans = booked.stream()
+                .map(slot -> ChangePolicy.currentTime(resource, slot))
+                .filter(session -> !booked.contains(session))
+                .map(new Times(texts, resource.rules().zone())::span)
+                .distinct()
+                .collect(Collectors.joining(", "));
+        return spans.isEmpty() ? List.of() : List.of(texts.get("remark.length", spans));
     }
 
     static String place(Resource resource, Locale locale) {

@@ -13,19 +13,23 @@ import dev.bookpost.domain.studio.internal.CallRepository.Change;
 import dev.bookpost.domain.studio.internal.CallRepository.Topic;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
 import dev.bookpost.domain.studio.internal.NoticeRepository;
+import dev.bookpost.domain.studio.internal.NoticeRepository.BookedTime;
 import dev.bookpost.domain.studio.internal.NoticeRepository.Known;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.stream.Collectors;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the members whose session is not what they expect. It compares each live booking with its resource as it is now,
@@ -48,21 +52,18 @@ public record Untold(Transaction tx, Instant now) {
             return topics.stream().map(topic -> Change.of(topic, booking)).toList();
         }
 
-        /** Leaves out whether and until when the session takes place, which staff cannot choose to withhold. */
-        public News onlyDetails() {
-            return new News(
-                    booking,
-                    resource,
-                    member,
-                    known,
-                    topics.stream().filter(known.changed()::contains).toList());
+        /** Whether it includes a new place, teacher or time zone. */
+        public boolean hasNewDetails() {
+            return topics.stream().anyMatch(known.changed()::contains);
         }
 
-        /** Identifies this news on the call list. It is negative, unlike the id of a stored entry. */
+        /** Identifies this news until the next change. It is negative, unlike the id of a stored call. */
         public long id() {
-            // Unlike a new place or teacher, a new time zone does not revise the booking.
+            // Unlike a new room or teacher, a new time zone or studio address does not revise the booking.
             String zone = resource.ownRules().zone().getId();
-            String facts = List.of(booking.id(), booking.revision(), time(), topics, zone)
+            Map<String, String> address =
+                    new TreeMap<>(resource.studio().address().byLanguage());
+            String facts = List.of(booking.id(), booking.revision(), time(), topics, zone, address)
                     .toString();
             return UUID.nameUUIDFromBytes(facts.getBytes(UTF_8)).getMostSignificantBits() | Long.MIN_VALUE;
         }
@@ -82,36 +83,54 @@ public record Untold(Transaction tx, Instant now) {
 
     /** Like {@link #find}, but includes bookings without topics, such as those whose change was undone. */
     public List<News> compare(Filter filter) {
-        List<News> found = new ArrayList<>();
-        Map<UUID, Resource> resources = new HashMap<>();
-        NoticeRepository.of(tx)
-                .ifPresent(notices -> notices.times(filter).forEach(time -> {
-                    if (!resources.containsKey(time.resourceId())) {
-                        tx.resources().all().forEach(resource -> resources.put(resource.id(), resource));
-                    }
-                    found.addAll(compare(notices, requireNonNull(resources.get(time.resourceId())), time));
-                }));
-        found.removeIf(news -> filter.memberId() != null
-                && !filter.memberId().equals(news.member().id()));
-        return found;
-    }
-
-    private List<News> compare(NoticeRepository notices, Resource resource, NoticeRepository.BookedTime time) {
-        Slot slot = time.slot();
-        if (!time.hasRecords()
-                && !resource.isCalledOff(slot)
-                && ChangePolicy.currentTime(resource, slot).equals(slot)) {
+        NoticeRepository notices = NoticeRepository.of(tx).orElse(null);
+        if (notices == null) {
             return List.of();
         }
-        Map<UUID, Known> records = notices.known(time);
+        Map<UUID, Resource> resources = new HashMap<>();
+        Map<Booking, Member> bookings = new LinkedHashMap<>();
+        if (filter.memberId() == null) {
+            times(filter, Untold::mayHaveNews)
+                    .forEach(time -> bookings.putAll(tx.bookings().liveAt(time.resourceId(), time.slot())));
+        } else {
+            bookings.putAll(tx.bookings().withMembers(filter));
+        }
+        Map<UUID, Known> records = bookings.isEmpty() ? Map.of() : notices.known(List.copyOf(bookings.keySet()));
         List<News> found = new ArrayList<>();
-        tx.bookings().liveAt(resource.id(), slot).forEach((booking, member) -> {
-            Known known = records.get(booking.id()); // null if it was booked since the first query
-            if (known != null && isExpected(booking, known)) {
+        bookings.forEach((booking, member) -> {
+            Known known = requireNonNull(records.get(booking.id()));
+            if (booking.state().isLive() && isExpected(booking, known)) {
+                Resource resource = resources.computeIfAbsent(booking.resourceId(), tx.resources()::get);
                 found.add(new News(booking, resource, member, known, topics(notices, booking, resource, known)));
             }
         });
         return found;
+    }
+
+    private static boolean mayHaveNews(Resource resource, BookedTime time) {
+        return time.hasRecords()
+                || resource.isCalledOff(time.slot())
+                || !ChangePolicy.currentTime(resource, time.slot()).equals(time.slot());
+    }
+
+    /** Returns the upcoming times that take place and may have new details, without loading their bookings. */
+    public List<BookedTime> timesWithRecords(@Nullable UUID resourceId) {
+        return times(
+                new Filter(null, resourceId, null, now, null),
+                (resource, time) ->
+                        time.hasRecords() && !time.slot().start().isBefore(now) && !resource.isCalledOff(time.slot()));
+    }
+
+    private List<BookedTime> times(Filter filter, BiPredicate<Resource, BookedTime> wanted) {
+        List<BookedTime> times =
+                NoticeRepository.of(tx).map(notices -> notices.times(filter)).orElse(List.of());
+        Map<UUID, Resource> resources = new HashMap<>();
+        if (!times.isEmpty()) {
+            tx.resources().all().forEach(resource -> resources.put(resource.id(), resource));
+        }
+        return times.stream()
+                .filter(time -> wanted.test(requireNonNull(resources.get(time.resourceId())), time))
+                .toList();
     }
 
     /** A change that is made after a session has begun says nothing about that session. */
@@ -122,7 +141,7 @@ public record Untold(Transaction tx, Instant now) {
 
     private static List<Topic> topics(NoticeRepository notices, Booking booking, Resource resource, Known known) {
         if (resource.isCalledOff(booking.slot())) {
-            return known.calledOff() ? List.of() : List.of(Topic.NOT_MOVED);
+            return known.calledOff() ? List.of() : List.of(Topic.CALLED_OFF);
         }
         Set<Topic> topics = new TreeSet<>(known.changed());
         if (known.calledOff() && !notices.awaitsCall(booking.id())) {
@@ -135,17 +154,22 @@ public record Untold(Transaction tx, Instant now) {
         return List.copyOf(topics);
     }
 
-    /** Records that the news has been emailed, listed, told or waived. Its resource must be locked. */
+    /** Records that the news has been emailed, listed or told. Its resource must be locked. */
     public void settle(News news) {
         Known known = news.known();
         List<Topic> told = news.topics();
         Known updated = new Known(
-                told.contains(Topic.NOT_MOVED) || (known.calledOff() && !told.contains(Topic.RESTORED)),
+                told.contains(Topic.CALLED_OFF) || (known.calledOff() && !told.contains(Topic.RESTORED)),
                 told.contains(Topic.LENGTH) ? news.time().end() : known.end(),
-                known.changed().stream()
-                        .filter(detail -> !told.contains(detail))
-                        .collect(Collectors.toSet()),
-                null);
-        NoticeRepository.of(tx).orElseThrow().save(news.booking(), updated);
+                known.changed(),
+                null,
+                0);
+        NoticeRepository notices = NoticeRepository.of(tx).orElseThrow();
+        if (!updated.equals(known)) {
+            notices.save(news.booking(), updated);
+        }
+        if (news.hasNewDetails()) {
+            notices.clearChanges(news.booking());
+        }
     }
 }

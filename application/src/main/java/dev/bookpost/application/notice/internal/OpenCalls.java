@@ -9,6 +9,7 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.studio.internal.CallRepository;
 import dev.bookpost.domain.studio.internal.CallRepository.Call;
 import dev.bookpost.domain.studio.internal.CallRepository.Change;
+import dev.bookpost.domain.studio.internal.CallRepository.EmailState;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
@@ -16,8 +17,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -29,13 +31,15 @@ record OpenCalls(Transaction tx, CallRepository stored, Instant now) {
 
     List<Call> list(Filter filter, int limit) {
         Map<UUID, Call> calls = new LinkedHashMap<>();
-        unreached(filter).forEach(call -> calls.put(call.member().id(), call));
+        unreached(filter, limit).forEach(call -> calls.put(call.member().id(), call));
         Instant from = Collections.max(List.of(now, requireNonNullElse(filter.from(), now)));
         Instant to = Collections.min(List.of(now.plus(Untold.LEAD), requireNonNullElse(filter.to(), Instant.MAX)));
         for (Untold.News news :
                 new Untold(tx, now).find(new Filter(null, filter.resourceId(), filter.memberId(), from, to))) {
             calls.merge(
-                    news.member().id(), new Call(news.member(), news.changes(), List.of(news.id())), OpenCalls::join);
+                    news.member().id(),
+                    new Call(news.member(), news.changes(), List.of(news.id()), Set.of(EmailState.NOT_WRITTEN)),
+                    OpenCalls::join);
         }
         return calls.values().stream()
                 .sorted(Comparator.comparing(this::nextStart))
@@ -54,25 +58,13 @@ record OpenCalls(Transaction tx, CallRepository stored, Instant now) {
                 .orElse(Instant.MAX);
     }
 
-    private List<Call> unreached(Filter filter) {
-        CallRepository.Urgency urgency =
-                new CallRepository.Urgency(now.plus(Untold.LEAD), now.plus(Untold.TIME_TO_DECIDE));
+    private List<Call> unreached(Filter filter, int limit) {
         Map<UUID, Resource> resources = new HashMap<>();
-        Predicate<Change> current =
-                change -> isStillTrue(change, resources.computeIfAbsent(change.resourceId(), tx.resources()::get));
-        return stored.open(filter, urgency).stream()
-                .map(call -> new Call(
-                        call.member(), call.changes().stream().filter(current).toList(), call.ids()))
-                .filter(call -> !call.changes().isEmpty())
-                .toList();
-    }
-
-    private static boolean isStillTrue(Change change, Resource resource) {
-        return switch (change.topic()) {
-            case NOT_MOVED -> resource.isCalledOff(change.slot());
-            case RESTORED -> !resource.isCalledOff(change.slot());
-            default -> true;
-        };
+        return stored.open(
+                filter,
+                new CallRepository.Urgency(now, now.plus(Untold.LEAD), now.plus(Untold.TIME_TO_DECIDE)),
+                (id, slot) -> resources.computeIfAbsent(id, tx.resources()::get).isCalledOff(slot),
+                limit);
     }
 
     private static Call join(Call one, Call other) {
@@ -82,6 +74,7 @@ record OpenCalls(Transaction tx, CallRepository stored, Instant now) {
                         .distinct()
                         .sorted(BY_START)
                         .toList(),
-                Stream.concat(one.ids().stream(), other.ids().stream()).toList());
+                Stream.concat(one.ids().stream(), other.ids().stream()).toList(),
+                Stream.concat(one.emails().stream(), other.emails().stream()).collect(Collectors.toSet()));
     }
 }

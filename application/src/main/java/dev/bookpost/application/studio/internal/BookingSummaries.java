@@ -35,6 +35,9 @@ public record BookingSummaries(Transactions transactions, Clock clock) {
             BookingFacts facts = new BookingFacts(tx);
             Remarks remarks = new Remarks(facts, texts);
             List<String> sentences = new ArrayList<>(remarks.releasedTime(booking, resource));
+            if (booking.isAhead(clock.instant()) && !resource.isCalledOff(booking.slot())) {
+                sentences.addAll(remarks.newLength(resource, List.of(booking.slot())));
+            }
             sentences.addAll(remarks.cost(List.of(booking), resource, clock.instant()));
             return new Summary(
                     facts.policy(booking, resource),

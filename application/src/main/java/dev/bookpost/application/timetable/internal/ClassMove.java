@@ -2,6 +2,7 @@ package dev.bookpost.application.timetable.internal;
 
 import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.internal.ChangedSessions;
+import dev.bookpost.application.timetable.internal.ClassMoves.Obstacle;
 import dev.bookpost.application.timetable.internal.ClassMoves.Result;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.Resource;
@@ -15,6 +16,7 @@ import dev.bookpost.domain.waitlist.WaitlistRepository;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /** One move of a class, under the locks of its resource and members. */
@@ -36,7 +39,8 @@ record ClassMove(BookingLocks locks, Resource resource, MoveDecision decision, I
         Map<UUID, ClassMoveEmail> emails = new LinkedHashMap<>();
         moveSubstitutes();
         List<WaitlistEntry> entries = takeOffWaitlists();
-        decision.releaseSeats();
+        decision.releaseSeats(
+                remaining.stream().map(booking -> booking.slot().start()).collect(Collectors.toSet()));
         Set<Instant> vacated = new HashSet<>();
         int total = remaining.size();
         int before;
@@ -52,12 +56,17 @@ record ClassMove(BookingLocks locks, Resource resource, MoveDecision decision, I
                 });
             }
         } while (remaining.size() < before);
-        decision.holdSeats(remaining);
+        decision.holdSeats(remaining, vacated);
         int members = emails.size();
-        remaining.stream()
-                .filter(booking -> !locks.isErased(booking.memberId()) && resource.isCalledOff(booking.slot()))
-                .forEach(booking -> emails.computeIfAbsent(booking.memberId(), id -> new ClassMoveEmail())
-                        .addStayed(booking));
+        Map<Obstacle, Integer> stayed = new EnumMap<>(Obstacle.class);
+        for (Booking booking : remaining) {
+            Obstacle why = obstacle(booking, found).orElse(Obstacle.FULL);
+            stayed.merge(why, 1, Integer::sum);
+            if (!locks.isErased(booking.memberId())) {
+                emails.computeIfAbsent(booking.memberId(), id -> new ClassMoveEmail())
+                        .addStayed(resource, booking, why);
+            }
+        }
         for (WaitlistEntry entry : entries) {
             Slot slot = vacated.contains(entry.slot().start())
                     ? target(entry.slot()).orElseThrow()
@@ -68,19 +77,30 @@ record ClassMove(BookingLocks locks, Resource resource, MoveDecision decision, I
                         .addWaiting(entry, slot);
             }
         }
-        emails.forEach((id, email) -> email.send(locks.tx(), resource, locks.member(id), now));
-        return new Result(total - remaining.size(), members, remaining.size());
+        emails.forEach((id, email) -> email.send(locks, resource, locks.member(id), now));
+        return new Result(total - remaining.size(), members, stayed);
     }
 
-    /** An offer or a member who has been checked in belongs to the old time. */
     private Optional<Booking> move(Booking booking, List<Booking> beforeMove) {
-        if (booking.details().offered() || booking.details().attendance() != null) {
-            return Optional.empty();
-        }
         // Making room for another booking may have given this one a different unit.
         return target(booking.slot())
-                .filter(slot -> !isBusy(booking, slot, beforeMove))
+                .filter(slot -> obstacle(booking, beforeMove).isEmpty())
                 .flatMap(slot -> locks.seats().moveQuietly(locks.lock(booking), slot));
+    }
+
+    /** Returns what keeps a booking from moving even if there is a seat. */
+    private Optional<Obstacle> obstacle(Booking booking, List<Booking> beforeMove) {
+        if (booking.details().offered()) {
+            return Optional.of(Obstacle.OFFER);
+        }
+        if (booking.details().attendance() != null) {
+            return Optional.of(Obstacle.ATTENDANCE);
+        }
+        Slot slot = decision.target(booking.slot().start()).orElseThrow();
+        if (target(booking.slot()).isEmpty()) {
+            return Optional.of(slot.start().isAfter(now) ? Obstacle.CLOSED : Obstacle.STARTED);
+        }
+        return isBusy(booking, slot, beforeMove) ? Optional.of(Obstacle.CLASH) : Optional.empty();
     }
 
     /**

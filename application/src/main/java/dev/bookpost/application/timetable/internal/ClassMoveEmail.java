@@ -1,10 +1,11 @@
 package dev.bookpost.application.timetable.internal;
 
+import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.internal.BookingEmails;
 import dev.bookpost.application.booking.internal.BookingFacts;
-import dev.bookpost.application.booking.internal.NewsEmails;
 import dev.bookpost.application.booking.internal.Remarks;
 import dev.bookpost.application.booking.internal.Untold;
+import dev.bookpost.application.timetable.internal.ClassMoves.Obstacle;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingMails;
@@ -24,15 +25,17 @@ import dev.bookpost.domain.waitlist.WaitlistEntry;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** Collects what a class's move means for one member, and sends it as one email. */
+/** Collects what a class's move means for one member, and sends it as one email. Dates that keep an old length get another. */
 @NullMarked
 final class ClassMoveEmail {
     private static final Comparator<Slot> BY_START = Comparator.comparing(Slot::start);
@@ -41,6 +44,8 @@ final class ClassMoveEmail {
     private final List<Booking> bookings = new ArrayList<>();
     private final List<Slot> waitlists = new ArrayList<>();
     private final List<Booking> stayed = new ArrayList<>();
+    private final Set<Obstacle> obstacles = EnumSet.noneOf(Obstacle.class);
+    private final List<Booking> withOldLength = new ArrayList<>();
     private final List<Change> changes = new ArrayList<>();
 
     void add(Slot before, Booking moved) {
@@ -49,9 +54,14 @@ final class ClassMoveEmail {
         changes.add(Change.ofMove(before, moved));
     }
 
-    void addStayed(Booking booking) {
+    void addStayed(Resource resource, Booking booking, Obstacle why) {
+        if (!resource.isCalledOff(booking.slot())) {
+            withOldLength.add(booking);
+            return;
+        }
+        obstacles.add(why);
         stayed.add(booking);
-        changes.add(Change.of(Topic.NOT_MOVED, booking));
+        changes.add(Change.of(Topic.CALLED_OFF, booking));
     }
 
     void addWaiting(WaitlistEntry before, Slot after) {
@@ -65,18 +75,25 @@ final class ClassMoveEmail {
         waitlists.add(after);
     }
 
-    void send(Transaction tx, Resource resource, Member member, Instant now) {
+    void send(BookingLocks locks, Resource resource, Member member, Instant now) {
+        Transaction tx = locks.tx();
         Untold untold = new Untold(tx, now);
+        new NewsEmails(locks, now)
+                .send(
+                        member,
+                        withOldLength.stream()
+                                .flatMap(booking -> untold.about(booking).stream())
+                                .toList());
         List<Untold.News> calledOff = stayed.stream()
                 .flatMap(booking -> untold.about(booking).stream())
                 .toList();
         if (oldTimes.isEmpty()) {
-            new NewsEmails(tx, now).send(member, calledOff);
+            new NewsEmails(locks, now).send(member, calledOff);
             return;
         }
         calledOff.forEach(untold::settle);
         if (member.hasEmail()) {
-            enqueue(tx, resource, member, now);
+            enqueue(locks, resource, member, now);
         }
         CallRepository.follow(tx, member, reference(member), changes);
     }
@@ -85,7 +102,8 @@ final class ClassMoveEmail {
         return bookings.isEmpty() ? member.id() : bookings.getFirst().id();
     }
 
-    private void enqueue(Transaction tx, Resource resource, Member member, Instant now) {
+    private void enqueue(BookingLocks locks, Resource resource, Member member, Instant now) {
+        Transaction tx = locks.tx();
         BookingFacts facts = new BookingFacts(tx);
         if (changes.size() == 1 && bookings.size() == 1 && isConfirmed(bookings.getFirst())) {
             Booking only = bookings.getFirst();
@@ -104,10 +122,7 @@ final class ClassMoveEmail {
         sentences.addAll(new Remarks(facts, texts).teachersAndPlace(resource, slots));
         String detail = String.join(" ", sentences);
         if (!stayed.isEmpty()) {
-            detail += "\n\n"
-                    + texts.get(
-                            "class-moved.stayed",
-                            join(stayed.stream().map(Booking::slot).toList(), slot -> times.dayAndClock(slot.start())));
+            detail += "\n\n" + describeStayed(new NewsEmails(locks, now), resource, times);
         }
         Notice notice = new Notice(
                 resource.studio().letterhead(locale),
@@ -127,6 +142,17 @@ final class ClassMoveEmail {
                         new SummaryNotice(notice, facts.emailedEntries(bookings, resource, locale)),
                         null,
                         slots.getLast().end()));
+    }
+
+    private String describeStayed(NewsEmails news, Resource resource, Times times) {
+        Texts texts = times.texts();
+        List<Slot> dates = stayed.stream().map(Booking::slot).toList();
+        List<String> sentences = new ArrayList<>(List.of(
+                texts.get("class-moved.stayed", join(dates, slot -> times.dayAndClock(slot.start())))));
+        obstacles.forEach(why -> sentences.add(texts.get("obstacle." + why)));
+        sentences.add(texts.get("class-moved.stayed.free"));
+        sentences.addAll(news.explainCalledOff(resource, dates, texts));
+        return String.join(" ", sentences);
     }
 
     private List<String> describe(Times times) {

@@ -68,16 +68,39 @@ public record ClassMoves(Transactions transactions, BookingLifecycle lifecycle, 
      * A time that still has bookings, with the class's current times and the one that it has probably become.
      *
      * @param atRisk how many of the bookings are not sure of a seat at a new time
+     * @param overlaps whether their new session overlaps another one that has bookings
+     * @param held the times that hold seats for them
      */
     public record OldTime(
             WeeklyTime from,
             int bookings,
             int atRisk,
+            boolean overlaps,
+            List<WeeklyTime> held,
             List<WeeklyTime> choices,
-            @Nullable WeeklyTime suggested) {}
+            @Nullable WeeklyTime suggested) {
+        /** Whether the class still starts then, so that only its length has changed. */
+        public boolean keepsStart() {
+            return choices.contains(from);
+        }
+    }
 
-    /** How many bookings moved, how many members they belong to, and how many had to stay. */
-    public record Result(int moved, int members, int left) {}
+    /** Why a booking could not move. */
+    public enum Obstacle {
+        FULL,
+        CLOSED,
+        STARTED,
+        CLASH,
+        OFFER,
+        ATTENDANCE
+    }
+
+    /** How many bookings moved, how many members they belong to, and how many had to stay for each reason. */
+    public record Result(int moved, int members, Map<Obstacle, Integer> stayed) {
+        public int left() {
+            return stayed.values().stream().mapToInt(Integer::intValue).sum();
+        }
+    }
 
     /** Returns the old times whose upcoming bookings have a time to move to, or nothing if the resource is not a class. */
     public List<OldTime> list(Member reader, UUID resourceId) {
@@ -93,7 +116,7 @@ public record ClassMoves(Transactions transactions, BookingLifecycle lifecycle, 
                             .add(slot));
             List<ScheduleRepository.Successor> guessed =
                     MoveDecision.of(tx, resource, Map.of(), clock.instant()).guessed();
-            SeatHolds holds = SeatHolds.read(tx, resource, guessed, clock.instant());
+            SeatHolds holds = SeatHolds.read(tx, resource, clock.instant());
             return groups.entrySet().stream()
                     .map(group -> {
                         List<WeeklyTime> open = choices.stream()
@@ -107,9 +130,13 @@ public record ClassMoves(Transactions transactions, BookingLifecycle lifecycle, 
                                         .mapToInt(date -> left.getOrDefault(date, 0))
                                         .sum(),
                                 group.getValue().stream()
-                                        .filter(date -> !holds.isSafe(date))
+                                        .filter(date -> holds.safeSessions(date)
+                                                .findAny()
+                                                .isEmpty())
                                         .mapToInt(date -> left.getOrDefault(date, 0))
                                         .sum(),
+                                group.getValue().stream().anyMatch(holds::overlapsAnother),
+                                holds.timesWithSeats(group.getValue()),
                                 open,
                                 holds.suggestion(group.getValue())
                                         .filter(open::contains)

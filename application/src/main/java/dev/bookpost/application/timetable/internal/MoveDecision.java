@@ -89,7 +89,7 @@ record MoveDecision(
                 .filter(closure ->
                         closure.from().plusMinutes(own.shortestLength()).equals(closure.to()))
                 .map(closure -> closure.from().atZone(own.zone()).toInstant())
-                .filter(start -> !own.isScheduled(resource.sessionAt(start)))
+                .filter(start -> !resource.hasSessionAt(start))
                 .map(start -> new Successor(start, start, true));
     }
 
@@ -99,13 +99,25 @@ record MoveDecision(
                 || holds().anyMatch(hold -> resource.sessionAt(hold.newStart()).overlaps(session));
     }
 
-    /** Frees the seats of the bookings that are about to move. Other groups give up theirs only in exchange. */
-    void releaseSeats() {
-        store(undecided().filter(guess -> inExchangeFor(guess).findAny().isEmpty()));
+    /**
+     * Frees the seats of the bookings that are about to move. A group gives its seats to another only in exchange, because
+     * its own move may fail or come later.
+     */
+    void releaseSeats(Set<Instant> moving) {
+        Set<Instant> holding = holds().map(Successor::oldStart).collect(Collectors.toSet());
+        Set<Instant> wantedForNothing = moving.stream()
+                .filter(start -> !holding.contains(start))
+                .flatMap(start -> target(start).stream())
+                .map(Slot::start)
+                .collect(Collectors.toSet());
+        store(Stream.concat(
+                undecided()
+                        .filter(guess -> inExchangeFor(guess, moving).findAny().isEmpty()),
+                holds().filter(hold -> wantedForNothing.contains(hold.newStart()))));
     }
 
     /** Holds seats again for the bookings that had to stay, and for the times that staff left for later. */
-    void holdSeats(List<Booking> stayed) {
+    void holdSeats(List<Booking> stayed, Set<Instant> vacated) {
         List<Successor> kept = new ArrayList<>(undecided().toList());
         for (Instant start : stayed.stream()
                 .map(booking -> booking.slot().start())
@@ -119,12 +131,13 @@ record MoveDecision(
                                     start, target(start).orElseThrow().start(), false))
                             : own);
         }
-        store(Stream.concat(kept.stream(), kept.stream().flatMap(this::inExchangeFor)));
+        store(Stream.concat(kept.stream(), kept.stream().flatMap(hold -> inExchangeFor(hold, vacated))));
     }
 
     /** If the 9:00 group moves to the session held for the 18:00 group, the latter gets the seats held for the former. */
-    private Stream<Successor> inExchangeFor(Successor given) {
+    private Stream<Successor> inExchangeFor(Successor given, Set<Instant> moving) {
         return holds().filter(other -> !given.cancelled() && !other.oldStart().equals(given.oldStart()))
+                .filter(other -> moving.contains(other.oldStart()))
                 .filter(other -> target(other.oldStart())
                         .filter(slot -> slot.start().equals(given.newStart()))
                         .isPresent())

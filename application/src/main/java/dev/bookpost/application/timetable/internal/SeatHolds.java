@@ -5,12 +5,19 @@ import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.booking.TimeRules;
+import dev.bookpost.domain.studio.internal.ScheduleRepository;
 import dev.bookpost.domain.studio.internal.ScheduleRepository.Successor;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -18,49 +25,114 @@ import org.jspecify.annotations.NullMarked;
  * Reads where a class holds seats for the bookings at its old times. Suggested moves come from the same pairs, so
  * accepting one uses the seats that were held.
  *
- * @param booked the number of live bookings at each upcoming start
+ * @param claims the seats that the live bookings need, by the start of the time in which they need them
  */
 @NullMarked
-record SeatHolds(Resource resource, List<Successor> holds, Map<Instant, Integer> booked, Instant now) {
-    static SeatHolds read(Transaction tx, Resource resource, List<Successor> successors, Instant now) {
-        Map<Instant, Integer> booked = new HashMap<>();
-        tx.bookings()
-                .countLiveByTime(new Filter(null, resource.id(), null, now, null))
-                .forEach((slot, count) -> booked.merge(slot.start(), count, Integer::sum));
-        List<Successor> holds = successors.stream()
-                .filter(next -> !next.cancelled() && booked.containsKey(next.oldStart()))
-                .filter(next -> resource.ownRules().isScheduled(resource.sessionAt(next.newStart())))
-                .toList();
-        return new SeatHolds(resource, holds, booked, now);
+record SeatHolds(Resource resource, List<Successor> holds, NavigableMap<Instant, List<Claim>> claims, Instant now) {
+    /** The seats that the bookings of one date need during a time and its break. */
+    record Claim(Slot date, Slot during, int seats) {}
+
+    static SeatHolds read(Transaction tx, Resource resource, Instant now) {
+        return read(tx, resource, new Filter(null, resource.id(), null, now, null), now);
     }
 
-    /** Returns the time that the dates of one old time have become, unless there are several or two groups would merge. */
-    Optional<WeeklyTime> suggestion(List<Slot> dates) {
-        List<Instant> starts = dates.stream().flatMap(this::sessionsFor).toList();
-        List<WeeklyTime> times = starts.stream()
-                .map(start -> WeeklyTime.of(resource.sessionAt(start), resource))
-                .distinct()
+    /** Reads only the bookings that can compete with these dates, which are in order. */
+    static SeatHolds near(Transaction tx, Resource resource, List<Slot> dates, Instant now) {
+        return read(
+                tx,
+                resource,
+                new Filter(null, resource.id(), null, now, dates.getLast().end().plus(TimeRules.LONGEST)),
+                now);
+    }
+
+    private static SeatHolds read(Transaction tx, Resource resource, Filter bookings, Instant now) {
+        Map<Slot, Integer> booked = tx.bookings().countLiveByTime(bookings);
+        Set<Instant> starts = booked.keySet().stream().map(Slot::start).collect(Collectors.toSet());
+        List<Successor> holds = ScheduleRepository.of(tx).stream()
+                .flatMap(stored -> stored.successors(resource.id()).stream())
+                .filter(next ->
+                        !next.cancelled() && starts.contains(next.oldStart()) && resource.hasSessionAt(next.newStart()))
                 .toList();
-        return times.size() == 1 && starts.stream().noneMatch(this::isShared)
+        SeatHolds read = new SeatHolds(resource, holds, new TreeMap<>(), now);
+        booked.forEach(read::claim);
+        return read;
+    }
+
+    /** Bookings that have no session to go to keep their seats at the old time. */
+    private void claim(Slot date, int seats) {
+        List<Slot> sessions = sessionsFor(date).map(resource::sessionAt).toList();
+        for (Slot time : sessions.isEmpty() ? List.of(date) : sessions) {
+            claims.computeIfAbsent(time.start(), start -> new ArrayList<>())
+                    .add(new Claim(date, resource.ownRules().withBreak(time), seats));
+        }
+    }
+
+    /**
+     * Returns the only time that has seats for the dates of one old time. If none has, it is the only time that they
+     * may have become. A time in which two groups would merge is never suggested.
+     */
+    Optional<WeeklyTime> suggestion(List<Slot> dates) {
+        List<WeeklyTime> times = timesWithSeats(dates);
+        if (times.isEmpty()) {
+            times = weeklyTimes(dates.stream().flatMap(this::sessionsFor));
+        }
+        List<WeeklyTime> shared =
+                weeklyTimes(dates.stream().flatMap(this::sessionsFor).filter(this::isShared));
+        return times.size() == 1 && !shared.contains(times.getFirst())
                 ? Optional.of(times.getFirst())
                 : Optional.empty();
     }
 
-    /** Whether an open session has room for all bookings of an old date, and holds it for them alone. */
-    boolean isSafe(Slot date) {
+    /** Returns the times that have a safe session for any of these dates. */
+    List<WeeklyTime> timesWithSeats(List<Slot> dates) {
+        return weeklyTimes(dates.stream().flatMap(this::safeSessions));
+    }
+
+    private List<WeeklyTime> weeklyTimes(Stream<Instant> starts) {
+        return starts.map(start -> WeeklyTime.of(resource.sessionAt(start), resource))
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the open sessions that have room for all bookings of an old date, and hold it for them alone. */
+    Stream<Instant> safeSessions(Slot date) {
         return sessionsFor(date)
                 .filter(start -> start.isAfter(now) && !resource.rules().isClosed(resource.sessionAt(start)))
-                .anyMatch(start -> !isShared(start)
-                        && Stream.of(start, date.start())
-                                        .distinct()
-                                        .mapToInt(time -> booked.getOrDefault(time, 0))
-                                        .sum()
-                                <= resource.capacity());
+                .filter(start -> !isShared(start) && fits(claimsOn(start, date)));
+    }
+
+    /** Whether a session for this date overlaps another booked session, as after lengthening back-to-back classes. */
+    boolean overlapsAnother(Slot date) {
+        return sessionsFor(date)
+                .anyMatch(start -> claimsOn(start, date).stream()
+                        .map(claim -> claim.during().start())
+                        .anyMatch(other -> !other.equals(start) && resource.hasSessionAt(other)));
+    }
+
+    /** Returns the claims that overlap a session, without the date's own claims on its alternatives. */
+    private List<Claim> claimsOn(Instant start, Slot date) {
+        Slot session = resource.ownRules().withBreak(resource.sessionAt(start));
+        return claims.subMap(start.minus(TimeRules.LONGEST), session.end()).values().stream()
+                .flatMap(List::stream)
+                .filter(claim -> claim.date().start().equals(date.start())
+                        ? claim.during().equals(session)
+                        : claim.during().overlaps(session))
+                .toList();
+    }
+
+    private boolean fits(List<Claim> together) {
+        return together.stream()
+                .map(claim -> Slot.of(claim.during().start(), Duration.ofSeconds(1)))
+                .allMatch(moment -> together.stream()
+                                .filter(claim -> claim.during().overlaps(moment))
+                                .mapToInt(Claim::seats)
+                                .sum()
+                        <= resource.capacity());
     }
 
     /** A session that keeps its start keeps its bookings, whatever its length. */
     private Stream<Instant> sessionsFor(Slot date) {
-        return resource.ownRules().isScheduled(resource.sessionAt(date.start()))
+        return resource.hasSessionAt(date.start())
                 ? Stream.of(date.start())
                 : holds.stream()
                         .filter(hold -> hold.oldStart().equals(date.start()))

@@ -13,7 +13,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +40,7 @@ public interface CallRepository {
         CANCELLED,
         MOVED,
         /** The booking is still at a time that is closed, or at which its class no longer meets. */
-        NOT_MOVED,
+        CALLED_OFF,
         APPROVED,
         DECLINED,
         PROMOTED,
@@ -61,7 +63,7 @@ public interface CallRepository {
      * @param ifDelayed for a session that starts by then, once the email has failed an attempt or waited for a minute
      * @param always for a session that starts by then, at once
      */
-    record Urgency(Instant ifDelayed, Instant always) {}
+    record Urgency(Instant now, Instant ifDelayed, Instant always) {}
 
     /** One thing to tell a member, about a booking or else a place on a waitlist. */
     record Change(
@@ -89,8 +91,15 @@ public interface CallRepository {
         }
     }
 
+    /** Why an email has not told a member. */
+    enum EmailState {
+        FAILED,
+        QUEUED,
+        NOT_WRITTEN
+    }
+
     /** A member and the changes that did not reach them and still apply, by time. The ids are for {@link #close}. */
-    record Call(Member member, List<Change> changes, List<Long> ids) {}
+    record Call(Member member, List<Change> changes, List<Long> ids, Set<EmailState> emails) {}
 
     /**
      * Follows the email with this reference that was just queued for the member. Without an address or a reference, the
@@ -104,8 +113,13 @@ public interface CallRepository {
 
     void add(Member member, @Nullable UUID reference, List<Change> changes);
 
-    /** Returns the members who missed a change that matches the filter, with everything that they missed. */
-    List<Call> open(Filter filter, Urgency urgency);
+    /**
+     * Returns the first members who missed a change that matches the filter, with the next session first. Each comes with
+     * the 60 most urgent of all the changes that they missed.
+     *
+     * @param isCalledOff whether a time of a resource is called off now
+     */
+    List<Call> open(Filter filter, Urgency urgency, BiPredicate<UUID, Slot> isCalledOff, int limit);
 
     /** Whether an email about a session that starts by this moment is delayed. */
     boolean isAnyDelayed(Instant startsBy);

@@ -93,7 +93,7 @@ public record ChangePolicy(Booking booking, Resource resource, BookingTerms term
         boolean resized = resource.isClass()
                 && !session.equals(booked)
                 && !resource.ownRules().isScheduled(booked)
-                && resource.ownRules().isScheduled(session);
+                && resource.hasSessionAt(booked.start());
         return resized ? session : booked;
     }
 }

@@ -3,7 +3,9 @@ package dev.bookpost.domain.studio.internal;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
+import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.CallRepository.Topic;
 import java.time.Instant;
@@ -36,14 +38,16 @@ public interface NoticeRepository {
      *
      * @param changed the details that have changed since
      * @param noticedAt since when staff have had time to decide about a later change
+     * @param noticedNews identifies that change
      */
     record Known(
             boolean calledOff,
             Instant end,
             Set<Topic> changed,
-            @Nullable Instant noticedAt) {
-        public Known withNoticedAt(@Nullable Instant moment) {
-            return new Known(calledOff, end, changed, moment);
+            @Nullable Instant noticedAt,
+            long noticedNews) {
+        public Known noticed(@Nullable Instant moment, long news) {
+            return new Known(calledOff, end, changed, moment, news);
         }
     }
 
@@ -53,14 +57,34 @@ public interface NoticeRepository {
     /** Returns the times that match a filter, by start. */
     List<BookedTime> times(Filter filter);
 
-    /** Returns what is known about each live booking at a time, by booking id. */
-    Map<UUID, Known> known(BookedTime time);
+    /** Returns what is known about each of these bookings, by id. */
+    Map<UUID, Known> known(List<Booking> bookings);
 
     /** Whether staff are still the only ones who know that a booking was called off: there was no email, and no call yet. */
     boolean awaitsCall(UUID bookingId);
 
+    /** Saves everything except the changed details. */
     void save(Booking booking, Known known);
 
-    /** Records that a detail has changed for the live bookings with these starts. */
-    void markChanged(UUID resourceId, Collection<Instant> starts, Topic detail);
+    /** An edit to a resource's place, regular teacher or time zone. */
+    record Edit(Resource resource, Topic detail, String before, String after, Instant at) {}
+
+    /**
+     * Records an edit for the live bookings with these starts. An edit that restores the value which a member knows leaves
+     * nothing to tell, unless a reminder or an email about the booking has named another value in between.
+     */
+    void markChanged(Edit edit, Collection<Instant> starts);
+
+    /** Returns the details that have changed for any live booking at these times. */
+    List<Topic> changedDetails(List<BookedTime> times);
+
+    /** Returns the members who have changed details at these times, with the earliest booking first. */
+    List<UUID> membersToTell(List<BookedTime> times);
+
+    /** Returns those of {@link #membersToTell} who have no address or a suppressed one, by name. */
+    List<Member> unreachableMembers(List<BookedTime> times);
+
+    void clearChanges(Booking booking);
+
+    void clearChanges(List<BookedTime> times);
 }

@@ -1,0 +1,123 @@
+package dev.bookpost.application.timetable.internal;
+
+import dev.bookpost.application.booking.BookingLocks;
+import dev.bookpost.application.booking.internal.BookingFacts;
+import dev.bookpost.application.booking.internal.Remarks;
+import dev.bookpost.application.booking.internal.Untold;
+import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.booking.TimeRules;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.notice.Notice;
+import dev.bookpost.domain.notice.internal.DetailsNotice;
+import dev.bookpost.domain.outbox.NewMail;
+import dev.bookpost.domain.studio.internal.CallRepository;
+import dev.bookpost.domain.studio.internal.CallRepository.Topic;
+import dev.bookpost.domain.text.Texts;
+import dev.bookpost.domain.text.Times;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Emails what {@link Untold} found, and has the call list follow those emails. */
+@NullMarked
+record NewsEmails(BookingLocks locks, Instant now) {
+    /** Returns the group that keeps a member's notices about one resource in order. */
+    static String group(Resource resource, Member member) {
+        return "news:" + resource.id() + ":" + member.id();
+    }
+
+    /** Sends news about one locked resource to a locked member. Dates with the same topics share an email. */
+    void send(Member member, List<Untold.News> news) {
+        Transaction tx = locks.tx();
+        for (List<Untold.News> dates : news.stream()
+                .collect(Collectors.groupingBy(Untold.News::topics, LinkedHashMap::new, Collectors.toList()))
+                .values()) {
+            if (member.hasEmail()) {
+                tx.outbox().add(compose(member, dates));
+            }
+            CallRepository.follow(
+                    tx,
+                    member,
+                    dates.getFirst().booking().id(),
+                    dates.stream().flatMap(date -> date.changes().stream()).toList());
+        }
+        news.forEach(new Untold(tx, now)::settle);
+    }
+
+    private NewMail compose(Member member, List<Untold.News> dates) {
+        Untold.News first = dates.getFirst();
+        Resource resource = first.resource();
+        Locale locale = member.locale();
+        BookingFacts facts = new BookingFacts(locks.tx());
+        List<Slot> slots =
+                dates.stream().map(date -> date.booking().slot()).distinct().toList();
+        Texts texts = new Texts(locale);
+        List<String> details = first.topics().contains(Topic.CALLED_OFF)
+                ? explainCalledOff(resource, slots, texts)
+                : describe(resource, slots, new Remarks(facts, texts));
+        Notice notice = new Notice(
+                resource.studio().letterhead(locale),
+                resource.name().in(locale),
+                resource.rules().zone(),
+                slots,
+                String.join(" ", details),
+                "/bookings",
+                now);
+        List<Booking> revised = dates.stream()
+                .filter(Untold.News::hasNewDetails)
+                .map(date -> locks.seats().revise(locks.lock(date.booking())))
+                .toList();
+        DetailsNotice contents = new DetailsNotice(
+                notice,
+                facts.emailedEntries(revised, resource, locale),
+                first.topics().stream().map(Topic::name).toList());
+        return new NewMail(
+                DetailsNotice.KIND,
+                first.booking().id(),
+                group(resource, member),
+                member.email(),
+                locale,
+                contents,
+                null,
+                slots.getLast().end());
+    }
+
+    private static List<String> describe(Resource resource, List<Slot> slots, Remarks remarks) {
+        return Stream.concat(
+                        remarks.newLength(resource, slots).stream(), remarks.teachersAndPlace(resource, slots).stream())
+                .toList();
+    }
+
+    /** Names the seats that are held in place of these dates, which are in order, and the reasons of their closures. */
+    List<String> explainCalledOff(Resource resource, List<Slot> dates, Texts texts) {
+        TimeRules rules = resource.rules();
+        SeatHolds holds = SeatHolds.near(locks.tx(), resource, dates, now);
+        String held = dates.stream()
+                .flatMap(holds::safeSessions)
+                .distinct()
+                .sorted()
+                .map(new Times(texts, rules.zone())::dayAndClock)
+                .collect(Collectors.joining(" / "));
+        String reasons = rules.closures().stream()
+                .filter(closure -> dates.stream().anyMatch(rules.withOnlyClosures(List.of(closure))::isClosed))
+                .flatMap(closure -> Stream.ofNullable(closure.reason()))
+                .distinct()
+                .collect(Collectors.joining(" / "));
+        List<String> sentences = new ArrayList<>();
+        if (!held.isEmpty() && !resource.archived()) {
+            sentences.add(texts.get("remark.held", held));
+        }
+        if (!reasons.isEmpty()) {
+            sentences.add(texts.get("remark.reason", reasons));
+        }
+        return sentences;
+    }
+}
