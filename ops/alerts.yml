@@ -9,6 +9,12 @@ groups:
         annotations:
           summary: An email has been waiting, in the outbox or in Kafka, for {{ $value | humanizeDuration }}
           runbook: docs/operations.md#emails-are-delayed
+      - alert: MailsDelayed
+        expr: max(bookpost_outbox_delayed) > 0 unless (min(bookpost_relay_up) == 0 or max(bookpost_outbox_paused) == 1)
+        labels: { severity: ticket }
+        annotations:
+          summary: A failure has kept {{ $value }} emails waiting for over two minutes
+          runbook: docs/operations.md#emails-are-delayed
       - alert: RelayFails
         expr: min(bookpost_relay_up) == 0
         for: 10m
