@@ -7,6 +7,8 @@ import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.persistence.jdbc.JdbcTransactions;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
 import org.jooq.types.DayToSecond;
 import org.jspecify.annotations.NullMarked;
 
@@ -27,6 +29,7 @@ public final class JooqAlertRepository implements AlertRepository {
         return transactions.call(db -> {
             db.insertInto(OUTBOX_ALERT)
                     .set(OUTBOX_ALERT.KIND, kind)
+                    .set(OUTBOX_ALERT.CLAIMED_UNTIL, Instant.EPOCH)
                     .onConflictDoNothing()
                     .execute();
             int reserved = db.update(OUTBOX_ALERT)
@@ -54,5 +57,15 @@ public final class JooqAlertRepository implements AlertRepository {
                 .set(OUTBOX_ALERT.CLAIMED_UNTIL, currentInstant().add(DayToSecond.valueOf(time)))
                 .where(OUTBOX_ALERT.KIND.eq(kind))
                 .execute());
+    }
+
+    @Override
+    public Map<String, AlertRepository.State> states() {
+        return transactions.call(db -> db.select(
+                        OUTBOX_ALERT.KIND, OUTBOX_ALERT.ACTIVE, OUTBOX_ALERT.CLAIMED_UNTIL, currentInstant())
+                .from(OUTBOX_ALERT)
+                .fetchMap(
+                        row -> row.value1(),
+                        row -> new AlertRepository.State(row.value2(), Duration.between(row.value3(), row.value4()))));
     }
 }

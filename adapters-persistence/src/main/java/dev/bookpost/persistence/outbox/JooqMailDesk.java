@@ -11,6 +11,7 @@ import dev.bookpost.domain.Page;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.outbox.BusyRecipient;
 import dev.bookpost.domain.outbox.CaptureRepository;
+import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.DeliveryRepository;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.EmailQuery;
@@ -61,7 +62,7 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
     private static final Condition IS_DUE = WAITS.and(EMAIL_OUTBOX.NEXT_ATTEMPT_AT.le(currentInstant()));
     private static final Condition IS_RETRIED = EMAIL_OUTBOX.FAILING_SINCE.isNotNull().and(not(EMAIL_OUTBOX.DEAD));
     private static final DayToSecond HOUR = DayToSecond.valueOf(Duration.ofHours(1));
-    /** Those too that wait after a rejection. The second condition has an index; no rejected mail waits for longer. */
+    /** Those too that wait after a rejection. The second condition has an index; only retry-for waits for longer. */
     private static final Condition HAS_BEEN_DUE = WAITS.and(EMAIL_OUTBOX.DUE_AT.le(currentInstant()))
             .and(EMAIL_OUTBOX.NEXT_ATTEMPT_AT.lt(currentInstant().add(HOUR)));
 
@@ -371,6 +372,10 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
         Table<?> waiting = select(EMAIL_OUTBOX.DUE_AT)
                 .from(waiting(HAS_BEEN_DUE, MOST_COUNTED))
                 .unionAll(select(EMAIL_OUTBOX.DUE_AT).from(EMAIL_OUTBOX).where(EMAIL_OUTBOX.LEASE.isNotNull()))
+                .unionAll(select(EMAIL_OUTBOX.DUE_AT).from(EMAIL_OUTBOX)
+                        .where(IS_RETRIED, EMAIL_OUTBOX.NEXT_ATTEMPT_AT.ge(currentInstant().add(HOUR)))
+                        .orderBy(EMAIL_OUTBOX.NEXT_ATTEMPT_AT)
+                        .limit(MOST_COUNTED))
                 .asTable(EMAIL_OUTBOX);
         Field<?> slowest = max(EMAIL_HISTORY.FINISHED_AT.minus(EMAIL_HISTORY.DUE_AT));
         return db.select(
@@ -390,6 +395,11 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
     public List<BusyRecipient> busyRecipients(int emails, Duration period) {
         Instant now = now();
         return JooqOutboxStore.FLOODS.busyRecipients(db, emails, now.minus(period), now);
+    }
+
+    @Override
+    public DelayedEmails delayed() {
+        return new JooqWaits(db).delayed();
     }
 
     @Override

@@ -14,6 +14,7 @@ import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RecipientTally;
 import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.WaitRepository;
 import dev.bookpost.persistence.generated.tables.EmailOutbox;
 import dev.bookpost.persistence.jdbc.SqlTemplate;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
@@ -123,8 +124,18 @@ public record JooqOutboxRepository(DSLContext db, ClaimCursor cursor, Set<String
     /** Runs one statement for all mails with the same progress: usually one for the whole batch. */
     @Override
     public void save(Collection<Mail> mails) {
+        save(db, mails, null);
+    }
+
+    @Override
+    public Optional<WaitRepository> waits() {
+        return Optional.of(new JooqWaits(db));
+    }
+
+    /** @param wait null keeps their marks */
+    static void save(DSLContext db, Collection<Mail> mails, WaitRepository.Wait wait) {
         mails.stream().collect(groupingBy(Mail::progress)).forEach((progress, alike) -> {
-            ProgressWriter.write(db, progress, alike);
+            ProgressWriter.write(db, progress, alike, wait);
             Suppressions suppressions = new Suppressions(db);
             if (progress.reason() == Reason.NO_SUCH_ADDRESS) {
                 alike.forEach(suppressions::addRecipientOf);

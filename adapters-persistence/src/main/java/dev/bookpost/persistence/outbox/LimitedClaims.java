@@ -7,6 +7,7 @@ import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.RecipientTally;
 import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.WaitRepository;
 import dev.bookpost.persistence.jdbc.ResultRow;
 import dev.bookpost.persistence.jdbc.SqlTemplate;
 import java.time.Duration;
@@ -145,5 +146,10 @@ record LimitedClaims(JooqOutboxRepository repository, ClaimLimits limits) implem
     @Override
     public Instant report(UUID dispatcher, DispatcherReport report) {
         return repository.report(dispatcher, report);
+    }
+
+    @Override
+    public Optional<WaitRepository> waits() {
+        return repository.waits();
     }
 }

@@ -11,6 +11,7 @@ import static dev.bookpost.persistence.outbox.JooqOutboxRepository.currentInstan
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.WaitRepository;
 import dev.bookpost.persistence.Json;
 import dev.bookpost.persistence.generated.tables.records.EmailOutboxRecord;
 import dev.bookpost.persistence.jdbc.SqlTemplate;
@@ -49,6 +50,7 @@ final class ProgressWriter {
     private static final SqlTemplate UPDATE =
             new SqlTemplate(update(NOT_PUBLISHED).where(IS_IN_BATCH));
     private static final SqlTemplate UPDATE_WITH_LOG = updateWithLog(NOT_PUBLISHED);
+    private static final SqlTemplate MARK = updateWithLog(mark());
     private static final SqlTemplate PUBLISH = updateWithLog(publication());
     private static final SqlTemplate FINISH = new SqlTemplate(History.moveQuery(
             SQL,
@@ -61,13 +63,13 @@ final class ProgressWriter {
 
     private ProgressWriter() {}
 
-    private static SqlTemplate updateWithLog(Map<Field<?>, Field<?>> publication) {
-        return new SqlTemplate(update(publication)
+    private static SqlTemplate updateWithLog(Map<Field<?>, Field<?>> otherColumns) {
+        return new SqlTemplate(update(otherColumns)
                 .set(EMAIL_OUTBOX.LOG, entry(LOGS, EMAIL_OUTBOX.ID))
                 .where(IS_IN_BATCH));
     }
 
-    private static UpdateSetMoreStep<EmailOutboxRecord> update(Map<Field<?>, Field<?>> publication) {
+    private static UpdateSetMoreStep<EmailOutboxRecord> update(Map<Field<?>, Field<?>> otherColumns) {
         return SQL.update(EMAIL_OUTBOX)
                 .set(parameters(
                         EMAIL_OUTBOX.LEASE,
@@ -77,7 +79,21 @@ final class ProgressWriter {
                         EMAIL_OUTBOX.DEAD,
                         EMAIL_OUTBOX.REASON))
                 .set(EMAIL_OUTBOX.NEXT_ATTEMPT_AT, currentInstant().add(DELAY.cast(SQLDataType.INTERVAL)))
-                .set(publication);
+                .set(otherColumns);
+    }
+
+    private static Map<Field<?>, Field<?>> mark() {
+        Map<Field<?>, Field<?>> columns = new HashMap<>(NOT_PUBLISHED);
+        columns.putAll(parameters(EMAIL_OUTBOX.WAIT_CAUSE, EMAIL_OUTBOX.WAIT_PARTY));
+        columns.put(
+                EMAIL_OUTBOX.WAITING_SINCE,
+                DSL.when(
+                        parameter(EMAIL_OUTBOX.WAIT_PARTY)
+                                .cast(SQLDataType.INTEGER)
+                                .isNotNull(),
+                        DSL.when(JooqWaits.HAS_CURRENT_MARK, EMAIL_OUTBOX.WAITING_SINCE)
+                                .else_(currentInstant())));
+        return columns;
     }
 
     private static Map<Field<?>, Field<?>> publication() {
@@ -105,10 +121,9 @@ final class ProgressWriter {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    static void write(DSLContext db, MailProgress progress, List<Mail> mails) {
-        boolean anyLog = mails.stream().anyMatch(mail -> !mail.log().isEmpty()); // a first claim has none
+    static void write(DSLContext db, MailProgress progress, List<Mail> mails, WaitRepository.@Nullable Wait wait) {
         SqlTemplate.Call call = switch (progress.state()) {
-            case PENDING, SENDING, DEAD -> anyLog ? withLogs(UPDATE_WITH_LOG, db, mails) : UPDATE.on(db);
+            case PENDING, SENDING, DEAD -> advance(db, mails, wait);
             case PUBLISHED -> withLogs(PUBLISH, db, mails).bind(PUBLICATIONS, byId(mails, Mail::publication));
             case SENT, WITHDRAWN, EXPIRED, DISCARDED -> withLogs(FINISH, db, mails);
         };
@@ -124,6 +139,17 @@ final class ProgressWriter {
                         EMAIL_OUTBOX.REASON,
                         progress.reason() == null ? null : progress.reason().name())
                 .execute();
+    }
+
+    private static SqlTemplate.Call advance(DSLContext db, List<Mail> mails, WaitRepository.@Nullable Wait wait) {
+        if (wait != null) {
+            boolean isNone = wait.equals(WaitRepository.Wait.NONE);
+            return withLogs(MARK, db, mails)
+                    .bind(EMAIL_OUTBOX.WAIT_CAUSE, isNone ? null : wait.cause())
+                    .bind(EMAIL_OUTBOX.WAIT_PARTY, isNone ? null : wait.party());
+        }
+        boolean anyLog = mails.stream().anyMatch(mail -> !mail.log().isEmpty()); // a first claim has none
+        return anyLog ? withLogs(UPDATE_WITH_LOG, db, mails) : UPDATE.on(db);
     }
 
     private static SqlTemplate.Call withLogs(SqlTemplate template, DSLContext db, List<Mail> mails) {

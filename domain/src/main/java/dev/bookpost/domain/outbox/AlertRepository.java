@@ -1,6 +1,7 @@
 package dev.bookpost.domain.outbox;
 
 import java.time.Duration;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /** Remembers which alerts the operator has received, across processes. Each method is its own transaction. */
@@ -19,4 +20,16 @@ public interface AlertRepository {
 
     /** Keeps a reservation for this long instead of confirming it, for an alert that has no end but must not repeat sooner. */
     default void silence(String kind, Duration time) {}
+
+    /**
+     * What the operator was last told about one kind of alert.
+     *
+     * @param age the time since then; negative while a change is reserved
+     */
+    record State(boolean active, Duration age) {}
+
+    /** Returns the alerts by kind. Unless a store overrides this, the end of a delay is not announced. */
+    default Map<String, State> states() {
+        return Map.of();
+    }
 }

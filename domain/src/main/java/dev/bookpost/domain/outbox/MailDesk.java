@@ -218,6 +218,11 @@ public interface MailDesk {
         return List.of();
     }
 
+    /** Returns the emails that a failure is delaying. A store without a {@link WaitRepository} knows of none. */
+    default DelayedEmails delayed() {
+        return DelayedEmails.NONE;
+    }
+
     /** Returns the providers' records in this transaction, if the store keeps any. */
     default Optional<DeliveryRepository> deliveries() {
         return Optional.empty();

@@ -27,6 +27,11 @@ public interface OperatorStore extends LibraryStore, DeskTransactions {
     }
 
     @Override
+    default DelayedEmails delayed() {
+        return manage(MailDesk::delayed);
+    }
+
+    @Override
     default int applyRetention(Duration retention, int limit) {
         return manage(desk -> desk.forget(desk.now().minus(retention), limit));
     }

@@ -96,4 +96,9 @@ public interface OutboxRepository {
     default Optional<RecipientTally> tally() {
         return Optional.empty();
     }
+
+    /** Returns the marks of waiting emails in this transaction, if the store keeps any. */
+    default Optional<WaitRepository> waits() {
+        return Optional.empty();
+    }
 }

@@ -48,6 +48,11 @@ public interface OutboxStore extends OutboxTransactions {
                 outbox -> outbox.deliveries().map(DeliveryRepository::reports).orElse(List.of())));
     }
 
+    /** Returns the emails that a failure is delaying. */
+    default DelayedEmails delayed() {
+        return call(outbox -> outbox.waits().map(WaitRepository::delayed).orElse(DelayedEmails.NONE));
+    }
+
     /** Returns the storage for captured emails. A store without one supports neither capture nor an allow-list. */
     default Optional<CaptureRepository> captures() {
         return Optional.empty();

@@ -1,6 +1,9 @@
 package dev.bookpost.domain.outbox.internal;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.bookpost.domain.outbox.Reply;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
@@ -15,6 +18,10 @@ public final class ReplyStatus {
             "(?i)(unknown|no such|invalid) (user|recipient|mailbox)|(user|recipient|mailbox) (unknown|unavailable|not found)");
 
     private static final Pattern NO_SUCH_ADDRESS = Pattern.compile("5\\d\\d[ -]5\\.1\\.(1|2|6|10)\\b");
+
+    /** An SMTP line starts with its code, unlike the text for an HTTP status such as 451. See also {@link MailFrom}. */
+    private static final Pattern SMTP_LINE =
+            Pattern.compile("(?:MAIL FROM \\S+: )?\\d{3}\\b(?:[ -]([45]\\.\\d+\\.\\d+)\\b)?");
 
     private ReplyStatus() {}
 
@@ -31,5 +38,26 @@ public final class ReplyStatus {
     /** Whether the status says that the mailbox or domain does not exist. A full or disabled mailbox may recover. */
     public static boolean isNoSuchAddress(Reply reply) {
         return NO_SUCH_ADDRESS.matcher(reply.text()).lookingAt();
+    }
+
+    /** Returns the enhanced status, such as {@code 4.3.0}, or an empty string. */
+    public static String of(Reply reply) {
+        Matcher line = SMTP_LINE.matcher(reply.text());
+        return line.lookingAt() ? requireNonNullElse(line.group(1), "") : "";
+    }
+
+    /** Whether the server says that it has a temporary problem itself. At RCPT, the recipient's domain can cause a 4.4.x. */
+    public static boolean blamesServer(Reply reply, boolean atRecipient) {
+        if (!SMTP_LINE.matcher(reply.text()).lookingAt()) {
+            return false;
+        }
+        String status = of(reply);
+        if (status.startsWith("4.4.")) {
+            return !atRecipient;
+        }
+        return reply.code() == 421
+                || (reply.code() == 451 && status.isEmpty())
+                || status.startsWith("4.3.")
+                || status.startsWith("4.5.");
     }
 }

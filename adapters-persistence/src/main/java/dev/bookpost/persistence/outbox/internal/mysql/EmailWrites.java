@@ -10,6 +10,7 @@ import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Publication;
 import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.WaitRepository;
 import dev.bookpost.persistence.Json;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.util.Collection;
@@ -40,17 +41,19 @@ record EmailWrites(DSLContext db) {
     }
 
     /** Runs one statement for all emails with the same progress: usually one for the whole batch. */
-    void save(Collection<Mail> mails) {
+    void save(Collection<Mail> mails, WaitRepository.@Nullable Wait wait) {
         mails.stream()
                 .collect(Collectors.groupingBy(Mail::progress))
-                .forEach((progress, alike) -> Sql.batches(alike).forEach(batch -> write(progress, batch)));
+                .forEach((progress, alike) -> Sql.batches(alike).forEach(batch -> write(progress, batch, wait)));
     }
 
-    private void write(MailProgress progress, List<Mail> mails) {
+    private void write(MailProgress progress, List<Mail> mails, WaitRepository.@Nullable Wait wait) {
         List<UUID> ids = mails.stream().map(Mail::id).toList();
         boolean isFinal = isFinal(progress.state());
         List<UUID> contents = isFinal ? contentsOf(ids) : List.of();
-        (isFinal ? finish(db, progress.state(), progress.reason()) : advance(progress, mails))
+        (isFinal
+                        ? finish(db, progress.state(), progress.reason())
+                        : advance(progress, mails).set(MysqlWaits.columns(wait)))
                 .set(EMAIL.ATTEMPT_COUNT, progress.attempts())
                 .set(EMAIL.FAILING_SINCE, progress.failingSince())
                 .set(EMAIL.UNCERTAIN, progress.uncertain())
@@ -102,6 +105,7 @@ record EmailWrites(DSLContext db) {
                 .set(EMAIL.NEXT_ATTEMPT_AT, Sql.NOW)
                 .setNull(EMAIL.LEASE)
                 .setNull(EMAIL.PUBLISHED_AT)
+                .set(MysqlWaits.columns(WaitRepository.Wait.NONE))
                 .setNull(EMAIL.PAYLOAD)
                 .setNull(EMAIL.CONTENT_ID);
     }

@@ -6,6 +6,7 @@ import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /** Stores the state of alerts. */
@@ -29,7 +30,7 @@ record MysqlAlertRepository(OwnTransactions transactions) implements AlertReposi
     public void confirm(String kind, boolean active) {
         transactions.run(db -> db.update(ALERT)
                 .set(ALERT.ACTIVE, active)
-                .set(ALERT.RESERVED_UNTIL, Instant.EPOCH)
+                .set(ALERT.RESERVED_UNTIL, Sql.NOW)
                 .where(ALERT.NAME.eq(kind))
                 .execute());
     }
@@ -40,5 +41,14 @@ record MysqlAlertRepository(OwnTransactions transactions) implements AlertReposi
                 .set(ALERT.RESERVED_UNTIL, Sql.after(time))
                 .where(ALERT.NAME.eq(kind))
                 .execute());
+    }
+
+    @Override
+    public Map<String, AlertRepository.State> states() {
+        return transactions.call(db -> db.select(ALERT.NAME, ALERT.ACTIVE, ALERT.RESERVED_UNTIL, Sql.NOW)
+                .from(ALERT)
+                .fetchMap(
+                        row -> row.value1(),
+                        row -> new AlertRepository.State(row.value2(), Duration.between(row.value3(), row.value4()))));
     }
 }

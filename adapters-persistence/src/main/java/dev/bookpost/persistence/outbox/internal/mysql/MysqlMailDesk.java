@@ -7,6 +7,7 @@ import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.SU
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.BusyRecipient;
 import dev.bookpost.domain.outbox.CaptureRepository;
+import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.DeliveryRepository;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.EmailQuery;
@@ -217,6 +218,11 @@ record MysqlMailDesk(DSLContext db) implements MailDesk {
         Instant now = now();
         return MysqlOutboxStore.floods(Sql.forceIndex(db, EMAIL, "by_seq"))
                 .busyRecipients(db, emails, now.minus(period), now);
+    }
+
+    @Override
+    public DelayedEmails delayed() {
+        return new MysqlWaits(db).delayed();
     }
 
     @Override

@@ -11,6 +11,7 @@ import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.RecipientTally;
 import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.WaitRepository;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.time.Duration;
 import java.time.Instant;
@@ -90,7 +91,12 @@ record MysqlOutboxRepository(DSLContext db, Claims claims) implements OutboxRepo
 
     @Override
     public void save(Collection<Mail> mails) {
-        new EmailWrites(db).save(mails);
+        new EmailWrites(db).save(mails, null);
+    }
+
+    @Override
+    public Optional<WaitRepository> waits() {
+        return Optional.of(new MysqlWaits(db));
     }
 
     @Override

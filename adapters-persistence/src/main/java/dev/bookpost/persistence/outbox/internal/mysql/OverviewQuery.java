@@ -45,13 +45,13 @@ record OverviewQuery(DSLContext db, Instant now) {
     private static final int REPLIES_PER_REASON = 100;
     private static final int RECENT_BOUNCES = 10;
     private static final Duration HOUR = Duration.ofHours(1);
-    private static final Condition IS_SENT = Lane.FINISHED.hasEmail().and(EMAIL.STATE.eq(MailState.SENT.name()));
+    static final Condition IS_SENT = Lane.FINISHED.hasEmail().and(EMAIL.STATE.eq(MailState.SENT.name()));
 
     private record Queued(
             String state,
             boolean isDue,
             Instant dueAt,
-            Instant nextAttemptAt,
+
             @Nullable Instant failingSince,
             @Nullable Instant publishedAt) {}
 
@@ -67,10 +67,9 @@ record OverviewQuery(DSLContext db, Instant now) {
                 .orderBy(EMAIL.NEXT_ATTEMPT_AT.desc())
                 .limit(MOST)
                 .fetch(Records.mapping(Dead::new));
-        // No rejected email waits for longer than an hour.
+
         List<Instant> waitingSince = queued.stream()
-                .filter(email ->
-                        !email.dueAt().isAfter(now) && email.nextAttemptAt().isBefore(now.plus(HOUR)))
+                .filter(email -> !email.dueAt().isAfter(now))
                 .map(Queued::dueAt)
                 .toList();
         List<Duration> timesToSend = db.select(EMAIL.DUE_AT, EMAIL.NEXT_ATTEMPT_AT)
@@ -98,7 +97,6 @@ record OverviewQuery(DSLContext db, Instant now) {
                         EMAIL.STATE,
                         DSL.field(Statistics.IS_DUE_OR_PARKED),
                         EMAIL.DUE_AT,
-                        EMAIL.NEXT_ATTEMPT_AT,
                         EMAIL.FAILING_SINCE,
                         EMAIL.PUBLISHED_AT)
                 .from(Lane.index(db))

@@ -1,0 +1,123 @@
+package dev.bookpost.persistence.outbox;
+
+import static dev.bookpost.persistence.generated.Tables.EMAIL_HISTORY;
+import static dev.bookpost.persistence.generated.Tables.EMAIL_OUTBOX;
+import static dev.bookpost.persistence.outbox.JooqOutboxRepository.currentInstant;
+
+import dev.bookpost.domain.outbox.Attempt;
+import dev.bookpost.domain.outbox.DelayedEmails;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.WaitRepository;
+import dev.bookpost.domain.outbox.WaitRepository.Wait;
+import dev.bookpost.domain.outbox.internal.DelayRule;
+import dev.bookpost.persistence.outbox.internal.StoredJson;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.UUID;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.Records;
+import org.jooq.Table;
+import org.jooq.impl.DSL;
+import org.jooq.types.DayToSecond;
+import org.jspecify.annotations.NullMarked;
+
+/** The marks of waiting emails in PostgreSQL. */
+@NullMarked
+record JooqWaits(DSLContext db) implements WaitRepository, DelayRule.Source {
+    /** A requeue makes the email due anew, which outdates its mark. */
+    static final Condition HAS_CURRENT_MARK = EMAIL_OUTBOX.WAITING_SINCE.ge(EMAIL_OUTBOX.DUE_AT);
+
+    private static final Field<Instant> LONG_AGO = ago(DelayedEmails.AFTER);
+
+    private static Field<Instant> ago(Duration time) {
+        return currentInstant().sub(DayToSecond.valueOf(time));
+    }
+
+    @Override
+    public void save(Collection<Mail> mails, Wait wait) {
+        JooqOutboxRepository.save(db, mails, wait);
+    }
+
+    @Override
+    public int wake(int firstParty, int lastParty, int limit) {
+        return wake(EMAIL_OUTBOX.WAIT_PARTY.between(firstParty, lastParty), limit);
+    }
+
+    @Override
+    public void wake(UUID id) {
+        wake(EMAIL_OUTBOX.ID.eq(id).and(ClaimQueries.hiddenFromPlanner(EMAIL_OUTBOX.WAIT_PARTY.gt(Wait.NOT_HELD))), 1);
+    }
+
+    private int wake(Condition which, int limit) {
+        Condition isAway = EMAIL_OUTBOX.STATE.eq(MailState.PENDING.name()).andNot(ClaimQueries.IS_DUE);
+        return db.update(EMAIL_OUTBOX)
+                .set(EMAIL_OUTBOX.NEXT_ATTEMPT_AT, currentInstant())
+                .set(EMAIL_OUTBOX.WAIT_PARTY, Wait.NOT_HELD)
+                .where(EMAIL_OUTBOX.ID.eq(DSL.any(DSL.array(DSL.select(EMAIL_OUTBOX.ID)
+                        .from(EMAIL_OUTBOX)
+                        .where(which, ClaimQueries.hiddenFromPlanner(isAway))
+                        .orderBy(EMAIL_OUTBOX.WAIT_PARTY, EMAIL_OUTBOX.WAITING_SINCE)
+                        .limit(limit)
+                        .forUpdate()
+                        .skipLocked()))))
+                .execute();
+    }
+
+    @Override
+    public DelayedEmails delayed() {
+        return DelayRule.apply(this);
+    }
+
+    @Override
+    public List<DelayRule.Marked> marked() {
+        Condition isOverdue = DSL.coalesce(EMAIL_OUTBOX.PUBLISHED_AT, EMAIL_OUTBOX.NEXT_ATTEMPT_AT)
+                .lt(ago(DelayRule.OVERDUE_AFTER));
+        return db.select(EMAIL_OUTBOX.ID, EMAIL_OUTBOX.WAIT_CAUSE, DSL.field(isOverdue))
+                .from(EMAIL_OUTBOX)
+                .where(EMAIL_OUTBOX.WAIT_PARTY.isNotNull(), EMAIL_OUTBOX.WAITING_SINCE.lt(LONG_AGO), HAS_CURRENT_MARK)
+                .andNot(EMAIL_OUTBOX.DEAD)
+                .orderBy(EMAIL_OUTBOX.WAIT_PARTY.desc())
+                .limit(MailDesk.MOST_COUNTED)
+                .fetch(Records.mapping(DelayRule.Marked::new));
+    }
+
+    @Override
+    public boolean isSending() {
+        return db.select(EMAIL_HISTORY.FINISHED_AT)
+                .from(EMAIL_HISTORY)
+                .where(EMAIL_HISTORY.FINISHED_AT.gt(LONG_AGO), EMAIL_HISTORY.STATE.eq(MailState.SENT.name()))
+                .orderBy(EMAIL_HISTORY.FINISHED_AT.desc())
+                .limit(1)
+                .fetch()
+                .isNotEmpty();
+    }
+
+    @Override
+    public int countOthersDue() {
+        Table<?> front = DSL.select(EMAIL_OUTBOX.DUE_AT, EMAIL_OUTBOX.WAITING_SINCE, EMAIL_OUTBOX.ATTEMPT_COUNT)
+                .from(EMAIL_OUTBOX)
+                .where(ClaimQueries.IS_WAITING)
+                .orderBy(EMAIL_OUTBOX.NEXT_ATTEMPT_AT)
+                .limit(MailDesk.MOST_COUNTED)
+                .asTable(EMAIL_OUTBOX);
+        return db.fetchCount(
+                front,
+                EMAIL_OUTBOX.DUE_AT.lt(LONG_AGO),
+                EMAIL_OUTBOX.ATTEMPT_COUNT.eq(0),
+                EMAIL_OUTBOX.WAITING_SINCE.isNull().or(EMAIL_OUTBOX.WAITING_SINCE.ge(LONG_AGO)));
+    }
+
+    @Override
+    public List<List<Attempt>> logsOf(List<UUID> ids) {
+        return db.select(EMAIL_OUTBOX.LOG)
+                .from(EMAIL_OUTBOX)
+                .where(JooqOutboxRepository.isOneOf(ids))
+                .fetch(row -> StoredJson.readLog(row.value1().data()));
+    }
+}

@@ -1,0 +1,149 @@
+package dev.bookpost.persistence.outbox.internal.mysql;
+
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
+
+import dev.bookpost.domain.outbox.Attempt;
+import dev.bookpost.domain.outbox.DelayedEmails;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.WaitRepository;
+import dev.bookpost.domain.outbox.WaitRepository.Wait;
+import dev.bookpost.domain.outbox.internal.DelayRule;
+import dev.bookpost.persistence.outbox.internal.StoredJson;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.Record1;
+import org.jooq.Records;
+import org.jooq.Table;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The marks of waiting emails in MySQL, MariaDB and H2. */
+@NullMarked
+record MysqlWaits(DSLContext db) implements WaitRepository, DelayRule.Source {
+    /** A requeue makes the email due anew, which outdates its mark. */
+    private static final Condition HAS_CURRENT_MARK = EMAIL.WAITING_SINCE.ge(EMAIL.DUE_AT);
+
+    private static final Condition IS_AWAY =
+            EMAIL.STATE.eq(MailState.PENDING.name()).andNot(Lane.IS_DUE);
+    private static final Field<Instant> LONG_AGO = Sql.ago(DelayedEmails.AFTER);
+
+    /** Returns the assignments that write a mark, or none for null. */
+    static Map<Field<?>, Field<?>> columns(@Nullable Wait wait) {
+        if (wait == null) {
+            return Map.of();
+        }
+        if (wait.equals(Wait.NONE)) {
+            return Map.of(
+                    EMAIL.WAIT_CAUSE,
+                    DSL.inline(null, EMAIL.WAIT_CAUSE),
+                    EMAIL.WAIT_PARTY,
+                    DSL.inline(null, EMAIL.WAIT_PARTY),
+                    EMAIL.WAITING_SINCE,
+                    DSL.inline(null, EMAIL.WAITING_SINCE));
+        }
+        return Map.of(
+                EMAIL.WAIT_CAUSE,
+                DSL.val(wait.cause()),
+                EMAIL.WAIT_PARTY,
+                DSL.val(wait.party()),
+                EMAIL.WAITING_SINCE,
+                DSL.when(HAS_CURRENT_MARK, EMAIL.WAITING_SINCE).else_(Sql.NOW));
+    }
+
+    @Override
+    public void save(Collection<Mail> mails, Wait wait) {
+        new EmailWrites(db).save(mails, wait);
+    }
+
+    @Override
+    public int wake(int firstParty, int lastParty, int limit) {
+        Condition isOfParty = EMAIL.WAIT_PARTY.between(firstParty, lastParty);
+        return wake(
+                db.select(EMAIL.ID)
+                        .from(index())
+                        .where(isOfParty, IS_AWAY)
+                        .orderBy(EMAIL.WAIT_PARTY, EMAIL.WAITING_SINCE)
+                        .limit(limit)
+                        .fetch(EMAIL.ID),
+                isOfParty);
+    }
+
+    @Override
+    public void wake(UUID id) {
+        wake(List.of(id), EMAIL.WAIT_PARTY.gt(Wait.NOT_HELD));
+    }
+
+    private int wake(List<UUID> ids, Condition condition) {
+        List<UUID> locked = Sql.lockAvailable(db, EMAIL.ID, ids, condition.and(IS_AWAY));
+        return locked.isEmpty()
+                ? 0
+                : db.update(Sql.byKey(db, EMAIL))
+                        .set(EMAIL.NEXT_ATTEMPT_AT, Sql.NOW)
+                        .set(EMAIL.WAIT_PARTY, Wait.NOT_HELD)
+                        .where(EMAIL.ID.in(locked))
+                        .execute();
+    }
+
+    private Table<?> index() {
+        return Sql.forceIndex(db, EMAIL, "by_wait");
+    }
+
+    @Override
+    public DelayedEmails delayed() {
+        return DelayRule.apply(this);
+    }
+
+    @Override
+    public List<DelayRule.Marked> marked() {
+        Condition isOverdue =
+                DSL.coalesce(EMAIL.PUBLISHED_AT, EMAIL.NEXT_ATTEMPT_AT).lt(Sql.ago(DelayRule.OVERDUE_AFTER));
+        return db.select(EMAIL.ID, EMAIL.WAIT_CAUSE, DSL.field(isOverdue))
+                .from(index())
+                .where(EMAIL.WAIT_PARTY.ge(Wait.NOT_HELD), EMAIL.WAITING_SINCE.lt(LONG_AGO), HAS_CURRENT_MARK)
+                .and(EMAIL.LANE.notIn(Lane.DEAD.name(), Lane.FINISHED.name()))
+                .orderBy(EMAIL.WAIT_PARTY.desc())
+                .limit(MailDesk.MOST_COUNTED)
+                .fetch(Records.mapping(DelayRule.Marked::new));
+    }
+
+    @Override
+    public boolean isSending() {
+        return db.fetchExists(Lane.index(db), OverviewQuery.IS_SENT, EMAIL.NEXT_ATTEMPT_AT.gt(LONG_AGO));
+    }
+
+    @Override
+    public int countOthersDue() {
+        Field<Boolean> isOther = DSL.field(DSL.and(
+                EMAIL.DUE_AT.lt(LONG_AGO),
+                EMAIL.ATTEMPT_COUNT.eq(0),
+                EMAIL.WAITING_SINCE.isNull().or(EMAIL.WAITING_SINCE.ge(LONG_AGO))));
+        return Stream.of(Lane.URGENT, Lane.BULK)
+                .map(lane -> db.select(isOther)
+                        .from(Lane.index(db))
+                        .where(lane.hasEmail())
+                        .orderBy(EMAIL.NEXT_ATTEMPT_AT)
+                        .limit(MailDesk.MOST_COUNTED)
+                        .fetch(Record1::value1))
+                .mapToInt(front -> Collections.frequency(front, true))
+                .sum();
+    }
+
+    @Override
+    public List<List<Attempt>> logsOf(List<UUID> ids) {
+        return db.select(EMAIL.LOG)
+                .from(Sql.byKey(db, EMAIL))
+                .where(EMAIL.ID.in(ids))
+                .fetch(row -> StoredJson.readLog(row.value1()));
+    }
+}

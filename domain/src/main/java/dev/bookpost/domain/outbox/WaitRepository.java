@@ -1,0 +1,45 @@
+package dev.bookpost.domain.outbox;
+
+import java.util.Collection;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Stores why each email is waiting, inside an open transaction. The same mark serves to report delayed emails and to wake held
+ * ones. Without this port, no email is reported as delayed, and every held email is claimed and put back at least every five minutes.
+ */
+@NullMarked
+public interface WaitRepository {
+    /**
+     * Why an email is waiting.
+     *
+     * @param cause the kind of failure, such as {@code QUOTA}, in at most 30 ASCII characters
+     * @param party a number from zero up, shared by the held emails that are woken together; or {@link #NOT_HELD}
+     */
+    record Wait(String cause, int party) {
+        /** The party of an email that waits for its own retry. */
+        public static final int NOT_HELD = -1;
+        /** Removes the mark. */
+        public static final Wait NONE = new Wait("", NOT_HELD);
+    }
+
+    /**
+     * Saves pending or dead emails as {@link OutboxRepository#save} does, and marks them. A mark keeps the time at which the email
+     * began to wait. Other writes leave it as it is, until the email ends or is requeued.
+     */
+    void save(Collection<Mail> mails, Wait wait);
+
+    /**
+     * Makes pending emails due whose party is in this range, and sets it to {@link Wait#NOT_HELD}. Emails that are locked, leased
+     * or already due are left alone.
+     *
+     * @return how many there were; at the limit there may be more
+     */
+    int wake(int firstParty, int lastParty, int limit);
+
+    /** Makes one held email due. */
+    void wake(UUID id);
+
+    /** Counts the delayed emails, up to {@link MailDesk#MOST_COUNTED}. */
+    DelayedEmails delayed();
+}
