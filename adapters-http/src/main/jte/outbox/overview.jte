@@ -9,7 +9,7 @@
 !{var now = figures.now();}
 !{var stats = now.stats();}
 !{var flow = overview.flow();}
-!{var flows = flow == MailFlow.FLOWING;}
+!{var flows = flow == MailFlow.FLOWING && !overview.showsDelayed();}
 !{var relaySince = stats.relay().since();}
 <div class="stack airy">
   <p class="panel bad" id="offline" role="alert" hidden>${words.text("console.offline")}</p>
@@ -35,8 +35,14 @@
         </section>
       @endif
       <div class="panel ${overview.tone()} stack"><p class="state">@template.outbox.icon(name = flows && !overview.usesFallback() ? "ok" : "alert")${overview.summary()}</p>
-        <h1>${words.text("flow." + flow, words.number(now.sent()), words.duration(now.slowestSeconds()), relaySince == null ? "" : words.recent(relaySince))}</h1>
-        @if(!flows)
+        @if(overview.showsDelayed())
+          <h1>${words.text("flow.delayed", words.number(figures.delayed().count()), figures.delayed().count())}</h1>
+          <pre>${figures.delayed().reply()}</pre>
+          <p>${words.text("flow.delayed.do")}</p>
+        @else
+          <h1>${words.text("flow." + flow, words.number(now.sent()), words.duration(now.slowestSeconds()), relaySince == null ? "" : words.recent(relaySince))}</h1>
+        @endif
+        @if(!flows && !overview.showsDelayed())
           @if(stats.relay().lastError() != null && flow != MailFlow.PAUSED && flow != MailFlow.NO_DISPATCHER)
             <pre>${visit.reply(stats.relay().lastError())}</pre>
           @endif

@@ -78,6 +78,12 @@ public record Monitoring(BooleanSupplier database, PrometheusMeterRegistry metri
         if (dispatcher instanceof DispatcherHealth health && health.capture() != CaptureMode.OFF) {
             parts.put("capture", health.capture().name());
         }
+        if (healthy && ctx.path().endsWith("/sending") && dispatcher instanceof DispatcherHealth health) {
+            int delayed = health.delayedEmails().getAsInt();
+            if (delayed > 0) {
+                parts.put("delayedEmails", String.valueOf(delayed));
+            }
+        }
         ctx.status(healthy ? 200 : 503).json(Map.of("status", healthy ? "ok" : "unavailable", "parts", parts));
     }
 

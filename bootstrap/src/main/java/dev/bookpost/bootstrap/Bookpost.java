@@ -12,6 +12,7 @@ import dev.bookpost.application.outbox.internal.Running;
 import dev.bookpost.bootstrap.Settings.ProcessRole;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.member.Passwords;
+import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailPreview;
 import dev.bookpost.domain.outbox.OutboxStore;
@@ -109,7 +110,8 @@ public final class Bookpost implements AutoCloseable {
         Monitoring monitoring = new Monitoring(
                 () -> outbox.stats().isPresent() && writable.get(database), registry,
                 new DispatcherHealth(outbox::isStuck, outbox::isStalled, outbox::hasUnwrittenResults,
-                        settings.roles.contains(ProcessRole.HTTP), wiring.captureMode()));
+                        settings.roles.contains(ProcessRole.HTTP), wiring.captureMode(),
+                        () -> outbox.delayed().map(DelayedEmails::count).orElse(0)));
         List<HttpExtension> routes = new ArrayList<>(List.of(webhooks, new LegacyServerSettings(
                 settings.legacy.corsOrigins, settings.legacy.httpMaxRequests, settings.legacy.httpMaxConnections)));
         boolean hasAlerts = settings.delivery.alertWebhookUrl != null;

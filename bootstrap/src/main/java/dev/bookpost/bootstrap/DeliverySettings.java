@@ -114,6 +114,11 @@ public final class DeliverySettings {
     public Backoff outboxBackoff = Backoff.FIXED;
 
     @Option(
+            names = "--outbox-retry-for",
+            description = "Retry refused emails for this long, such as P3D, instead of counting their attempts.")
+    public @Nullable Duration outboxRetryFor;
+
+    @Option(
             names = "--outbox-count-all-failures",
             arity = "0..1",
             fallbackValue = "true",
@@ -161,6 +166,10 @@ public final class DeliverySettings {
             } catch (IllegalArgumentException e) {
                 errors.add(String.valueOf(e.getMessage()));
             }
+        }
+        if (outboxRetryFor != null && outboxCountAllFailures) {
+            errors.add(
+                    "BOOKPOST_OUTBOX_RETRY_FOR and BOOKPOST_OUTBOX_COUNT_ALL_FAILURES contradict each other. Remove one of them.");
         }
         errors.addAll(bounceErrors());
         errors.addAll(recipientLimitErrors());

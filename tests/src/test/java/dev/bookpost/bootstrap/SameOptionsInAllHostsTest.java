@@ -17,6 +17,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.core.env.MapPropertySource;
 import picocli.CommandLine.Model.CommandSpec;
@@ -65,6 +67,7 @@ class SameOptionsInAllHostsTest {
             outbox-max-attempts        maxAttempts         max-attempts                 5
             outbox-retry-delay         retryDelay          retry-delay                  90s
             outbox-backoff             backoff             backoff                      exponential
+            outbox-retry-for           retryFor            retry-for                    3d
             outbox-count-all-failures  countAllFailures    count-all-failures           true
             outbox-hold-uncertain      holdUncertain       hold-uncertain               invoice,code
             outbox-max-per-recipient   maxPerRecipient     max-per-recipient            100
@@ -144,10 +147,12 @@ class SameOptionsInAllHostsTest {
         assertSameAsColumn(2, properties, ONLY_IN_SPRING + ONLY_AT_ENQUEUE);
     }
 
-    @Test
-    void the_same_values_give_the_runtime_the_same_options() throws IOException {
-        List<List<String>> withValues =
-                OPTIONS.stream().filter(row -> row.size() == 4).toList();
+    @ParameterizedTest
+    @ValueSource(strings = {"retryFor", "countAllFailures"}) // they exclude each other
+    void the_same_values_give_the_runtime_the_same_options(String leftOut) throws IOException {
+        List<List<String>> withValues = OPTIONS.stream()
+                .filter(row -> row.size() == 4 && !row.contains(leftOut))
+                .toList();
         Settings settings = Cli.settings(
                 Map.of(),
                 withValues.stream()

@@ -2,6 +2,7 @@ package dev.bookpost.http.internal;
 
 import dev.bookpost.domain.outbox.CaptureMode;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -12,6 +13,7 @@ import org.jspecify.annotations.NullMarked;
  * @param hasUnwrittenResults whether a restart would repeat emails, in which case a stall must not cause one
  * @param servesRequests whether this process also serves pages and the API, which a stall must not take offline
  * @param capture which emails it stores instead of sending them
+ * @param delayedEmails how many a failure is delaying. It reads the database
  */
 @NullMarked
 public record DispatcherHealth(
@@ -19,7 +21,8 @@ public record DispatcherHealth(
         BooleanSupplier stalled,
         BooleanSupplier hasUnwrittenResults,
         boolean servesRequests,
-        CaptureMode capture)
+        CaptureMode capture,
+        IntSupplier delayedEmails)
         implements BooleanSupplier {
 
     @Override

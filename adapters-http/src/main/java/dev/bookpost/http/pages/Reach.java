@@ -63,7 +63,7 @@ record Reach(UseCases useCases, Page page) {
         }
         MailDesk.Overview outbox = useCases.mails().overview(reader(), page.now());
         String key = switch (MailFlow.of(outbox)) {
-            case FLOWING, THROTTLED -> null;
+            case FLOWING, THROTTLED -> useCases.mails().delayed(reader()).count() == 0 ? null : "outage.delayed";
             case PAUSED -> "outage.paused";
             case NO_DISPATCHER -> outbox.waiting() == 0 ? null : "outage.stopped";
             case RELAY_SLOW, KAFKA_BEHIND, DATABASE_BEHIND, KEY_MISSING -> "outage.delayed";

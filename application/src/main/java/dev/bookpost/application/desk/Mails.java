@@ -11,6 +11,7 @@ import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.MemberQuery;
 import dev.bookpost.domain.outbox.BulkResult;
+import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailDesk;
@@ -137,6 +138,10 @@ public record Mails(Transactions transactions, MailPreview preview, RelayCheck r
 
     public Optional<MailboxStatus.Failure> mailboxFailure(Member reader) {
         return as(reader, Operations::mailboxFailure);
+    }
+
+    public DelayedEmails delayed(Member reader) {
+        return as(reader, Operations::delayed);
     }
 
     public List<Act> acts(Member reader) {

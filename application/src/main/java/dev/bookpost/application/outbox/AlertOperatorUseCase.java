@@ -2,10 +2,12 @@ package dev.bookpost.application.outbox;
 
 import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.outbox.AlertRepository;
+import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.OutboxActivity;
 import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.ProviderStatus;
+import dev.bookpost.domain.outbox.RelayState;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,11 +31,15 @@ public final class AlertOperatorUseCase {
     /** A change must last this long, so that a restart or a single dropped connection alerts nobody. */
     private static final Duration STABLE_AFTER = Duration.ofSeconds(30);
 
+    static final String STOPPED = "stopped";
+
     private static final Duration QUIET_AFTER_DEATH = Duration.ofMinutes(15);
     private static final Duration SENT_RECENTLY = Duration.ofMinutes(1);
 
     private final Function<Instant, OutboxActivity> activitySince;
     private final Supplier<List<ProviderStatus>> providers;
+    private final Supplier<DelayedEmails> delayed;
+    private final Instant startedAt;
     private final FailoverAlerts failover = new FailoverAlerts();
     private final BooleanSupplier isStalled;
     private final AlertRepository alerts;
@@ -57,18 +63,36 @@ public final class AlertOperatorUseCase {
             AlertRepository alerts,
             AlertChannel channel,
             InstantSource clock) {
-        this(overviewSince.andThen(OutboxActivity::of), List::of, () -> false, alerts, channel, clock);
+        this(
+                overviewSince.andThen(OutboxActivity::of),
+                List::of,
+                () -> DelayedEmails.NONE,
+                () -> false,
+                alerts,
+                channel,
+                clock);
     }
 
     /** Takes the store, and a check of whether this process has stopped sending for no known reason. */
     public AlertOperatorUseCase(
             OutboxStore store, BooleanSupplier isStalled, AlertChannel channel, InstantSource clock) {
-        this(store::activitySince, store::providers, isStalled, store.alerts(), channel, clock);
+        this(store, store.alerts(), isStalled, channel, clock);
+    }
+
+    /** Remembers what was announced somewhere other than in the store. */
+    public AlertOperatorUseCase(
+            OutboxStore store,
+            AlertRepository alerts,
+            BooleanSupplier isStalled,
+            AlertChannel channel,
+            InstantSource clock) {
+        this(store::activitySince, store::providers, store::delayed, isStalled, alerts, channel, clock);
     }
 
     private AlertOperatorUseCase(
             Function<Instant, OutboxActivity> activitySince,
             Supplier<List<ProviderStatus>> providers,
+            Supplier<DelayedEmails> delayed,
             BooleanSupplier isStalled,
             AlertRepository alerts,
             AlertChannel channel,
@@ -81,10 +105,21 @@ public final class AlertOperatorUseCase {
         this.clock = clock;
         changedAt = clock.instant();
         databaseSeenAt = changedAt;
+        startedAt = changedAt;
+        this.delayed = delayed;
     }
 
     /** Sends the alerts that are due. One that cannot be delivered is tried again by a later call. */
     public synchronized void check() {
+        check(STABLE_AFTER);
+    }
+
+    /** Checks once more before the process ends. One that has run only briefly cannot wait to see whether a problem lasts. */
+    public synchronized void checkAtExit() {
+        check(clock.instant().isBefore(startedAt.plus(DelayedEmails.AFTER)) ? Duration.ZERO : STABLE_AFTER);
+    }
+
+    private void check(Duration stableAfter) {
         Instant now = clock.instant();
         OutboxActivity activity;
         try {
@@ -101,7 +136,8 @@ public final class AlertOperatorUseCase {
             databaseAlertSent = !post("The database is available again.");
         }
         checkThisProcess();
-        checkSending(activity, now);
+        checkSending(activity, now, stableAfter);
+        new DelayAlerts(alerts, this::post).check(delayed.get(), activity, stopped && stableAfter.isPositive(), now);
         checkDeaths(activity, now);
         failover.check(providers.get(), activity.sent() > 0, now)
                 .forEach(alert -> announce(alert.kind(), alert.active(), alert.message()));
@@ -118,7 +154,7 @@ public final class AlertOperatorUseCase {
         }
     }
 
-    private void checkSending(OutboxActivity activity, Instant now) {
+    private void checkSending(OutboxActivity activity, Instant now, Duration stableAfter) {
         if (activity.stats().paused()) {
             return; // an operator did this, and it hides whether sending would work
         }
@@ -127,14 +163,16 @@ public final class AlertOperatorUseCase {
             stopped = cause.isPresent();
             changedAt = now;
         }
-        if (now.isBefore(changedAt.plus(STABLE_AFTER))) {
+        boolean mayBeStarting = activity.stats().relay().state() == RelayState.UNKNOWN
+                || (stopped && activity.stats().relay().state().isUp());
+        if (now.isBefore(changedAt.plus(mayBeStarting ? STABLE_AFTER : stableAfter))) {
             return;
         }
         if (cause.isPresent()) {
             int queued = activity.waiting();
-            announce("stopped", true, "Email sending has stopped: " + cause.get() + ". Queued emails: " + queued + ".");
+            announce(STOPPED, true, "Email sending has stopped: " + cause.get() + ". Queued emails: " + queued + ".");
         } else if (activity.sent() > 0) { // an idle sender has not shown that it works
-            announce("stopped", false, "Email sending has recovered.");
+            announce(STOPPED, false, "Email sending has recovered.");
         }
     }
 

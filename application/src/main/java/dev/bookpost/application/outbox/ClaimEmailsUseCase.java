@@ -5,6 +5,7 @@ import dev.bookpost.application.outbox.internal.claiming.DatabaseClock;
 import dev.bookpost.application.outbox.internal.claiming.MemoryBudget;
 import dev.bookpost.application.outbox.internal.payload.PayloadFields;
 import dev.bookpost.application.outbox.internal.routing.ProviderAssignments;
+import dev.bookpost.application.outbox.internal.waiting.HeldEmails;
 import dev.bookpost.application.outbox.internal.writes.FailingClaims;
 import dev.bookpost.application.outbox.internal.writes.IsolatedWrites;
 import dev.bookpost.application.outbox.internal.writes.RowWriteException;
@@ -182,7 +183,7 @@ public final class ClaimEmailsUseCase {
                         transactions.screen(outbox, locked).stream()
                                 .map(mail -> decide(outbox, mail, lease, limits))
                                 .toList());
-                outbox.save(decided);
+                HeldEmails.save(outbox, decided, providers.marks());
                 return decided;
             });
             refused.onClaimed(claimed.stream().map(Mail::id).toList());

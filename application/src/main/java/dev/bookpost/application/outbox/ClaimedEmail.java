@@ -8,6 +8,7 @@ import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendReceipt;
 import dev.bookpost.domain.outbox.SendRequest;
+import dev.bookpost.domain.outbox.WaitRepository;
 import dev.bookpost.domain.outbox.internal.Captures;
 import dev.bookpost.domain.outbox.internal.Provider;
 import java.time.Instant;
@@ -33,6 +34,7 @@ public final class ClaimedEmail {
     private final List<ClaimedEmail> copies = new ArrayList<>();
     private volatile Lease lease;
     private volatile @Nullable SendReceipt receipt;
+    private volatile WaitRepository.@Nullable Wait waitMark;
 
     ClaimedEmail(Mail mail, Lease lease) {
         this(mail, lease, 0, ProviderAssignments.none().of(mail), mail::readAt);
@@ -96,6 +98,15 @@ public final class ClaimedEmail {
 
     String idempotencyKey() {
         return SendRequest.keyOf(mail, choice.assignment().keyGeneration());
+    }
+
+    void noteWait(WaitRepository.@Nullable Wait mark) {
+        waitMark = mark;
+    }
+
+    /** Returns why the email waits after a failed attempt. */
+    Optional<WaitRepository.Wait> waitMark() {
+        return Optional.ofNullable(waitMark);
     }
 
     void noteReceipt(SendReceipt received) {

@@ -1,7 +1,7 @@
 package dev.bookpost.application.outbox;
 
+import dev.bookpost.application.outbox.internal.blame.FailurePolicy;
 import dev.bookpost.application.outbox.internal.claiming.MemoryBudget;
-import dev.bookpost.application.outbox.internal.routing.ProviderAssignments;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import java.time.Duration;
@@ -53,6 +53,7 @@ final class DispatchRounds {
             Runnable afterPartialBatch,
             BooleanSupplier isIdle) {}
 
+    private final OutboxTransactions transactions;
     private final ClaimEmailsUseCase claim;
     private final ProviderLanes lanes;
     private final SettleEmailsUseCase settle;
@@ -65,6 +66,7 @@ final class DispatchRounds {
     private final SideTask renewal;
     private final SideTask reporting;
     private final SideTask idleCheck;
+    private final SideTask waking;
     private final Runnable afterPartialBatch;
     private final BooleanSupplier isIdle;
     private final InstantSource wallClock;
@@ -78,16 +80,18 @@ final class DispatchRounds {
 
     DispatchRounds(
             OutboxTransactions transactions,
-            MailRules rules,
+            FailurePolicy.Setup setup,
             DispatcherSettings settings,
             DispatchObserver observer,
             Providers providers,
             Environment environment) {
         LongSupplier clock = environment.clock();
+        MailRules rules = setup.rules();
         this.settings = settings;
+        this.transactions = transactions;
         claim = new ClaimEmailsUseCase(
                 transactions, providers.primary().gateway(), rules, observer, () -> budget, clock);
-        lanes = new ProviderLanes(providers, rules, settings, observer, clock);
+        lanes = new ProviderLanes(providers, setup, settings, observer, clock);
         settle = new SettleEmailsUseCase(transactions, observer, clock);
         settlements = new Settlements(settle, this::forget, environment.settler());
         schedule = new DispatchSchedule(settings, clock);
@@ -97,6 +101,7 @@ final class DispatchRounds {
                 e -> log.warn("Could not read or write the outbox. Retrying until it is available", e), clock);
         renewal = new SideTask("renew leases", clock);
         reporting = new SideTask("report the sending state", clock);
+        waking = new SideTask("wake held emails", clock);
         idleCheck = new SideTask("check whether the outbox is idle", clock);
         afterPartialBatch = environment.afterPartialBatch();
         isIdle = environment.isIdle();
@@ -189,9 +194,10 @@ final class DispatchRounds {
         if (closed || lanes.demand().lane().send().isPaused() || settle.rejectedResults() >= settings.batch()) {
             return false;
         }
+        waking.run(() -> lanes.held().wakeNext(transactions));
         if (hasNothingToClaim()) {
             schedule.onProgress();
-            return false;
+            return lanes.held().hasEmailsToWake();
         }
         claimAbandoned();
         return claimDue();
@@ -213,7 +219,7 @@ final class DispatchRounds {
         if (wanted == 0) {
             return false;
         }
-        ClaimEmailsUseCase.Batch batch = claim.claimDue(wanted, queue.busyDomains(), assignTo(demand.lane()));
+        ClaimEmailsUseCase.Batch batch = claim.claimDue(wanted, queue.busyDomains(), lanes.assignTo(demand.lane()));
         lastBatchWasFull = batch.found() == wanted;
         lastBatchWasEmpty = batch.found() == 0;
         List<ClaimedEmail> claimed = new ArrayList<>(batch.leased());
@@ -231,7 +237,10 @@ final class DispatchRounds {
             afterPartialBatch.run();
         }
         // Settling may unblock the next email of a group.
-        return lastBatchWasFull || !results.isEmpty() || settlements.hasBackgroundWrite();
+        return lastBatchWasFull
+                || !results.isEmpty()
+                || settlements.hasBackgroundWrite()
+                || lanes.held().hasEmailsToWake();
     }
 
     /**
@@ -246,16 +255,12 @@ final class DispatchRounds {
         boolean mayHaveMore = message.isPresent();
         while (mayHaveMore && claimed.size() < settings.batch()) {
             int wanted = Math.min(claimed.size(), settings.batch() - claimed.size());
-            List<ClaimedEmail> more = claim.claimDue(wanted, lane.queue().busyDomains(), assignTo(lane))
+            List<ClaimedEmail> more = claim.claimDue(wanted, lane.queue().busyDomains(), lanes.assignTo(lane))
                     .leased();
             claimed.addAll(more);
             mayHaveMore = more.size() == wanted
                     && message.equals(Copies.keyOf(more.getLast().mail(), lane.gateway()));
         }
-    }
-
-    private ProviderAssignments assignTo(ProviderLane lane) {
-        return new ProviderAssignments(lanes.all(), lane);
     }
 
     /** An uncertain email can belong to another provider than the rest of its batch. */
@@ -314,7 +319,7 @@ final class DispatchRounds {
         }
         boolean seesAll = budget.maxBytes() == Integer.MAX_VALUE;
         Set<UUID> own = unsettled().stream().map(email -> email.mail().id()).collect(Collectors.toSet());
-        ClaimEmailsUseCase.Batch batch = claim.claimAbandoned(own, assignTo(lanes.target()));
+        ClaimEmailsUseCase.Batch batch = claim.claimAbandoned(own, lanes.assignTo(lanes.target()));
         lastAbandoned = batch.leased();
         assignToLanes(batch.leased()).forEach((lane, emails) -> emails.forEach(lane.queue()::addFirst));
         if (batch.found() == 0 && seesAll) {

@@ -1,5 +1,6 @@
 package dev.bookpost.application.outbox;
 
+import dev.bookpost.application.outbox.internal.blame.FailurePolicy;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.OutboxRepository;
@@ -52,10 +53,17 @@ public final class Dispatcher implements AutoCloseable {
     public Dispatcher(
             OutboxTransactions transactions, MailRules rules, DispatcherSettings settings, DispatchObserver observer,
             Providers providers, BooleanSupplier isIdle, InstantSource clock) {
+        this(transactions, rules, null, settings, observer, providers, isIdle, clock);
+    }
+
+    /** @param retryFor how long refused emails are retried, or null to count their attempts */
+    public Dispatcher(
+            OutboxTransactions transactions, MailRules rules, Duration retryFor, DispatcherSettings settings,
+            DispatchObserver observer, Providers providers, BooleanSupplier isIdle, InstantSource clock) {
         settings.requireShorterThan(rules.leaseLength());
         this.settings = settings;
         rounds = new DispatchRounds(
-                transactions, rules, settings, observer, providers,
+                transactions, new FailurePolicy.Setup(rules, retryFor), settings, observer, providers,
                 new DispatchRounds.Environment(System::nanoTime, clock, settler, this::gatherCommits, isIdle));
         lanes = rounds.lanes();
         schedule = rounds.schedule();

@@ -5,7 +5,6 @@ import dev.bookpost.application.outbox.internal.blame.FailurePolicy;
 import dev.bookpost.application.outbox.internal.routing.Route;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
-import dev.bookpost.domain.outbox.MailRules;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -25,12 +24,12 @@ final class ProviderLane implements Route {
 
     ProviderLane(
             Providers.NamedGateway provider,
-            MailRules rules,
+            FailurePolicy.Setup setup,
             DispatcherSettings settings,
             DispatchObserver observer,
             LongSupplier clock) {
         this.provider = provider;
-        send = new SendEmailUseCase(provider.gateway(), rules, settings, observer, clock);
+        send = new SendEmailUseCase(provider.gateway(), setup, settings, observer, clock);
         queue = new SendQueue(settings, send.pacer(), clock);
         report = new ProviderReport(provider.name(), send);
     }

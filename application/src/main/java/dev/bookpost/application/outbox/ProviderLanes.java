@@ -1,9 +1,11 @@
 package dev.bookpost.application.outbox;
 
+import dev.bookpost.application.outbox.internal.blame.FailurePolicy;
 import dev.bookpost.application.outbox.internal.routing.FallbackUse;
+import dev.bookpost.application.outbox.internal.routing.ProviderAssignments;
 import dev.bookpost.application.outbox.internal.routing.Route;
+import dev.bookpost.application.outbox.internal.waiting.HeldEmails;
 import dev.bookpost.domain.outbox.DispatcherReport;
-import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.RelayState;
 import java.time.Instant;
@@ -19,23 +21,41 @@ final class ProviderLanes {
     private final @Nullable ProviderLane fallback;
     private final List<ProviderLane> all;
     private final FallbackUse fallbackUse;
+    private final HeldEmails held;
 
     ProviderLanes(
             Providers providers,
-            MailRules rules,
+            FailurePolicy.Setup setup,
             DispatcherSettings settings,
             DispatchObserver observer,
             LongSupplier clock) {
+        held = setup.held();
         fallbackUse = new FallbackUse(clock);
         Providers.NamedGateway second = providers.fallback();
-        primary = new ProviderLane(providers.primary(), rules, settings, observer, clock);
-        fallback = second == null ? null : new ProviderLane(second, rules, settings, observer, clock);
+        primary = new ProviderLane(
+                providers.primary(),
+                setup.as(second == null ? FailurePolicy.Role.ONLY : FailurePolicy.Role.PRIMARY),
+                settings,
+                observer,
+                clock);
+        fallback = second == null
+                ? null
+                : new ProviderLane(second, setup.as(FailurePolicy.Role.FALLBACK), settings, observer, clock);
         all = fallback == null ? List.of(primary) : List.of(primary, fallback);
     }
 
     /** Returns the primary, followed by the fallback if there is one. */
     List<ProviderLane> all() {
         return all;
+    }
+
+    HeldEmails held() {
+        return held;
+    }
+
+    /** Starts a claim whose emails are offered to this provider first. */
+    ProviderAssignments assignTo(ProviderLane lane) {
+        return new ProviderAssignments(all, lane, held);
     }
 
     ProviderLane of(ClaimedEmail email) {

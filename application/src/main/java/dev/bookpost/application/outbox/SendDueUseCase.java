@@ -1,6 +1,6 @@
 package dev.bookpost.application.outbox;
 
-import dev.bookpost.application.outbox.internal.routing.ProviderAssignments;
+import dev.bookpost.application.outbox.internal.blame.FailurePolicy;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.MailState;
@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Claims, sends and settles on the calling thread, without pacing, until nothing is due. It is meant for tests. */
 @NullMarked
@@ -29,17 +30,23 @@ public record SendDueUseCase(
 
     /** Like {@link #run()}, through these providers instead of the gateway. Each of them attempts an email at most once. */
     public int run(Providers providers) {
+        return run(providers, null);
+    }
+
+    /** Like {@link #run(Providers)}. With a duration, refused emails are retried for that long instead of being counted. */
+    public int run(Providers providers, @Nullable Duration retryFor) {
         ClaimEmailsUseCase claim =
                 new ClaimEmailsUseCase(transactions, providers.primary().gateway(), rules, observer);
-        ProviderLanes lanes = new ProviderLanes(providers, rules, settings, observer, System::nanoTime);
+        ProviderLanes lanes = new ProviderLanes(
+                providers, new FailurePolicy.Setup(rules, retryFor), settings, observer, System::nanoTime);
         SettleEmailsUseCase settle = new SettleEmailsUseCase(transactions, observer);
         settle.stop(); // no later round could write a result
         lanes.endPauses(); // the caller wants an attempt now, even if it is the last
         Set<Map.Entry<UUID, String>> attempted = new HashSet<>();
         int sent = 0;
         while (true) {
-            ClaimEmailsUseCase.Batch batch =
-                    claim.claimDue(1, Set.of(), new ProviderAssignments(lanes.all(), lanes.target()));
+            lanes.held().wakeNext(transactions);
+            ClaimEmailsUseCase.Batch batch = claim.claimDue(1, Set.of(), lanes.assignTo(lanes.target()));
             if (batch.found() == 0) {
                 return sent;
             }

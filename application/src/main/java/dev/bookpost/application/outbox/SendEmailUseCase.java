@@ -9,7 +9,6 @@ import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.MessageContent;
-import dev.bookpost.domain.outbox.RejectionCause;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendOutcome.Delivered;
@@ -52,24 +51,24 @@ public final class SendEmailUseCase {
 
     public SendEmailUseCase(
             MailGateway gateway, MailRules rules, DispatcherSettings settings, DispatchObserver observer) {
-        this(gateway, rules, settings, observer, System::nanoTime);
+        this(gateway, new FailurePolicy.Setup(rules, null), settings, observer, System::nanoTime);
     }
 
     /** Takes the monotonic clock by which sending is paced. */
     SendEmailUseCase(
             MailGateway gateway,
-            MailRules rules,
+            FailurePolicy.Setup setup,
             DispatcherSettings settings,
             DispatchObserver observer,
             LongSupplier clock) {
         this.clock = clock;
         this.gateway = gateway;
-        this.rules = rules;
+        this.rules = setup.rules();
         this.settings = settings;
         this.observer = new GuardedObserver(observer);
         this.pacer = new Pacer(settings.maxPerSecond(), clock);
 
-        this.policy = new FailurePolicy(rules, this::decrypted, clock);
+        this.policy = new FailurePolicy(setup, this::decrypted, clock);
     }
 
     /** An attempt whose reply has not been judged yet. A simulation lets time pass in between. */
@@ -144,17 +143,18 @@ public final class SendEmailUseCase {
                 transmission.startedAt(),
                 email.now()));
         if (setsPace) {
-            pace(transmission, judgement.slowDown());
+            pace(transmission, judgement.forPace());
         }
+        email.noteWait(judgement.mark());
         Mail decided = judgement.mail();
         return new SendResult(
                 email, outcome instanceof Published published ? decided.publishedAt(published.position()) : decided);
     }
 
-    private void pace(Transmission transmission, boolean slowDown) {
+    private void pace(Transmission transmission, SendOutcome forPace) {
         SendOutcome outcome = transmission.receipt().outcome();
 
-        pacer.onFinish(slowDown ? Rejected.because(RejectionCause.RATE_LIMIT, outcome.reply()) : outcome);
+        pacer.onFinish(forPace);
         if (!(outcome instanceof Delivered) && !(outcome instanceof Rejected rejected && rejected.uncertain())) {
             pacer.giveBack(transmission.turn());
         }

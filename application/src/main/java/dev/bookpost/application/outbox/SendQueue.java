@@ -132,6 +132,7 @@ final class SendQueue {
     private void start(ClaimedEmail email) {
         long now = clock.getAsLong();
         waiting.remove(email);
+        pacer.limitInFlight(sends.size());
         sends.put(email, new Send(Thread.currentThread(), now));
         latestStarts.addLast(now);
         if (latestStarts.size() > startsToCompare()) {

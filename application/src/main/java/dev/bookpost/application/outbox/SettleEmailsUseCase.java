@@ -1,5 +1,6 @@
 package dev.bookpost.application.outbox;
 
+import dev.bookpost.application.outbox.internal.waiting.HeldEmails;
 import dev.bookpost.application.outbox.internal.writes.IsolatedWrites;
 import dev.bookpost.application.outbox.internal.writes.RowWriteException;
 import dev.bookpost.application.outbox.internal.writes.UnwritableRows;
@@ -9,6 +10,7 @@ import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
+import dev.bookpost.domain.outbox.WaitRepository;
 import dev.bookpost.domain.outbox.internal.EmailNames;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -122,7 +124,11 @@ public final class SettleEmailsUseCase {
                         results.stream().map(result -> result.mail().id()).toList());
                 stored.keySet().forEach(reached);
                 List<SendResult> leased = leased(results, stored);
-                outbox.save(leased.stream().map(SendResult::mail).toList());
+                Map<UUID, WaitRepository.Wait> marks = new HashMap<>();
+                leased.forEach(result -> result.claim()
+                        .waitMark()
+                        .ifPresent(mark -> marks.put(result.mail().id(), mark)));
+                HeldEmails.save(outbox, leased.stream().map(SendResult::mail).toList(), marks);
                 saveDeliveries(outbox, leased);
                 return stored;
             });

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bookpost.application.outbox.internal.AllowListGateway;
 import dev.bookpost.application.outbox.internal.OutboxOptions;
 import dev.bookpost.application.outbox.internal.blame.Decision;
+import dev.bookpost.application.outbox.internal.blame.FailurePolicy;
 import dev.bookpost.application.outbox.internal.pacing.Pacer;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
@@ -34,7 +35,7 @@ class CaptureEvidenceTest {
                 mail -> new SendOutcome.Delivered(Captures.REPLY, false));
         return new ProviderLane(
                 new Providers.NamedGateway("smtp", gateway),
-                OutboxOptions.DEFAULT.rules(),
+                new FailurePolicy.Setup(OutboxOptions.DEFAULT.rules(), null),
                 DispatcherSettings.DEFAULT.withMaxPerSecond(1),
                 new DispatchObserver() {},
                 nanos::get);

@@ -3,6 +3,7 @@ package dev.bookpost.application.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.outbox.internal.OutboxOptions;
+import dev.bookpost.application.outbox.internal.blame.FailurePolicy;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.RejectionCause;
@@ -41,7 +42,11 @@ class CombinedPaceTest {
 
     private double rateAfterLimit(int recipients) {
         SendEmailUseCase send = new SendEmailUseCase(
-                gateway, OutboxOptions.DEFAULT.rules(), DispatcherSettings.DEFAULT, new DispatchObserver() {}, () -> 0);
+                gateway,
+                new FailurePolicy.Setup(OutboxOptions.DEFAULT.rules(), null),
+                DispatcherSettings.DEFAULT,
+                new DispatchObserver() {},
+                () -> 0);
         for (SendOutcome next : List.of(ACCEPTED, ACCEPTED, TOO_FAST, ACCEPTED)) {
             outcome = next;
             ClaimedEmail first = ClaimedEmails.create();

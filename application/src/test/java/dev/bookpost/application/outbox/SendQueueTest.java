@@ -3,7 +3,11 @@ package dev.bookpost.application.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.outbox.internal.pacing.Pacer;
+import dev.bookpost.domain.outbox.RejectionCause;
+import dev.bookpost.domain.outbox.Reply;
+import dev.bookpost.domain.outbox.SendOutcome;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
@@ -106,5 +110,23 @@ class SendQueueTest {
             added += room;
         }
         return added;
+    }
+
+    @Test
+    void a_send_that_ended_in_an_error_is_not_counted_as_an_open_connection() {
+        Pacer limited = new Pacer(Double.POSITIVE_INFINITY, () -> 0);
+        SendQueue sends = new SendQueue(DispatcherSettings.DEFAULT, limited, () -> 0);
+        for (int i = 0; i < 10; i++) {
+            sends.add(List.of(ClaimedEmails.create()));
+            ClaimedEmail email = sends.poll();
+            limited.onStart();
+            if (i < 7) {
+                sends.finish(email); // the pacer never hears of its end
+            }
+        }
+
+        limited.onFinish(SendOutcome.Rejected.because(RejectionCause.CONNECTION_LIMIT, new Reply(421, "Too many")));
+
+        assertThat(limited.connectionLimit()).isEqualTo(2);
     }
 }

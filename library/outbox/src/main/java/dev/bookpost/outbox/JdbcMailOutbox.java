@@ -21,6 +21,7 @@ import dev.bookpost.domain.outbox.CaptureMode;
 import dev.bookpost.domain.outbox.CapturedEmail;
 import dev.bookpost.domain.outbox.CapturedEmails;
 import dev.bookpost.domain.outbox.CapturedMessage;
+import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.EncodedEmail;
 import dev.bookpost.domain.outbox.LibraryStore;
@@ -421,6 +422,11 @@ public abstract class JdbcMailOutbox implements MailOutbox {
      */
     public MailDesk.Stats stats() {
         return translating(() -> store.stats());
+    }
+
+    /** Returns how many emails a failure has kept waiting for over two minutes, across all processes, and why. */
+    public DelayedEmails delayed() {
+        return translating(() -> store.delayed());
     }
 
     /** Returns whether this process is sending in the background. That stays true during a pause or an outage. */

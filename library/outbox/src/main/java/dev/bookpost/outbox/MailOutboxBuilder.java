@@ -293,6 +293,15 @@ public final class MailOutboxBuilder {
     }
 
     /**
+     * Retries refused emails for this long, such as three days, instead of three times. Only a missing mailbox and an
+     * invalid message still fail at once. It cannot be combined with {@link #countAllFailures}.
+     */
+    public MailOutboxBuilder retryFor(Duration time) {
+        options.retryFor(time);
+        return this;
+    }
+
+    /**
      * Sets whether every failure counts as one attempt. Outages and rate limits can then make emails dead, and permanent
      * rejections are retried. The default is false.
      */

@@ -63,6 +63,8 @@ record OutboxHealth(String status, Map<String, Object> details) {
                             stats.due(),
                             "dead",
                             stats.dead(),
+                            "delayed",
+                            jdbc.delayed().count(),
                             "oldestDueSeconds",
                             stats.oldestDueSeconds()));
         } catch (RuntimeException e) {

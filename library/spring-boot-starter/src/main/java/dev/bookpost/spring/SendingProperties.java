@@ -40,6 +40,7 @@ record SendingProperties(
         @Nullable Integer messagesPerConnection,
         @Nullable Integer batch,
         @Nullable Backoff backoff,
+        @Nullable Duration retryFor,
         boolean countAllFailures,
         @DefaultValue List<String> holdUncertain,
         @DefaultValue Dkim dkim,
@@ -66,6 +67,7 @@ record SendingProperties(
         set("max-per-recipient", () -> Optional.ofNullable(maxPerRecipient).ifPresent(builder::maxPerRecipient));
         set("unlimited-recipients", () -> builder.unlimitedRecipients(unlimitedRecipients.toArray(String[]::new)));
         Optional.ofNullable(batch).ifPresent(builder::batch);
+        set("retry-for", () -> Optional.ofNullable(retryFor).ifPresent(builder::retryFor));
         Optional.ofNullable(backoff).ifPresent(builder::backoff);
         builder.countAllFailures(countAllFailures).holdUncertain(holdUncertain.toArray(String[]::new));
         set("dkim", () -> dkim.applyTo(builder, outbox.from()));

@@ -116,10 +116,13 @@ abstract class CombinedRecipientsContract extends StoreFixture {
         "bcc2@mail.example, 550 5.1.1 Unknown, NO_SUCH_ADDRESS",
         "bcc2@mail.example, 552 5.2.2 Full,    REFUSED",
         "bcc2@mail.example, 452 4.2.2 Full,    ATTEMPTS",
-        "bcc2@mail.example, 421 4.2.1 Closing, ATTEMPTS",
+        "bcc2@mail.example, 421 4.2.1 Closing, GIVEN_UP",
         "bcc2@mail.example, hello,             ATTEMPTS"
     })
     void a_refused_recipient_ends_as_it_would_alone(String refused, String reply, Reason reason) {
+        if (reason == Reason.GIVEN_UP) { // a server that blames itself would be retried for three days
+            use(combining("").retryFor(MOMENT));
+        }
         smtp.script = (stage, recipient) -> stage.equals("RCPT") && recipient.equals(refused) ? reply : null;
         commit(toMany(5));
 

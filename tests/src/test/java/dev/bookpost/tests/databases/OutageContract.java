@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The three promises with a real store, real adapters and replies that are on no list. The simulation checks the rules;
  * this checks that each store and provider gives them what they need.
  */
-abstract class OutageContract extends StoreFixture {
+abstract class OutageContract extends WaitContract {
 
     private static final Duration MOMENT = Duration.ofMillis(30);
     private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -169,5 +169,36 @@ abstract class OutageContract extends StoreFixture {
             assertSent(ids);
             assertThat(api.accepted()).hasSize(10);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"421 4.3.0 Temporary System Problem, false", "554 Account locked, true"})
+    void a_lone_email_outlives_three_refusals(String reply, boolean hasRetryFor) {
+        smtp.answer("DOT", reply);
+        use(hasRetryFor ? sendingTo(urlOf(smtp)).retryFor(Duration.ofDays(3)) : sendingTo(urlOf(smtp)));
+        List<UUID> lone = commit(1);
+        outbox.start();
+
+        await(lone, mail -> mail.log().size() >= 3);
+        smtp.script = (stage, argument) -> null;
+
+        assertSent(lone);
+        assertThat(status(lone.getFirst()).attempts()).isZero();
+    }
+
+    @Test
+    void an_email_that_the_fallback_refuses_for_good_is_sent_by_the_primary() {
+        smtp.answer("DOT", "451 4.3.0 Temporary System Problem");
+        fallback.answer("DOT", "552 5.3.4 Too big");
+        use(sendingTo(urlOf(smtp)).fallbackUrl(urlOf(fallback)));
+        List<UUID> lone = commit(1);
+        outbox.start();
+
+        await(
+                lone,
+                mail -> mail.log().stream().anyMatch(line -> line.text().startsWith("Refused by the fallback: 552")));
+        smtp.script = (stage, argument) -> null;
+
+        assertSent(lone);
     }
 }

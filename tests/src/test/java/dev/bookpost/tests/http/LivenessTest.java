@@ -19,7 +19,8 @@ class LivenessTest {
         AutoCloseable server = new Monitoring(
                         () -> true,
                         new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
-                        new DispatcherHealth(() -> false, () -> true, hasUnwrittenResults::get, false, CaptureMode.OFF))
+                        new DispatcherHealth(
+                                () -> false, () -> true, hasUnwrittenResults::get, false, CaptureMode.OFF, () -> 0))
                 .serve("127.0.0.1", port);
         try (server) {
             Client probe = new Client("http://127.0.0.1:" + port, null);

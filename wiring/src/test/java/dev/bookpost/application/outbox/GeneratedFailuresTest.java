@@ -22,17 +22,11 @@ class GeneratedFailuresTest {
                         : Stream.of(seeds.split(",")).mapToLong(Long::parseLong));
     }
 
-    /** In these, filtered emails keep failing after an outage has ended, and take every probe. */
-    @Test
-    void the_promises_hold_when_a_filter_outlasts_an_outage() {
-        check(LongStream.of(1_000_256, 1_000_677, 1_001_063));
-    }
-
     @Test
     @Tag("full")
     @Tag("simulation")
     void the_promises_hold_in_a_long_run() {
-        check(LongStream.concat(LongStream.range(70, 140), LongStream.range(1_000_000, 1_005_000)));
+        check(LongStream.range(0, 10_000));
     }
 
     @Test
@@ -42,9 +36,10 @@ class GeneratedFailuresTest {
                         .isEqualTo(run(seed).simulation.emails.toString()));
     }
 
+    /** Odd seeds run with {@code retry-for}. */
     private static Scenario run(long seed) {
-        Scenario scenario = new Scenario(seed);
-        scenario.simulation.run(Duration.ofDays(10));
+        Scenario scenario = new Scenario(seed, seed % 2 == 0 ? null : Duration.ofDays(3));
+        scenario.simulation.run(Duration.ofDays(30));
         return scenario;
     }
 

@@ -1,23 +1,22 @@
 package dev.bookpost.application.outbox;
 
 import dev.bookpost.application.outbox.SimulatedProvider.Response;
-import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.RejectionCause;
-import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
-import dev.bookpost.domain.outbox.internal.MailFrom;
+import dev.bookpost.smtp.outbox.ParsedReplies;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Random;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * A failure of the primary provider. The checks know it; the code under test sees only its replies.
+ * A failure of a provider. The checks know it; the code under test sees only its replies.
  *
  * @param affects chooses the emails that fail while it lasts
  */
@@ -30,10 +29,13 @@ record InjectedFault(
         SENDER,
         EMAILS,
         /** The provider accepts {@link #LIMIT} emails a second. */
-        RATE
+        RATE,
+        /** The provider accepts one email a minute. */
+        ROLLING_QUOTA,
+        RECIPIENT
     }
 
-    /** Where the attempt fails. Only {@link #QUOTA} and {@link #SENDER_REFUSED} are recognised replies. */
+    /** Where the attempt fails. The first three stand for an API's answers. */
     enum Stage {
         CONNECT,
         QUOTA,
@@ -42,7 +44,9 @@ record InjectedFault(
         RCPT,
         MESSAGE,
         /** The provider may or may not have accepted the email. */
-        NO_REPLY
+        NO_REPLY,
+        GREETING,
+        AUTH
     }
 
     static final int LIMIT = 10;
@@ -56,6 +60,14 @@ record InjectedFault(
     static InjectedFault of(Scope scope, Stage stage, String reply, Predicate<SimulatedEmail> affects) {
         Reply parsed = new Reply(Integer.parseInt(reply.substring(0, 3)), reply);
         return new InjectedFault(scope, stage, parsed, Duration.ZERO, FOREVER, affects);
+    }
+
+    static InjectedFault outage(Stage stage, String reply, Duration length) {
+        return of(Scope.PROVIDER, stage, reply, email -> true).lasting(length);
+    }
+
+    InjectedFault lasting(Duration time) {
+        return new InjectedFault(scope, stage, reply, start, time, affects);
     }
 
     /** Returns the same fault, after the provider has worked for a while. */
@@ -75,31 +87,32 @@ record InjectedFault(
         Deque<Duration> accepted = new ArrayDeque<>();
         boolean timesOut = reply.code() == 0;
         return (email, now) -> {
-            accepted.removeIf(time -> now.minus(time).toSeconds() >= 1);
-            if (!lastsAt(now) || !affects.test(email) || (scope == Scope.RATE && accepted.size() < LIMIT)) {
+            accepted.removeIf(time -> now.minus(time).toSeconds() >= (scope == Scope.ROLLING_QUOTA ? 60 : 1));
+            boolean hasRoom =
+                    scope == Scope.RATE ? accepted.size() < LIMIT : scope == Scope.ROLLING_QUOTA && accepted.isEmpty();
+            if (!lastsAt(now) || !affects.test(email) || hasRoom) {
                 accepted.add(now);
                 return SimulatedProvider.ACCEPT;
             }
             return new Response(
-                    outcome(new Reply(reply.code(), reply.text() + " id=" + random.nextInt())),
+                    outcome(email, new Reply(reply.code(), reply.text() + " id=" + random.nextInt())),
                     stage == Stage.NO_REPLY && random.nextBoolean(),
                     timesOut ? Duration.ofSeconds(20) : null);
         };
     }
 
     /** Returns what the adapters make of the reply. */
-    private SendOutcome outcome(Reply said) {
+    private SendOutcome outcome(SimulatedEmail email, Reply said) {
+        Function<String, SendOutcome> smtp =
+                step -> ParsedReplies.of(step, said.code() == 0 ? null : said.text(), email.from(), email.recipient());
         return switch (stage) {
             case CONNECT -> new Unreachable(said);
             case QUOTA -> Rejected.because(RejectionCause.QUOTA, said);
             case SENDER_REFUSED -> Rejected.because(RejectionCause.SENDER, said);
-            case MAIL ->
-                new Unreachable(
-                        new Reply(said.code(), MailFrom.describe(new EmailAddress("any@shop.example"), said.text())),
-                        said.code() >= 500 ? RelayState.SENDER_REFUSED : RelayState.UNREACHABLE);
-            case RCPT -> new Rejected(said, null, false, false, RejectionCause.OTHER, true);
-            case MESSAGE -> new Rejected(said, null, false, false);
-            case NO_REPLY -> new Rejected(said, null, false, true);
+            case GREETING -> smtp.apply("CONNECT");
+            case AUTH, MAIL, RCPT -> smtp.apply(stage.name());
+            case MESSAGE -> smtp.apply(said.code() == 0 ? "DATA" : "DOT");
+            case NO_REPLY -> said.code() == 0 ? smtp.apply("DOT") : new Rejected(said, null, false, true);
         };
     }
 

@@ -160,4 +160,19 @@ class OutageSimulationTest extends SimulationFixture {
                 .allMatch(note ->
                         note.text().contains("Internal error") && !note.text().contains("@"));
     }
+
+    @Test
+    void filtered_emails_that_outlast_an_outage_do_not_keep_the_others_waiting() {
+        List<SimulatedEmail> filtered = enqueue(30);
+        List<SimulatedEmail> good = enqueue(100);
+        var outage =
+                InjectedFault.outage(Stage.MESSAGE, 554, InjectedFault.FOREVER).behaviour(new Random(1));
+        var filter = InjectedFault.of(InjectedFault.Scope.EMAILS, Stage.MESSAGE, "557 Spam", filtered::contains)
+                .behaviour(new Random(1));
+        simulation.primary.behaviour = (email, now) -> (now.toMinutes() < 45 ? outage : filter).apply(email, now);
+
+        simulation.run(Duration.ofHours(3));
+
+        assertSentBy(good, Duration.ofMinutes(55));
+    }
 }

@@ -2,81 +2,295 @@ package dev.bookpost.application.outbox;
 
 import dev.bookpost.application.outbox.InjectedFault.Scope;
 import dev.bookpost.application.outbox.InjectedFault.Stage;
+import dev.bookpost.application.outbox.ServerReply.Meaning;
 import dev.bookpost.application.outbox.SimulatedEmail.Try;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.SendOutcome;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/** Checks a finished scenario against the three promises. Each exception here is also listed in docs/delivery.md. */
+/**
+ * Checks a finished scenario against the promises and limits of docs/delivery.md. It knows the injected failure, the settings
+ * and what the providers saw, but none of the thresholds by which the dispatcher decides.
+ */
 final class Promises {
-
     private static final Duration THREE_DAYS = Duration.ofDays(3);
     private static final Duration HOUR = Duration.ofHours(1);
 
     private final Scenario scenario;
     private final Simulation simulation;
     private final InjectedFault fault;
-
-    /** How long any email may wait for its turn behind the others, and because of crashes. */
+    private final ServerReply reply;
+    /** One pass over all emails, and the time for which no process could send. */
     private final Duration usualDelay;
-
-    /** How many different messages the fault met. */
-    private final long failedMessages;
-
-    private final long failedEmails;
+    /** The different messages that the primary failed, by when they were enqueued. */
+    private final Map<Duration, Set<Integer>> failedMessages;
 
     Promises(Scenario scenario) {
         this.scenario = scenario;
         simulation = scenario.simulation;
         fault = scenario.fault;
-        List<SimulatedEmail> failed =
-                simulation.emails.stream().filter(Promises::hasFailed).toList();
-        failedEmails = failed.size();
-        failedMessages = failed.stream().map(email -> email.message).distinct().count();
-        long sendable = simulation.emails.stream()
-                .filter(email -> email.copiesDelivered() > 0)
-                .count();
+        reply = scenario.reply;
+        failedMessages = simulation.emails.stream()
+                .filter(email -> failures(email) > 0 && email.group == null && !isFiltered(email))
+                .collect(Collectors.groupingBy(
+                        email -> email.enqueuedAt, Collectors.mapping(email -> email.message, Collectors.toSet())));
         double rate = Math.min(
                 simulation.settings.maxPerSecond(), fault.scope() == Scope.RATE ? InjectedFault.LIMIT / 3.0 : 1e9);
-        Duration slowest =
-                fault.reply().code() == 0 && fault.scope() != Scope.PROVIDER ? Duration.ofSeconds(20) : Duration.ZERO;
-        usualDelay = Duration.ofSeconds(5 + (long) (1.2 * sendable / rate))
+        long timeouts = simulation.emails.stream()
+                .filter(email -> email.tries.stream()
+                        .anyMatch(each -> each.outcome().reply().code() == 0))
+                .count();
+        usualDelay = Duration.ofSeconds(5 + (long) (1.2 * simulation.emails.size() / rate))
                 .plus(simulation.latency.multipliedBy(simulation.emails.size()))
-                .plus(slowest.multipliedBy(Math.min(3, failedEmails)))
-                .plus(Duration.ofSeconds(90).multipliedBy(scenario.crashes))
+                .plusSeconds(20 * Math.min(timeouts, 3 + timeouts / simulation.settings.senders()))
+                .plusSeconds(90L * (scenario.crashes + scenario.restarts))
                 .plus(scenario.databaseOutage.isZero() ? Duration.ZERO : scenario.databaseOutage.plusSeconds(90));
     }
 
     /** Returns the first broken promise, with the timeline of the email that shows it. */
     Optional<String> firstViolation() {
+        List<Function<SimulatedEmail, String>> checks = List.of(
+                this::checkEnd,
+                this::checkDuplicates,
+                this::checkAttempts,
+                this::checkDelay,
+                this::checkFallback,
+                this::checkReports);
         for (SimulatedEmail email : simulation.emails) {
-            String broken = check(email);
-            if (broken != null) {
-                return Optional.of("%s%n  %s%n  %s".formatted(broken, scenario, email));
+            for (Function<SimulatedEmail, String> check : checks) {
+                String broken = check.apply(email);
+                if (broken != null) {
+                    return Optional.of("%s%n  %s%n  %s".formatted(broken, scenario, email));
+                }
             }
         }
-        return Optional.empty();
+        return Optional.ofNullable(checkWrites()).map(broken -> "%s%n  %s".formatted(broken, scenario));
     }
 
-    private String check(SimulatedEmail email) {
+    private String checkEnd(SimulatedEmail email) {
         if (email.endedAt == null) {
             return "Retries end: an email is still waiting";
         }
-        String duplicates = checkDuplicates(email);
-        if (duplicates != null) {
-            return duplicates;
+        if (email.state() == MailState.EXPIRED) {
+            boolean couldBeTried = email.group == null
+                    && usualDelay.compareTo(email.lifetime.dividedBy(2)) < 0
+                    && !isPaced()
+                    && !reply.is(Meaning.UNAVAILABLE);
+            return couldBeTried && email.tries.isEmpty() ? "An email expired without being tried" : null;
         }
-        if (scenario.filter != null && scenario.filter.affects().test(email)) {
-            return null; // it may end either way
+        return email.state() == MailState.SENT || mayDie(email) ? null : "An outage kills nothing: an email is dead";
+    }
+
+    private boolean mayDie(SimulatedEmail email) {
+        if (age(email).compareTo(THREE_DAYS) >= 0) {
+            return fault.length().compareTo(THREE_DAYS) >= 0 || isFiltered(email) || isUncertain(email);
         }
-        if (!fault.affects().test(email)) {
-            return checkBystander(email);
+        if (email.reached("fallback")
+                && scenario.fallbackReply != null
+                && scenario.fallbackReply.is(Meaning.MISSING_MAILBOX, Meaning.LOST)) {
+            return true;
         }
-        return fault.scope() == Scope.EMAILS ? checkRefusedEmail(email) : checkVictim(email);
+        if (reply.is(Meaning.LOST) && !isFiltered(email)) {
+            return isUncertain(email)
+                    && (fault.scope() != Scope.PROVIDER
+                            || crashes() > 0
+                            || fault.length().compareTo(simulation.primary.hasKeys ? Duration.ofHours(23) : HOUR) > 0);
+        }
+        return failures(email) > 0 && mayDieOfRefusals(email);
+    }
+
+    private boolean mayDieOfRefusals(SimulatedEmail email) {
+        if (reply.is(Meaning.MISSING_MAILBOX, Meaning.INVALID_MESSAGE, Meaning.LOST)) {
+            return true;
+        }
+        if (simulation.retryFor != null) {
+            return false;
+        }
+        return isFiltered(email)
+                || (reply.stage() != Stage.MAIL
+                        && switch (reply.meaning()) {
+                            case RECIPIENT -> true;
+                            case UNKNOWN -> failures(email) >= 3 - crashes() && !isInPlainOutage(email);
+                            case GREYLISTING -> age(email).compareTo(HOUR) > 0;
+                            case SERVER_ERROR -> fault.scope() != Scope.PROVIDER && wereOthersAccepted(email);
+                            default -> false;
+                        });
+    }
+
+    /** Whether one long-running process saw dozens of messages fail together, which nobody would call a quiet system. */
+    private boolean isInPlainOutage(SimulatedEmail email) {
+        boolean isShared = fault.scope() == Scope.PROVIDER
+                || (reply.stage() == Stage.MESSAGE && (fault.scope() == Scope.SENDER || fault.scope() == Scope.RATE));
+        return isShared
+                && isOneProcess()
+                && failedMessages.getOrDefault(email.enqueuedAt, Set.of()).size() >= 24;
+    }
+
+    private boolean wereOthersAccepted(SimulatedEmail email) {
+        Duration firstTry = email.tries.getFirst().at().minus(simulation.latency);
+        return IntStream.range(0, 4)
+                .mapToObj(sender -> simulation.firstAcceptance(sender, firstTry))
+                .anyMatch(time -> time != null && time.compareTo(email.endedAt) < 0);
+    }
+
+    private String checkAttempts(SimulatedEmail email) {
+        if (simulation.retryFor != null
+                || !reply.is(Meaning.UNKNOWN)
+                || fault.scope() != Scope.EMAILS
+                || failures(email) == 0) {
+            return null;
+        }
+        if (simulation.emails.stream().noneMatch(other -> !other.equals(email) && failures(other) > 0)) {
+            return email.tries.size() > 3 + crashes() || email.reached("fallback")
+                    ? "Retries end: an email that alone is refused got more than three attempts"
+                    : null;
+        }
+        return reply.stage() == Stage.MESSAGE && isOneProcess() ? checkFiltered(email) : null;
+    }
+
+    /** Once the provider has accepted its sender's email, a refusal that is repeated counts. */
+    private String checkFiltered(SimulatedEmail email) {
+        Duration acceptedAt = simulation.firstAcceptance(
+                email.sender, email.tries.getFirst().at().plusSeconds(21));
+        long later = email.tries.stream()
+                .filter(each -> acceptedAt != null
+                        && each.provider().equals("primary")
+                        && each.at().compareTo(acceptedAt.plusSeconds(1)) > 0)
+                .count();
+        return later > 3
+                        && failedMessages.size() == 1
+                        && simulation.emails.stream().noneMatch(other -> other.isToOwnDomain || other.group != null)
+                ? "Retries end: a refused email is retried although others are accepted"
+                : null;
+    }
+
+    private String checkDelay(SimulatedEmail email) {
+        if (email.state() != MailState.SENT || email.group != null || isFiltered(email)) {
+            return null;
+        }
+        if (isUncertain(email) && simulation.hasFallback) {
+            return null; // it waits for the provider that may have it
+        }
+        if (isBystander(email) && age(email).compareTo(usualDelay.plusSeconds(90)) > 0) {
+            return "One party's problem delays nobody else: another email waited 90 seconds longer than " + usualDelay;
+        }
+        boolean metRelapse = scenario.relapse != null && email.endedAt.compareTo(scenario.relapse.start()) > 0;
+        Duration due = Collections.max(List.of((metRelapse ? scenario.relapse : fault).end(), email.enqueuedAt))
+                .plus(timeToNotice(email))
+                .plus(usualDelay);
+        return email.endedAt.compareTo(due) > 0 ? "An email did not follow the recovery by " + due : null;
+    }
+
+    /** Whether it is another party's new urgent email. Kafka keeps its order, and probes after lost replies are slow. */
+    private boolean isBystander(SimulatedEmail email) {
+        return !fault.affects().test(email)
+                && !email.isBulk
+                && !simulation.usesKafka
+                && !(reply.is(Meaning.LOST) && fault.scope() != Scope.SENDER);
+    }
+
+    /** Returns how long after the end of the fault the next attempt may take. */
+    private Duration timeToNotice(SimulatedEmail email) {
+        Duration held = Duration.ofMinutes(scenario.filter == null ? 5 : 10).plusSeconds(10);
+        if (reply.is(Meaning.LOST)) {
+            return held.plusMinutes(20).plus(email.stored.progress().attempts() >= 2 ? HOUR : Duration.ZERO);
+        }
+        if (failures(email) == 0) {
+            return held;
+        }
+        // Its own retries slow down as the failure goes on.
+        boolean isUncapped = simulation.retryFor != null && reply.reply().code() >= 500;
+        return held.plus(isUncapped ? age(email).dividedBy(2) : Collections.min(List.of(fault.length(), HOUR)));
+    }
+
+    private String checkFallback(SimulatedEmail email) {
+        if (reply.is(Meaning.RATE_LIMIT, Meaning.SENDER) && scenario.filter == null && email.reached("fallback")) {
+            return "A rate limit or a refused sender moved an email to the fallback";
+        }
+        boolean canFailOver = simulation.hasFallback
+                && scenario.fallbackReply == null
+                && email.group == null
+                && !isUncertain(email)
+                && !isFiltered(email);
+        return canFailOver && mustFailOver(email) && age(email).compareTo(usualDelay.plusMinutes(5)) > 0
+                ? "An outage did not move an email to the fallback"
+                : null;
+    }
+
+    private boolean mustFailOver(SimulatedEmail email) {
+        return fault.scope() == Scope.PROVIDER
+                && (reply.is(Meaning.UNAVAILABLE, Meaning.QUOTA, Meaning.SERVER_ERROR, Meaning.LOST)
+                        || (reply.is(Meaning.UNKNOWN)
+                                && (reply.stage() == Stage.MAIL
+                                        || (reply.stage() == Stage.MESSAGE && isInPlainOutage(email)))));
+    }
+
+    /** An email that has been failing for five minutes, without using up attempts, is no secret. */
+    private String checkReports(SimulatedEmail email) {
+        if (failures(email) == 0
+                || email.stored.progress().attempts() > 0
+                || reply.is(Meaning.GREYLISTING)
+                || isPaced()) {
+            return null;
+        }
+        Duration from = email.tries.getFirst().at().plusMinutes(5).plus(scenario.databaseOutage);
+        Duration until = Collections.min(List.of(email.endedAt.minusSeconds(1), fault.end(), Scenario.WATCHED));
+        if (from.compareTo(until) >= 0) {
+            return null;
+        }
+        if (!simulation.shownAsNormal.subSet(from, until).isEmpty()) {
+            return "The console said \"Sending normally\" while an email was stuck";
+        }
+        return simulation.alerts.stream().noneMatch(alert -> alert.at().compareTo(from) <= 0)
+                ? "Nobody was alerted about a stuck email"
+                : null;
+    }
+
+    /** Beyond its attempts, each email may cost a few writes an hour. Probes and uncertain emails stay awake, and cost more. */
+    private String checkWrites() {
+        long attempts = simulation.emails.stream()
+                .mapToLong(email -> email.tries.size())
+                .sum();
+        long hours = simulation.emails.stream()
+                .mapToLong(email -> (1 + age(email).toHours()) * (isUncertain(email) ? 20 : 1))
+                .sum();
+        long allowed =
+                (10 * attempts + 10 * hours + 200 * (10 + simulation.now().toMinutes()))
+                        * simulation.processes
+                        * (simulation.usesKafka ? 3 : 1);
+        return simulation.store.writes > allowed
+                ? "Waiting is not cheap: " + simulation.store.writes + " writes, against " + allowed
+                : null;
+    }
+
+    private boolean isPaced() {
+        return fault.scope() == Scope.RATE || fault.scope() == Scope.ROLLING_QUOTA;
+    }
+
+    private boolean isOneProcess() {
+        return simulation.processes == 1 && crashes() == 0 && scenario.restarts == 0;
+    }
+
+    private boolean isFiltered(SimulatedEmail email) {
+        return scenario.filter != null && scenario.filter.affects().test(email);
+    }
+
+    private static boolean isUncertain(SimulatedEmail email) {
+        return email.stored.progress().uncertain();
+    }
+
+    private static long failures(SimulatedEmail email) {
+        return email.tries.stream()
+                .filter(each -> each.provider().equals("primary") && isFailure(each))
+                .count();
     }
 
     private String checkDuplicates(SimulatedEmail email) {
@@ -96,171 +310,12 @@ final class Promises {
         return null;
     }
 
-    private String checkBystander(SimulatedEmail email) {
-        if (email.state() != MailState.SENT) {
-            return "One party's problem delays nobody else: another email is dead";
-        }
-        // Several lost replies in a row look like an outage, which is probed slowly.
-        boolean mayBeHeld = fault.stage() == Stage.NO_REPLY && failedMessages >= 3 && fault.scope() == Scope.EMAILS;
-        // After a crash, an email waits for the provider that may have it.
-        boolean isTied = email.stored.progress().uncertain() && fault.stage() == Stage.NO_REPLY;
-        if (!mayBeHeld && !isTied && age(email).compareTo(usualDelay) > 0) {
-            return "One party's problem delays nobody else: another email waited longer than " + usualDelay;
-        }
-        return null;
-    }
-
-    private String checkRefusedEmail(SimulatedEmail email) {
-        long transmissions = email.tries.size();
-        // Several refused messages may look like an outage, and so may five refused recipients.
-        boolean isAlone = fault.stage() == Stage.RCPT ? failedEmails < 5 : failedMessages < 3;
-        boolean isFree = fault.stage() == Stage.NO_REPLY && simulation.primary.hasKeys;
-        if (isAlone
-                && !isFree
-                && email.state() == MailState.DEAD
-                && (transmissions > 3 + crashes() || transmissions < 3 - crashes())) {
-            return "Retries end: an email that alone is refused did not get three attempts";
-        }
-        if (isAlone && fault.stage() != Stage.NO_REPLY) {
-            return email.state() == MailState.DEAD && age(email).compareTo(usualDelay.plusMinutes(3)) < 0
-                    ? null
-                    : "Retries end: an email that alone is refused is not dead after three attempts";
-        }
-        return checkConvicted(email);
-    }
-
-    /** Once the provider has accepted its sender's email, a refusal that is repeated counts, and takes no fallback. */
-    private String checkConvicted(SimulatedEmail email) {
-        if (fault.stage() != Stage.MESSAGE || crashes() > 0 || simulation.processes > 1 || email.tries.isEmpty()) {
-            return null;
-        }
-        Duration refusedAt = email.tries.getFirst().at().plus(simulation.latency.multipliedBy(2));
-        Duration acceptedAt = simulation.firstAcceptance(email.sender, refusedAt);
-        List<Try> later = email.tries.stream()
-                .filter(each -> acceptedAt != null && each.at().compareTo(acceptedAt.plusSeconds(1)) > 0)
-                .toList();
-        boolean isTriedByPrimary = email.tries.getFirst().provider().equals("primary");
-        if (isTriedByPrimary
-                && later.stream().anyMatch(each -> each.provider().equals("fallback"))
-                && usualDelay.toSeconds() < 10) {
-            return "A refused email took the fallback although the provider had accepted another";
-        }
-        return later.size() > 3 ? "Retries end: a refused email is retried although others are accepted" : null;
-    }
-
-    private String checkVictim(SimulatedEmail email) {
-        if (email.state() != MailState.SENT) {
-            return mayDie(email) ? null : "An outage kills nothing: an email is dead";
-        }
-        boolean metRelapse = scenario.relapse != null && email.endedAt.compareTo(scenario.relapse.start()) > 0;
-        Duration recovery = Collections.max(List.of((metRelapse ? scenario.relapse : fault).end(), email.enqueuedAt))
-                .plus(timeToNotice(email));
-        Duration due = fault.scope() == Scope.RATE ? email.enqueuedAt.plusMinutes(3) : recovery;
-        if (mustFailOver(email)) {
-            due = Collections.min(
-                    List.of(due, email.enqueuedAt.plusMinutes(fault.reply().code() == 0 ? 8 : 5)));
-        }
-        if (email.endedAt.compareTo(due.plus(usualDelay)) > 0) {
-            return "An outage kills nothing: an email was not sent by " + due.plus(usualDelay);
-        }
-        // With two processes, one may get only the refusals.
-        if (fault.scope() == Scope.RATE && simulation.processes == 1 && email.reached("fallback")) {
-            return "A reply that is mixed with acceptances moved an email to the fallback";
-        }
-        return null;
-    }
-
-    private boolean mayDie(SimulatedEmail email) {
-        if (email.stored.progress().reason() == Reason.GIVEN_UP) {
-            return age(email).compareTo(THREE_DAYS) > 0;
-        }
-        return switch (fault.stage()) {
-            case NO_REPLY ->
-                fault.length().compareTo(simulation.primary.hasKeys ? Duration.ofHours(23) : HOUR) > 0
-                        || isUnproven(email, 3)
-                        || followedAnAcceptance(email);
-            case MESSAGE -> isUnproven(email, 3);
-            case RCPT -> isUnproven(email, 5);
-            default -> false;
-        };
-    }
-
-    /** Whether the dispatcher that made the email's last attempt had seen too few of the failing party's messages fail. */
-    private boolean isUnproven(SimulatedEmail email, int needed) {
-        Try last = email.tries.getLast();
-        Duration since = scenario.relapse != null && scenario.relapse.start().compareTo(last.at()) < 0
-                ? scenario.relapse.start()
-                : Duration.ZERO;
-        long known = simulation.emails.stream()
-                .filter(other -> fault.scope() != Scope.SENDER || other.sender == email.sender)
-                .filter(other -> other.equals(email)
-                        || other.tries.stream()
-                                .anyMatch(each -> isFailure(each)
-                                        && each.dispatcher() == last.dispatcher()
-                                        && each.at().compareTo(since) >= 0
-                                        && each.at().compareTo(last.at()) < 0))
-                .map(other -> other.message)
-                .distinct()
-                .count();
-        return known < needed;
-    }
-
-    /** Without a key, any accepted email ends the wait for a last attempt, even if only this email's sender is failing. */
-    private boolean followedAnAcceptance(SimulatedEmail email) {
-        Duration previous = email.tries.get(Math.max(0, email.tries.size() - 2)).at();
-        return fault.scope() == Scope.SENDER
-                && !simulation.primary.hasKeys
-                && simulation.emails.stream()
-                        .flatMap(other -> other.tries.stream())
-                        .anyMatch(each -> !isFailure(each)
-                                && each.at().compareTo(previous) > 0
-                                && each.at().compareTo(email.endedAt) < 0);
-    }
-
-    /** Returns how long after the end of the fault the next attempt may take. */
-    private Duration timeToNotice(SimulatedEmail email) {
-        Duration free = Duration.ofSeconds(Math.clamp(fault.length().toSeconds() / 4, 130, 620));
-        return switch (fault.stage()) {
-            case RCPT -> Collections.min(List.of(fault.length(), HOUR)).plusSeconds(130);
-            case QUOTA ->
-                Collections.min(List.of(fault.length().dividedBy(9), HOUR)).plusSeconds(130);
-            case NO_REPLY ->
-                simulation.primary.hasKeys && fault.length().toHours() < 23
-                        ? free
-                        : timeToProbe(email).plus(free);
-            default -> free;
-        };
-    }
-
-    /** Without a key, a last attempt may be held for an hour. Other emails wait for the next slow probe. */
-    private Duration timeToProbe(SimulatedEmail email) {
-        Duration probe = Collections.min(List.of(fault.length().plusSeconds(30), Duration.ofMinutes(20)));
-        return email.stored.progress().attempts() >= 2 ? probe.plus(HOUR) : probe;
-    }
-
-    private boolean mustFailOver(SimulatedEmail email) {
-        if (!simulation.hasFallback
-                || fault.scope() != Scope.PROVIDER
-                || email.stored.progress().uncertain()) {
-            return false;
-        }
-        return switch (fault.stage()) {
-            case RCPT, SENDER_REFUSED -> false;
-            case MESSAGE -> email.stored.progress().attempts() == 0;
-            default -> true;
-        };
-    }
-
     private int crashes() {
         return scenario.crashes + (scenario.databaseOutage.toSeconds() > 30 ? 1 : 0); // leases run out
     }
 
     private static Duration age(SimulatedEmail email) {
         return email.endedAt.minus(email.enqueuedAt);
-    }
-
-    private static boolean hasFailed(SimulatedEmail email) {
-        return email.tries.stream().anyMatch(Promises::isFailure);
     }
 
     private static boolean isFailure(Try attempt) {

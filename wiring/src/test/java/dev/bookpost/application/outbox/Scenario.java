@@ -2,7 +2,6 @@ package dev.bookpost.application.outbox;
 
 import dev.bookpost.application.outbox.InjectedFault.Scope;
 import dev.bookpost.application.outbox.InjectedFault.Stage;
-import dev.bookpost.domain.outbox.Reply;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
@@ -25,9 +24,14 @@ final class Scenario {
     /** Keeps a run short: held emails are claimed every few minutes. */
     private static final long MOST_EMAIL_HOURS = 1_000;
 
+    static final Duration WATCHED = Duration.ofMinutes(20);
+
     final long seed;
     final Simulation simulation;
     final InjectedFault fault;
+    final ServerReply reply;
+    /** What the fallback answers, if it is broken. */
+    ServerReply fallbackReply;
 
     /** When the fault comes back, if it does. */
     InjectedFault relapse;
@@ -36,11 +40,12 @@ final class Scenario {
     InjectedFault filter;
 
     int crashes;
+    int restarts;
     Duration databaseOutage = Duration.ZERO;
 
     private final Random random;
 
-    Scenario(long seed) {
+    Scenario(long seed, Duration retryFor) {
         this.seed = seed;
         random = new Random(new Random(seed).nextLong());
         simulation = new Simulation(seed);
@@ -49,51 +54,64 @@ final class Scenario {
         simulation.fallback.hasKeys = random.nextInt(3) == 0;
         simulation.hasEvents = random.nextInt(4) == 0;
         simulation.usesKafka = random.nextInt(5) == 0;
-        simulation.processes = random.nextInt(4) == 0 ? 2 : 1;
+        simulation.processes = pick(1, 1, 1, 1, 2, 3);
+        simulation.retryFor = retryFor;
+        simulation.primary.combines = !simulation.primary.hasKeys && random.nextInt(4) == 0;
         simulation.latency = Duration.ofMillis(pick(10, 40, 200));
         if (random.nextInt(5) == 0) {
             simulation.settings = simulation.settings.withMaxPerSecond(pick(5, 14));
         }
-        fault = inventFault();
+        Scope scope = random.nextInt(4) == 0 ? Scope.PROVIDER : pick(Scope.values());
+        reply = pickReply(scope);
+        fault = inventFault(scope);
+        if (simulation.hasFallback && random.nextInt(3) == 0) {
+            breakFallback();
+        }
         addSecondFault();
         addTraffic();
         addCrashes();
+        addRestarts();
+        simulation.watchUntil(WATCHED);
     }
 
-    private InjectedFault inventFault() {
-        Scope scope = pick(
-                Scope.PROVIDER,
-                Scope.PROVIDER,
-                Scope.PROVIDER,
-                Scope.SENDER,
-                Scope.SENDER,
-                Scope.EMAILS,
-                Scope.EMAILS,
-                Scope.RATE);
-        Stage stage = switch (scope) {
-            case PROVIDER -> pick(Stage.values());
-            case SENDER -> pick(Stage.SENDER_REFUSED, Stage.MAIL, Stage.MESSAGE, Stage.NO_REPLY);
-            case EMAILS -> pick(Stage.RCPT, Stage.MESSAGE, Stage.MESSAGE, Stage.NO_REPLY);
-            case RATE -> pick(Stage.MAIL, Stage.MESSAGE);
+    private InjectedFault inventFault(Scope scope) {
+        boolean isPermanent = scope == Scope.EMAILS && random.nextBoolean();
+        Duration start = Duration.ofMillis(isPermanent ? 0 : pick(0, 0, 300, 5_000, 90_000));
+        Duration length = isPermanent ? Duration.ofDays(4) : LENGTHS.get(random.nextInt(LENGTHS.size()));
+        Predicate<SimulatedEmail> affects = switch (scope) {
+            case EMAILS -> someMessages();
+            case SENDER -> email -> email.sender == 0;
+            case RECIPIENT -> email -> email.person == 0;
+            default -> email -> true;
         };
-        int code = switch (stage) {
-            case CONNECT -> pick(0, 421, 554);
-            case NO_REPLY -> pick(0, 500, 503);
-            case MAIL, MESSAGE ->
-                scope == Scope.PROVIDER && random.nextInt(6) == 0 ? 0 : pick(403, 422, 450, 451, 550, 554);
-            default -> pick(450, 451, 550, 554);
-        };
-        Reply reply = new Reply(code, code + " " + word() + " " + word());
-        Duration start = Duration.ofMillis(pick(0, 0, 300, 5_000, 90_000));
-        return scope == Scope.EMAILS
-                ? new InjectedFault(scope, stage, reply, Duration.ZERO, InjectedFault.FOREVER, someMessages())
-                : new InjectedFault(
+        return new InjectedFault(scope, reply.stage(), reply.reply(), start, length, affects);
+    }
+
+    private ServerReply pickReply(Scope scope) {
+        return pick(
+                ServerReply.ALL.stream().filter(each -> each.canConcern(scope)).toArray(ServerReply[]::new));
+    }
+
+    /** The fallback is broken for good, for every email or for two in three. */
+    private void breakFallback() {
+        Scope scope = pick(Scope.PROVIDER, Scope.EMAILS);
+        fallbackReply = pickReply(scope);
+        simulation.fallback.behaviour = InjectedFault.of(
                         scope,
-                        stage,
-                        reply,
-                        start,
-                        LENGTHS.get(random.nextInt(LENGTHS.size())),
-                        email -> scope != Scope.SENDER || email.sender == 0);
+                        fallbackReply.stage(),
+                        fallbackReply.line(),
+                        email -> scope == Scope.PROVIDER || email.message % 3 > 0)
+                .behaviour(random);
+    }
+
+    /** Deploys, or a job that runs for ten seconds at a time. */
+    private void addRestarts() {
+        restarts = pick(0, 0, 0, 0, 0, 3, 30);
+        for (int i = 0; i < restarts; i++) {
+            simulation.restartAt(
+                    Duration.ofSeconds(10 + i * (restarts == 3 ? 400L : 75L)),
+                    Duration.ofSeconds(restarts == 3 ? 5 : 65));
+        }
     }
 
     private void addSecondFault() {
@@ -134,16 +152,25 @@ final class Scenario {
                 : (relapse == null ? fault : relapse).end().multipliedBy(5).dividedBy(4);
         int emails = (int) Math.min(
                 pick(1, 2, 5, 30, 30, 200, 200, 1_000, 3_000),
-                MOST_EMAIL_HOURS * 3_600 / Math.max(1, period.toSeconds()));
+                MOST_EMAIL_HOURS
+                        * 3_600
+                        / Math.max(
+                                1, Math.max(period.toSeconds(), fault.length().toSeconds() / 3)));
         int bursts = pick(1, 3, emails);
         int senders = pick(fault.scope() == Scope.SENDER ? 2 : 1, 2, 4);
         boolean isInBlocks = random.nextBoolean();
         int copies = pick(1, 1, 1, 3);
+        int variety = random.nextInt(8);
+        int repeatEvery = fault.scope() == Scope.RECIPIENT || variety == 0 ? pick(2, 10) : 1;
         for (int i = 0; i < emails; i++) {
             int first = i - i % copies;
             SimulatedEmail email = simulation.enqueueAt(
                     period.multipliedBy((long) first * bursts / emails).dividedBy(bursts));
             email.message = first;
+            email.person = i % repeatEvery == 0 ? i : 0;
+            email.isToOwnDomain = variety == 1 && email.person % 3 == 0;
+            email.group = variety == 2 && i % 16 < 8 ? i / 16 : null;
+            email.lifetime = variety == 3 && first % 4 == 1 ? Duration.ofMinutes(10) : null;
             email.sender = isInBlocks ? first * senders / emails : first / copies % senders;
             email.isBulk = new Random(seed + first * 7919L).nextInt(5) == 0;
         }
@@ -177,7 +204,7 @@ final class Scenario {
 
     @Override
     public String toString() {
-        return "seed %d: %s; second fault: %s; %d emails; %d processes; keys %s, fallback %s, events %s, Kafka %s; latency %s, at most %s a second; %d crashes; database down for %s"
+        return "seed %d: %s; second fault: %s; %d emails; %d processes; keys %s, fallback %s, events %s, Kafka %s; latency %s, at most %s a second; %d crashes; database down for %s; %d restarts; fallback says %s; retry for %s"
                 .formatted(
                         seed,
                         fault,
@@ -191,6 +218,9 @@ final class Scenario {
                         simulation.latency,
                         simulation.settings.maxPerSecond(),
                         crashes,
-                        databaseOutage);
+                        databaseOutage,
+                        restarts,
+                        fallbackReply,
+                        simulation.retryFor);
     }
 }

@@ -30,6 +30,12 @@ final class SimulatedEmail {
     int message;
 
     boolean isBulk;
+    /** Emails to one address have the same number. */
+    int person;
+
+    boolean isToOwnDomain;
+    Integer group;
+    Duration lifetime;
     Mail stored;
     Duration endedAt;
 
@@ -38,15 +44,20 @@ final class SimulatedEmail {
         this.id = new UUID(0, number);
         this.enqueuedAt = enqueuedAt;
         message = number;
+        person = number;
     }
 
     String recipient() {
-        return number + "@domain" + number % 7 + ".example";
+        return person + (isToOwnDomain ? "@shop.example" : "@domain" + person % 7 + ".example");
+    }
+
+    String from() {
+        return sender + "@shop.example";
     }
 
     String contents() {
-        return "{\"message\":{\"from\":\"" + sender + "@shop.example\",\"headers\":[{\"name\":\"To\",\"value\":\""
-                + message + "\"}]}}";
+        return "{\"message\":{\"from\":\"" + from() + "\",\"headers\":[{\"name\":\"To\",\"value\":\"" + message
+                + "\"}]}}";
     }
 
     MailState state() {

@@ -6,8 +6,10 @@ import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendReceipt;
 import dev.bookpost.domain.outbox.SendRequest;
+import dev.bookpost.smtp.outbox.ParsedReplies;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 
@@ -29,6 +31,7 @@ final class SimulatedProvider implements MailGateway {
 
     final String name;
     boolean hasKeys;
+    boolean combines;
     BiFunction<SimulatedEmail, Duration, Response> behaviour = (email, now) -> ACCEPT;
 
     private final Simulation simulation;
@@ -44,6 +47,9 @@ final class SimulatedProvider implements MailGateway {
         SimulatedEmail email = simulation.emails.get((int) request.mail().id().getLeastSignificantBits());
         Duration now = simulation.now();
         Response response = behaviour.apply(email, now);
+        if (email.isToOwnDomain && response.equals(ACCEPT)) {
+            response = new Response(ParsedReplies.of("DOT", "250 OK", email.from(), email.recipient()), true, null);
+        }
         Duration usedAt = hasKeys ? keyUsedAt.get(request.idempotencyKey()) : null;
         boolean isDelivered =
                 response.isAccepted() && (usedAt == null || now.minus(usedAt).toHours() >= 24);
@@ -64,5 +70,15 @@ final class SimulatedProvider implements MailGateway {
     @Override
     public boolean recognisesRepeats() {
         return hasKeys;
+    }
+
+    @Override
+    public boolean combines(Mail mail) {
+        return combines;
+    }
+
+    @Override
+    public List<SendReceipt> submitTogether(List<SendRequest> copies) {
+        return copies.stream().map(this::submit).toList();
     }
 }

@@ -1,21 +1,30 @@
 package dev.bookpost.application.outbox;
 
+import dev.bookpost.application.outbox.internal.MemoryAlerts;
 import dev.bookpost.application.outbox.internal.writes.IsolatedWrites;
+import dev.bookpost.domain.outbox.AlertRepository;
+import dev.bookpost.domain.outbox.BounceRepository;
 import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.DeliveryRepository;
 import dev.bookpost.domain.outbox.DeliveryRepository.ExhaustedQuota;
 import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.MailboxStatus;
+import dev.bookpost.domain.outbox.OutboxActivity;
 import dev.bookpost.domain.outbox.OutboxRepository;
-import dev.bookpost.domain.outbox.OutboxTransactions;
+import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.WaitRepository;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -31,7 +40,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** An outbox for one thread, with indexes that keep a simulation of thousands of emails fast. */
-final class SimulatedStore implements OutboxTransactions, OutboxRepository, DeliveryRepository {
+final class SimulatedStore implements OutboxStore, OutboxRepository, DeliveryRepository {
 
     private record Row(SimulatedEmail email, Instant nextAttemptAt) {}
 
@@ -44,11 +53,22 @@ final class SimulatedStore implements OutboxTransactions, OutboxRepository, Deli
     private final NavigableSet<Row> bulk = new TreeSet<>(ORDER);
     private final NavigableSet<Row> leased = new TreeSet<>(ORDER);
     private final Map<UUID, Assignment> assignments = new HashMap<>();
+    private final Map<Integer, Deque<SimulatedEmail>> groups = new HashMap<>();
+    private final Map<UUID, MailDesk.Relay> relays = new HashMap<>();
+    private final AlertRepository alerts = new MemoryAlerts(this::now);
+    private final SimulatedWaits waits = new SimulatedWaits(this);
+    Instant lastSent = Instant.EPOCH;
+    private Instant lastDeath;
+    private Set<String> skippedDomains = Set.of();
     private final Map<String, Instant> quotas = new HashMap<>();
 
     /** Each change of the state that operators see. */
     final List<RelayState> states = new ArrayList<>();
 
+    /** How many rows were updated. */
+    long writes;
+
+    Instant pausedSince;
     boolean isDown;
     boolean refusesWrites;
     boolean isLockedByAnother;
@@ -69,15 +89,21 @@ final class SimulatedStore implements OutboxTransactions, OutboxRepository, Deli
                 Locale.ENGLISH,
                 email.contents(),
                 now,
-                null,
+                email.lifetime == null ? null : now.plus(email.lifetime),
                 false,
                 now,
                 fresh,
                 List.of());
-        index(email);
+        if (email.group != null) {
+            groups.computeIfAbsent(email.group, group -> new ArrayDeque<>()).add(email);
+        }
+        if (email.group == null || groups.get(email.group).size() == 1) {
+            index(email);
+        }
     }
 
-    boolean isIdle() {
+    @Override
+    public boolean isIdle() {
         return call(outbox -> nextDue().filter(due -> !due.isAfter(clock.get())).isEmpty());
     }
 
@@ -96,7 +122,14 @@ final class SimulatedStore implements OutboxTransactions, OutboxRepository, Deli
     private void index(SimulatedEmail email) {
         MailProgress progress = email.stored.progress();
         if (progress.state() == MailState.DEAD || IsolatedWrites.isFinished(email.stored)) {
+            waits.forget(email.id);
             email.endedAt = Simulation.timeOf(clock.get());
+            lastSent = progress.state() == MailState.SENT ? now() : lastSent;
+            lastDeath = progress.state() == MailState.DEAD ? now() : lastDeath;
+            if (email.group != null) {
+                groups.get(email.group).remove();
+                Optional.ofNullable(groups.get(email.group).peek()).ifPresent(this::index);
+            }
             return;
         }
         Row row = new Row(email, clock.get().plus(progress.delay()));
@@ -121,7 +154,7 @@ final class SimulatedStore implements OutboxTransactions, OutboxRepository, Deli
                 mail.locale(),
                 mail.contents(),
                 mail.dueAt(),
-                null,
+                mail.expiresAt(),
                 false,
                 clock.get(),
                 mail.progress(),
@@ -132,8 +165,9 @@ final class SimulatedStore implements OutboxTransactions, OutboxRepository, Deli
         Instant now = clock.get();
         return index.stream()
                 .takeWhile(row -> !row.nextAttemptAt().isAfter(now))
-                .limit(limit)
-                .map(this::read);
+                .map(this::read)
+                .filter(mail -> mail.isLeased() || !skippedDomains.contains(mail.recipientDomain()))
+                .limit(limit);
     }
 
     private Stream<Mail> unfinished(Collection<UUID> ids) {
@@ -145,12 +179,19 @@ final class SimulatedStore implements OutboxTransactions, OutboxRepository, Deli
         if (isDown) {
             throw new IllegalStateException("The database is unavailable");
         }
+        skippedDomains = Set.of();
         return work.apply(this);
     }
 
     @Override
+    public OutboxRepository skippingDomains(Set<String> domains) {
+        skippedDomains = domains;
+        return this;
+    }
+
+    @Override
     public List<Mail> lockDue(int limit) {
-        if (isLockedByAnother) {
+        if (isLockedByAnother || pausedSince != null) {
             return List.of();
         }
         List<Mail> first = due(urgent, limit).toList();
@@ -199,6 +240,7 @@ final class SimulatedStore implements OutboxTransactions, OutboxRepository, Deli
             throw new IllegalStateException("The disk is full");
         }
         for (Mail mail : mails) {
+            writes++;
             Row row = rows.remove(mail.id());
             indexOf(row.email()).remove(row);
             row.email().stored = mail;
@@ -211,7 +253,64 @@ final class SimulatedStore implements OutboxTransactions, OutboxRepository, Deli
         if (states.isEmpty() || states.getLast() != state) {
             states.add(state);
         }
+        relays.put(dispatcher, new MailDesk.Relay(state, now(), lastError));
         return retryAskedAt;
+    }
+
+    @Override
+    public MailDesk.Stats stats() {
+        relays.values().removeIf(relay -> relay.since().isBefore(now().minusSeconds(30)));
+        MailDesk.Relay worst = relays.values().stream()
+                .max(Comparator.comparingInt(relay -> relay.state().severity()))
+                .orElse(new MailDesk.Relay(RelayState.UNKNOWN, null, null));
+        List<Mail> due = Stream.concat(due(urgent, 100), due(bulk, 100)).toList();
+        return new MailDesk.Stats(
+                rows.size(),
+                due.size(),
+                leased.size(),
+                0,
+                lastDeath == null ? 0 : 1,
+                oldestSeconds(due.stream()),
+                pausedSince != null,
+                worst,
+                pausedSince);
+    }
+
+    private int oldestSeconds(Stream<Mail> emails) {
+        return emails.mapToInt(
+                        mail -> (int) Duration.between(mail.dueAt(), now()).toSeconds())
+                .max()
+                .orElse(0);
+    }
+
+    @Override
+    public OutboxActivity activitySince(Instant since) {
+        int oldest = oldestSeconds(rows.values().stream().limit(100).map(row -> row.email().stored));
+        return call(outbox ->
+                new OutboxActivity(stats(), rows.size(), oldest, lastSent.isBefore(since) ? 0 : 1, lastDeath));
+    }
+
+    @Override
+    public AlertRepository alerts() {
+        return alerts;
+    }
+
+    @Override
+    public Optional<WaitRepository> waits() {
+        return Optional.of(waits);
+    }
+
+    /** Returns when an unfinished email is next due, or its lease ends. */
+    Instant nextAttemptOf(UUID id) {
+        return rows.get(id).nextAttemptAt();
+    }
+
+    Mail stored(UUID id) {
+        return rows.get(id).email().stored;
+    }
+
+    Stream<Mail> queued() {
+        return rows.keySet().stream().map(this::stored);
     }
 
     @Override
@@ -266,5 +365,25 @@ final class SimulatedStore implements OutboxTransactions, OutboxRepository, Deli
     @Override
     public List<ProviderStatus> reports() {
         return List.of();
+    }
+
+    @Override
+    public int applyRetention(Duration retention, int limit) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public boolean parkLongGroups() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public BounceRepository bounces() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public MailboxStatus mailboxStatus() {
+        throw new UnsupportedOperationException();
     }
 }

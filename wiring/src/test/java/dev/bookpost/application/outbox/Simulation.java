@@ -2,8 +2,10 @@ package dev.bookpost.application.outbox;
 
 import dev.bookpost.application.outbox.Providers.NamedGateway;
 import dev.bookpost.application.outbox.internal.OutboxOptions;
+import dev.bookpost.application.outbox.internal.blame.FailurePolicy;
 import dev.bookpost.domain.outbox.Backoff;
 import dev.bookpost.domain.outbox.MailRules;
+import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.RetryPolicy;
 import dev.bookpost.domain.outbox.SendOutcome;
 import java.time.Duration;
@@ -19,6 +21,8 @@ import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Runs the real rounds, use cases, lanes, pacers and rules on one thread and a simulated clock. It stands in for the
@@ -30,6 +34,8 @@ final class Simulation {
     private static final Duration ROUND_TIME = Duration.ofMillis(4);
     private static final Duration CONSUMER_POLL = Duration.ofMillis(100);
 
+    record Alert(Duration at, String text) {}
+
     private record Event(long at, long order, Runnable action) {}
 
     final List<SimulatedEmail> emails = new ArrayList<>();
@@ -37,6 +43,11 @@ final class Simulation {
     final SimulatedProvider primary = new SimulatedProvider("primary", this);
     final SimulatedProvider fallback = new SimulatedProvider("fallback", this);
     final List<Duration> crashTimes = new ArrayList<>();
+    final List<Alert> alerts = new ArrayList<>();
+    /** The times at which the console said "Sending normally". */
+    final TreeSet<Duration> shownAsNormal = new TreeSet<>();
+
+    Duration retryFor;
     MailRules rules = OutboxOptions.DEFAULT.rules();
     DispatcherSettings settings = DispatcherSettings.DEFAULT;
     Duration latency = Duration.ofMillis(20);
@@ -113,6 +124,28 @@ final class Simulation {
         });
     }
 
+    /** Stops every process cleanly, and starts new ones after the gap. */
+    void restartAt(Duration time, Duration gap) {
+        at(time, () -> nodes.forEach(Node::stop));
+        at(time.plus(gap), () -> IntStream.range(0, processes).forEach(this::start));
+    }
+
+    /** Checks the alerts and the console every ten seconds until that time. Whole days of this would be slow. */
+    void watchUntil(Duration end) {
+        at(now().plusSeconds(9), this::poll);
+        at(now().plusSeconds(10), () -> {
+            nodes.stream().filter(node -> !node.isStopping).forEach(node -> node.alerting.check());
+            if (!store.isDown
+                    && store.stats().relay().state() == RelayState.REACHABLE
+                    && store.delayed().count() == 0) {
+                shownAsNormal.add(now());
+            }
+            if (now().compareTo(end) < 0) {
+                watchUntil(end);
+            }
+        });
+    }
+
     /** As "Try now" in the console does. */
     void askToRetryAt(Duration time) {
         at(time, () -> {
@@ -158,6 +191,9 @@ final class Simulation {
     }
 
     private void start(int process) {
+        if (nodes.stream().anyMatch(node -> node.process == process && !node.isStopping)) {
+            return;
+        }
         Providers providers = new Providers(
                 new NamedGateway(primary.name, primary),
                 hasFallback ? new NamedGateway(fallback.name, fallback) : null);
@@ -180,13 +216,16 @@ final class Simulation {
         private long nextRound = Long.MAX_VALUE;
         private long nextTurn = Long.MAX_VALUE;
         private long busyUntil;
+        private boolean isStopping;
+        private final AlertOperatorUseCase alerting =
+                new AlertOperatorUseCase(store, () -> false, text -> alerts.add(new Alert(now(), text)), store::now);
 
         Node(int process, Providers providers, DispatcherSettings settings) {
             this.process = process;
             isConsumer = usesKafka && !providers.primary().name().isEmpty();
             rounds = new DispatchRounds(
                     store,
-                    rules,
+                    new FailurePolicy.Setup(rules, retryFor),
                     settings,
                     new DispatchObserver() {},
                     providers,
@@ -196,6 +235,13 @@ final class Simulation {
                             Runnable::run,
                             () -> {},
                             () -> !isConsumer && store.isIdle()));
+        }
+
+        void stop() {
+            alerting.checkAtExit();
+            isStopping = true;
+            rounds.stop();
+            wakeIn(Duration.ZERO);
         }
 
         private void in(Duration delay, Runnable action) {
@@ -222,6 +268,12 @@ final class Simulation {
             nextRound = Long.MAX_VALUE;
             busyUntil = now + ROUND_TIME.toNanos();
             boolean moreMayBeDue = rounds.run();
+            if (isStopping && !rounds.hasUnsettled()) {
+                rounds.end();
+                nodes.remove(this);
+                poll();
+                return;
+            }
             startSends();
             Duration poll = Duration.ofNanos(rounds.nextWait());
             if (moreMayBeDue || rounds.hasUnsettled()) {
@@ -265,22 +317,33 @@ final class Simulation {
 
         private void send(ProviderLane lane, ClaimedEmail email) {
             if (!lane.send().mayStart(email)) {
-                finish(lane, lane.send().send(email));
+                finish(lane, lane.send().sendWithCopies(email));
                 return;
             }
             latestLatency = ROUND_TIME; // Kafka's
             sendingDispatcher = number;
-            SendEmailUseCase.Transmission transmission = lane.send().transmit(email);
+            Supplier<List<SendResult>> results = transmit(lane.send(), email);
             sending.merge(lane, 1, Integer::sum);
             in(latestLatency, () -> {
                 sending.merge(lane, -1, Integer::sum);
-                finish(lane, lane.send().judge(transmission));
+                finish(lane, results.get());
                 startSends();
             });
         }
 
-        private void finish(ProviderLane lane, SendResult result) {
-            rounds.add(result);
+        /** A single email is judged when its reply arrives, and combined copies at once. */
+        private static Supplier<List<SendResult>> transmit(SendEmailUseCase send, ClaimedEmail email) {
+            if (email.withCopies().size() > 1) {
+                List<SendResult> results = send.sendWithCopies(email);
+                return () -> results;
+            }
+            SendEmailUseCase.Transmission transmission = send.transmit(email);
+            return () -> List.of(send.judge(transmission));
+        }
+
+        private void finish(ProviderLane lane, List<SendResult> results) {
+            SendResult result = results.getFirst();
+            results.forEach(rounds::add);
             lane.queue().finish(result.claim());
             if (rounds.isWaitingFor(result.claim())) {
                 wakeIn(Duration.ZERO);

@@ -52,4 +52,10 @@ abstract class SimulationFixture {
                 fails.test(email, now.toSeconds()) ? failure.apply(email, now) : SimulatedProvider.ACCEPT;
         simulation.run(Duration.ofHours(12));
     }
+
+    /** Lets the processes run for ten seconds in every 75, for half an hour. */
+    void runAsJob() {
+        IntStream.range(0, 24)
+                .forEach(i -> simulation.restartAt(Duration.ofSeconds(10 + 75L * i), Duration.ofSeconds(65)));
+    }
 }

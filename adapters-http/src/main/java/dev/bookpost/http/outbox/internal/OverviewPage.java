@@ -46,8 +46,16 @@ public record OverviewPage(Visit visit, Overviews.Figures figures, MailFlow flow
         return figures.providers().size() > 1 && figures.providers().getLast().active();
     }
 
+    /** Whether some emails are stuck, although the dispatchers report nothing that would explain it. */
+    public boolean showsDelayed() {
+        return figures.delayed().count() > 0 && (flow == MailFlow.FLOWING || flow == MailFlow.THROTTLED);
+    }
+
     /** Returns the CSS class of the panel. */
     public String tone() {
+        if (showsDelayed()) {
+            return "wait";
+        }
         return switch (flow) {
             case FLOWING -> usesFallback() ? "wait" : "ok";
             case PAUSED, THROTTLED -> "wait";
@@ -57,6 +65,9 @@ public record OverviewPage(Visit visit, Overviews.Figures figures, MailFlow flow
 
     /** Returns the state in a few words. */
     public String summary() {
+        if (showsDelayed()) {
+            return visit.text("console.delayed");
+        }
         return visit.text(
                 switch (flow) {
                     case FLOWING -> usesFallback() ? "console.fallback" : "console.flows";
@@ -70,7 +81,7 @@ public record OverviewPage(Visit visit, Overviews.Figures figures, MailFlow flow
     public boolean offersRetry() {
         return visit.mayChange()
                 && switch (flow) {
-                    case FLOWING, THROTTLED -> usesFallback();
+                    case FLOWING, THROTTLED -> usesFallback() || showsDelayed();
                     case NO_DISPATCHER, KEY_MISSING -> false;
                     default -> true;
                 };

@@ -1,6 +1,7 @@
 package dev.bookpost.http.outbox.internal;
 
 import dev.bookpost.application.outbox.internal.Operations;
+import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.ProviderStatus;
@@ -27,6 +28,7 @@ public final class Overviews {
      */
     public record Figures(
             MailDesk.Overview now,
+            DelayedEmails delayed,
             Optional<MailboxStatus.Failure> mailboxFailure,
             List<ProviderStatus> providers,
             Set<UUID> notSent,
@@ -59,6 +61,7 @@ public final class Overviews {
                 operations.overview(visit.words().startOf(visit.words().today()));
         return new Figures(
                 now,
+                operations.delayed(),
                 operations.mailboxFailure(),
                 operations.providers(),
                 operations.notSent(now.delivery().recentBounces()),

@@ -63,6 +63,10 @@ public final class MicrometerMetrics implements DispatchObserver {
         addGauge("bookpost.outbox.mails", Tags.of("state", "published"), MailDesk.Stats::published);
         addGauge("bookpost.outbox.mails", Tags.of("state", "dead"), MailDesk.Stats::dead);
         addGauge("bookpost.outbox.oldest.due.seconds", Tags.empty(), MailDesk.Stats::oldestDueSeconds);
+        Gauge.builder(
+                        "bookpost.outbox.delayed",
+                        () -> runtime.delayed().map(now -> (double) now.count()).orElse(Double.NaN))
+                .register(registry);
         addGauge("bookpost.outbox.paused", Tags.empty(), now -> now.paused() ? 1 : 0);
         addGauge("bookpost.relay.up", Tags.empty(), now -> now.relay().state().isUp() ? 1 : 0);
         addGauge("bookpost.relay.throttled", Tags.empty(), now -> now.relay().state() == RelayState.THROTTLED ? 1 : 0);

@@ -3,6 +3,7 @@ package dev.bookpost.application.outbox.internal;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.BulkResult;
+import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.DeliveryFigures;
 import dev.bookpost.domain.outbox.DeliveryRepository;
@@ -177,6 +178,10 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
     /** Returns why the bounce mailbox cannot be read. */
     public Optional<MailboxStatus.Failure> mailboxFailure() {
         return transactions.manage(MailDesk::mailboxFailure);
+    }
+
+    public DelayedEmails delayed() {
+        return transactions.manage(MailDesk::delayed);
     }
 
     /** Returns the state of the primary provider and then of the fallback, or nothing while no dispatcher runs. */

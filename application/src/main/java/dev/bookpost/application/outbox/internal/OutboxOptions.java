@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * How an outbox behaves, in any host. {@link Builder} holds the defaults and checks the values.
  *
+ * @param retryFor how long refused emails are retried, or null to count their attempts
  * @param dispatching applies to the whole process; {@link OutboxRuntime} divides it among the roles
  * @param publishers how many Kafka records are written at once
  * @param retention how long finished and dead emails are kept
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public record OutboxOptions(
         MailRules rules,
+        @Nullable Duration retryFor,
         DispatcherSettings dispatching,
         int publishers,
         Duration retention,
@@ -46,6 +48,7 @@ public record OutboxOptions(
         private @Nullable Duration sendDeadline;
         private int maxAttempts = 3;
         private Duration retryDelay = Duration.ofMinutes(1);
+        private @Nullable Duration retryFor;
         private boolean countAllFailures = RetryPolicy.DEFAULT.countAllFailures();
         private Backoff backoff = RetryPolicy.DEFAULT.backoff();
         private Set<String> holdUncertain = RetryPolicy.DEFAULT.holdUncertain();
@@ -95,6 +98,11 @@ public record OutboxOptions(
 
         public Builder retryDelay(Duration value) {
             retryDelay = positive("retryDelay", value);
+            return this;
+        }
+
+        public Builder retryFor(Duration value) {
+            retryFor = positive("retryFor", value);
             return this;
         }
 
@@ -153,6 +161,9 @@ public record OutboxOptions(
         /** Checks that the options fit together, and returns a copy that later changes do not affect. */
         public OutboxOptions build() {
             require(lease.compareTo(MIN_LEASE) >= 0, "lease must be at least 5 seconds");
+            require(
+                    retryFor == null || !countAllFailures,
+                    "retry-for and count-all-failures contradict each other. Remove one of them");
             DispatcherSettings dispatching = new DispatcherSettings(
                             connections,
                             batch,
@@ -168,6 +179,7 @@ public record OutboxOptions(
                             retryDelay,
                             new RetryPolicy(countAllFailures, backoff, holdUncertain),
                             checkPublicationAfter),
+                    retryFor,
                     dispatching,
                     requireNonNullElse(publishers, connections),
                     retention,

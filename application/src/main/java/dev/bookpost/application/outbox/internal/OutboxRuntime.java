@@ -2,7 +2,6 @@ package dev.bookpost.application.outbox.internal;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.bookpost.application.outbox.AlertOperatorUseCase;
 import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.application.outbox.Dispatcher;
 import dev.bookpost.application.outbox.DispatcherSettings;
@@ -10,8 +9,8 @@ import dev.bookpost.application.outbox.Providers;
 import dev.bookpost.application.outbox.RecordBounceUseCase;
 import dev.bookpost.application.outbox.SendDueUseCase;
 import dev.bookpost.application.outbox.internal.OutboxAdapters.Role;
-import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.outbox.BusyRecipient;
+import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.DeskTransactions;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailGateway;
@@ -62,6 +61,7 @@ public final class OutboxRuntime implements AutoCloseable {
     private final InstantSource clock;
     private final CachedStats<MailDesk.Stats> stats;
     private final CachedStats<List<ProviderStatus>> providers;
+    private final CachedStats<DelayedEmails> delayed;
     private final Running running = new Running();
     private final AtomicBoolean wasStalled = new AtomicBoolean();
     private volatile boolean wasIdle;
@@ -73,6 +73,7 @@ public final class OutboxRuntime implements AutoCloseable {
         this.store = store;
         this.clock = clock;
         stats = new CachedStats<>(store::stats, System::nanoTime);
+        delayed = new CachedStats<>(store::delayed, System::nanoTime);
         providers = new CachedStats<>(store::providers, System::nanoTime);
     }
 
@@ -83,12 +84,15 @@ public final class OutboxRuntime implements AutoCloseable {
         FloodAlert floods = new FloodAlert(
                 this::busyRecipients, options.recipientLimit(), store.alerts(), adapters.alerts(), clock);
         floodAlert = floods;
-        DispatchObserver observer = new GivenUpLog(store).before(floods.before(adapters.metrics()));
+        AlertChecks alerts = new AlertChecks(store, this::isStalled, adapters.alerts(), clock);
+        DispatchObserver observer =
+                new GivenUpLog(store).before(floods.before(new WrittenEmails(alerts::onWritten, adapters.metrics())));
         dispatchers = roles.stream()
                 .sorted()
                 .map(role -> running.add(new Dispatcher(
                         limited(),
                         options.rules(),
+                        options.retryFor(),
                         settings(role, roles),
                         observer,
                         requireNonNull(adapters.providers().get(role)),
@@ -113,9 +117,9 @@ public final class OutboxRuntime implements AutoCloseable {
                     new ReadBouncesUseCase(mailbox.source(), mailbox.recordBounce(), store.mailboxStatus());
             running.everyUntilShutdown(options.bouncePoll(), read::run);
         }
-        AlertChannel alerts = adapters.alerts();
-        if (alerts != null) {
-            running.every(CHECK_PERIOD, new AlertOperatorUseCase(store, this::isStalled, alerts, clock)::check);
+        if (adapters.alerts() != null || !roles.isEmpty()) {
+            running.add(alerts); // its last check comes while the dispatchers still report their state
+            running.every(CHECK_PERIOD, () -> alerts.run(wasIdle));
         }
     }
 
@@ -170,7 +174,7 @@ public final class OutboxRuntime implements AutoCloseable {
                         options.rules(),
                         options.dispatching(),
                         new GivenUpLog(store).before(metrics))
-                .run(providers);
+                .run(providers, options.retryFor());
     }
 
     /**
@@ -236,6 +240,11 @@ public final class OutboxRuntime implements AutoCloseable {
     /** Returns statistics that are at most two seconds old, or nothing while the store cannot be read. */
     public Optional<MailDesk.Stats> stats() {
         return stats.get();
+    }
+
+    /** Returns the emails that a failure is delaying, as fresh as {@link #stats}. */
+    public Optional<DelayedEmails> delayed() {
+        return delayed.get();
     }
 
     /** Returns the state of the primary provider and then of the fallback, or nothing while the store cannot be read. */

@@ -48,7 +48,7 @@ public final class ReplyStatus {
 
     /** Whether the server says that it has a temporary problem itself. At RCPT, the recipient's domain can cause a 4.4.x. */
     public static boolean blamesServer(Reply reply, boolean atRecipient) {
-        if (!SMTP_LINE.matcher(reply.text()).lookingAt()) {
+        if (!SMTP_LINE.matcher(reply.text()).lookingAt() || RelayDenial.matches(reply)) {
             return false;
         }
         String status = of(reply);

@@ -1,13 +1,11 @@
 package dev.bookpost.application.outbox.internal.blame;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.RejectionCause;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
-import dev.bookpost.domain.outbox.SendOutcome;
-import dev.bookpost.domain.outbox.SendOutcome.Delivered;
-import dev.bookpost.domain.outbox.SendOutcome.Published;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
 import java.time.Duration;
@@ -55,63 +53,97 @@ final class Blame {
     private final SequencedMap<String, ConsecutiveFailures> senders = new LinkedHashMap<>();
     private final SequencedMap<String, UnknownReply> replies = new LinkedHashMap<>();
     private final RecipientRefusals recipients = new RecipientRefusals();
+    private final boolean countsAllFailures;
+
+    Blame(boolean countsAllFailures) {
+        this.countsAllFailures = countsAllFailures;
+    }
+
+    /** A failure, whose scope may have changed, and whose fault it is. */
+    record Finding(Failure failure, Verdict verdict) {}
+
+    /** Decides whose fault a failure is, and remembers it for the next ones. */
+    Finding judge(Mail mail, Failure failure) {
+        Finding finding = switch (failure.scope()) {
+            case ACCOUNT -> onAccountFailure(mail, failure);
+            case EMAIL ->
+                new Finding(
+                        failure,
+                        failure.stage() == Failure.Stage.RCPT ? onRecipientRefused(mail, failure) : AS_REPORTED);
+            default -> new Finding(failure, onFailure(mail, failure));
+        };
+        if (failure.outcome() instanceof Rejected) {
+            provider.probes().onRefusal(mail);
+            senders.getOrDefault(failure.sender(), provider).probes().onRefusal(mail);
+        }
+        return finding;
+    }
+
+    private Verdict onRecipientRefused(Mail mail, Failure failure) {
+        receive(mail, failure);
+        return recipients.add(mail.id(), failure) ? new Verdict.Provider() : AS_REPORTED;
+    }
 
     /**
-     * Takes when the attempt started and ended, by the database's clock.
-     *
-     * @param mail with decrypted contents, if the outcome is a {@link Failure}
+     * Believes a limit on the whole account for a minute. If the provider has seen the email, the limit may really be on one
+     * sender or recipient, so the pause then becomes a hold, which other parties can get past.
      */
-    Verdict judge(Mail mail, String sender, SendOutcome outcome, Instant startedAt, Instant endedAt) {
-        Failure failure = Failure.of(mail, sender, outcome, endedAt);
-        Verdict verdict =
-                failure == null ? onOther(mail, sender, outcome, startedAt, endedAt) : onFailure(mail, failure);
-        if (outcome instanceof Rejected) {
-            provider.probes().onRefusal(mail);
-            senders.getOrDefault(sender, provider).probes().onRefusal(mail);
+    private Finding onAccountFailure(Mail mail, Failure failure) {
+        UnknownReply reply = receive(mail, failure);
+        Verdict verdict = failure.outcome() instanceof Unreachable ? onUnreachable(mail, failure, reply) : AS_REPORTED;
+        if (!verdict.equals(AS_REPORTED)
+                || failure.stage() == Failure.Stage.CONNECT
+                || !reply.isLasting()
+                || countsAllFailures) {
+            return new Finding(failure, verdict);
         }
-        return verdict;
+        Failure lasting = failure.asLastingLimit();
+        Verdict shared = addToStreaks(mail, lasting, remember(senders, failure.sender(), ConsecutiveFailures::new));
+        return new Finding(
+                lasting,
+                shared instanceof Verdict.Provider ? AS_REPORTED : requireNonNullElse(shared, new Verdict.Email(0)));
     }
 
-    private Verdict onOther(Mail mail, String sender, SendOutcome outcome, Instant startedAt, Instant endedAt) {
-        return switch (outcome) {
-            case Delivered delivered -> onAccepted(mail, sender, delivered.local(), startedAt);
-            case Published published -> onAccepted(mail, sender, false, startedAt);
-            case Unreachable unreachable -> onUnreachable(mail, unreachable, endedAt);
-            case Rejected rejected
-            when isUnknownRefusalOfRecipient(rejected) ->
-                recipients.add(mail.id(), rejected.namesRecipient()) ? new Verdict.Provider() : AS_REPORTED;
-            default -> AS_REPORTED;
-        };
+    private UnknownReply receive(Mail mail, Failure failure) {
+        UnknownReply reply = rememberReply(failure.signature(), failure.at());
+        reply.onReceived(
+                failure.messageKey(),
+                failure.at(),
+                AttemptLog.attemptsOf(mail).stream().anyMatch(failure::repeats),
+                remember(senders, failure.sender(), ConsecutiveFailures::new).acceptedAt());
+        return reply;
     }
 
-    private static boolean isUnknownRefusalOfRecipient(Rejected rejected) {
-        return Failure.isAboutRecipient(rejected)
-                && (rejected.cause() == RejectionCause.OTHER || rejected.cause() == RejectionCause.GREYLISTING);
+    /** Returns what has become of the emails that got this failure's reply. */
+    UnknownReply historyOf(Failure failure) {
+        return rememberReply(failure.signature(), failure.at());
     }
 
-    /** A server that denies relaying still accepts emails to its own domain, so those prove nothing about others. */
-    private Verdict onAccepted(Mail mail, String sender, boolean isLocal, Instant startedAt) {
+    /**
+     * Learns from an accepted email, and returns whether that ends a run of failures. A server that denies relaying still accepts
+     * emails to its own domain, so those prove nothing about other domains.
+     */
+    boolean onAccepted(Mail mail, String sender, boolean isLocal, Instant startedAt) {
+        recipients.clear(domain -> !isLocal || domain.equals(mail.recipientDomain()));
         Failure latest = provider.latest();
         if (isLocal
                 && latest != null
-                && latest.kind() == Failure.Kind.REFUSED
+                && latest.scope() == Failure.Scope.MESSAGE
                 && !latest.recipientDomain().equals(mail.recipientDomain())) {
-            return AS_REPORTED;
+            return false;
         }
-        if (!isLocal) {
-            recipients.clear();
-        }
-        Failure.attemptsOf(mail).stream()
+        AttemptLog.attemptsOf(mail).stream()
                 .map(attempt -> Failure.signature(attempt.code(), attempt.text()))
                 .distinct()
                 .forEach(signature -> rememberReply(signature, startedAt).onAcceptedOnRetry(startedAt));
-        provider.onAccepted(startedAt);
         ConsecutiveFailures own = remember(senders, sender, ConsecutiveFailures::new);
+        boolean wasFailing = latest != null || own.latest() != null;
         if (own.isOnlySenderFailing()) {
             log.info("Emails from {} are accepted again", nameOf(sender));
         }
-        own.onAccepted(startedAt);
-        return AS_REPORTED;
+        provider.onAccepted(mail, startedAt);
+        own.onAccepted(mail, startedAt);
+        return wasFailing;
     }
 
     private static String nameOf(String sender) {
@@ -119,23 +151,22 @@ final class Blame {
     }
 
     /** These replies are taken at their word, unless other emails are accepted meanwhile. */
-    private Verdict onUnreachable(Mail mail, Unreachable outcome, Instant now) {
-        if (provider.is(Failure.Kind.LOST_REPLY)) {
+    private Verdict onUnreachable(Mail mail, Failure failure, UnknownReply reply) {
+        if (provider.is(Failure.Scope.LOST_REPLY)) {
             provider.clear(); // probing is free again
         }
-        Reply refusal = outcome.reply();
+        Reply refusal = failure.reply();
         if (refusal.code() < 400) {
             return AS_REPORTED;
         }
-        UnknownReply reply = rememberReply(Failure.signature(refusal.code(), refusal.text()), now);
-        reply.onReceived(mail.id().toString(), now, false, provider.acceptedAt());
+
         if (reply.isDrawnBySeveral()) { // as by a limit on connections
-            boolean isAccepting = provider.acceptedAt().plus(ACCEPTING_WITHIN).isAfter(now);
-            return isAccepting && outcome.why() == RelayState.UNREACHABLE ? new Verdict.RateLimit(true) : AS_REPORTED;
+            boolean isAccepting = provider.acceptedAt().plus(ACCEPTING_WITHIN).isAfter(failure.at());
+            return isAccepting && failure.state() == RelayState.UNREACHABLE ? new Verdict.RateLimit(true) : AS_REPORTED;
         }
         Instant failingSince = mail.progress().failingSince(); // the log keeps only the latest attempts
         boolean failedBefore = failingSince != null && !failingSince.isAfter(provider.acceptedAt());
-        boolean isRepeat = Failure.attemptsOf(mail).stream()
+        boolean isRepeat = AttemptLog.attemptsOf(mail).stream()
                 .filter(attempt -> attempt.code() == refusal.code())
                 .anyMatch(attempt -> failedBefore || !attempt.at().isAfter(provider.acceptedAt()));
         return isRepeat && !reply.isTemporary() ? new Verdict.Email(0) : AS_REPORTED;
@@ -143,11 +174,10 @@ final class Blame {
 
     private Verdict onFailure(Mail mail, Failure failure) {
         ConsecutiveFailures sender = remember(senders, failure.sender(), ConsecutiveFailures::new);
-        int earlier =
-                (int) Failure.attemptsOf(mail).stream().filter(failure::repeats).count();
-        UnknownReply reply = rememberReply(failure.signature(), failure.at());
-        reply.onReceived(failure.messageKey(), failure.at(), earlier > 0, sender.acceptedAt());
-        boolean mayBeLimit = failure.kind() != Failure.Kind.LOST_REPLY;
+        int earlier = (int)
+                AttemptLog.attemptsOf(mail).stream().filter(failure::repeats).count();
+        UnknownReply reply = receive(mail, failure);
+        boolean mayBeLimit = failure.scope() != Failure.Scope.LOST_REPLY;
         if (mayBeLimit
                 && reply.isRateLimit()
                 && sender.acceptedAt().plus(MIXED_WITHIN).isAfter(failure.at())) {
@@ -177,7 +207,7 @@ final class Blame {
                         failure.reply().text());
             }
         }
-        if (!sender.isOnlySenderFailing() && failure.kind() == Failure.Kind.SENDER_REFUSED) {
+        if (!sender.isOnlySenderFailing() && failure.scope() == Failure.Scope.SENDER) {
             return new Verdict.Provider();
         }
         if (!sender.isOnlySenderFailing() && !isEmailsOwn(mail, failure, provider)) {
@@ -195,14 +225,18 @@ final class Blame {
      */
     boolean isEmailsOwn(Mail mail, Failure failure, ConsecutiveFailures streak) {
         UnknownReply reply = replies.get(failure.signature());
-        return failure.kind() == Failure.Kind.REFUSED
+        // A daily quota also comes back after acceptances, so for a limit they must be recent.
+        boolean mayBeOwn = failure.scope() == Failure.Scope.MESSAGE
+                || (failure.scope() == Failure.Scope.LASTING_LIMIT
+                        && streak.acceptedAt().plus(MIXED_WITHIN).isAfter(failure.at()));
+        return mayBeOwn
                 && (reply == null || !reply.isTemporary())
                 && !(streak.hitsNewEmails() && streak.includes(failure.reply().code()))
                 && wasRefusedBefore(mail, failure, streak.acceptedAt());
     }
 
     private static boolean wasRefusedBefore(Mail mail, Failure failure, Instant time) {
-        return Failure.attemptsOf(mail).stream()
+        return AttemptLog.attemptsOf(mail).stream()
                 .anyMatch(attempt -> !attempt.at().isAfter(time) && failure.repeats(attempt));
     }
 
@@ -220,9 +254,7 @@ final class Blame {
             return provider;
         }
         boolean isShared = isOutage() && provider.includes(failure.reply().code());
-        return failure.kind() == Failure.Kind.SENDER_REFUSED || (own.isOnlySenderFailing() && !isShared)
-                ? own
-                : provider;
+        return failure.scope() == Failure.Scope.SENDER || (own.isOnlySenderFailing() && !isShared) ? own : provider;
     }
 
     /** Returns the sender's own streak if it has failed during the given one, or null. */
@@ -236,8 +268,11 @@ final class Blame {
     /** Whether the provider's failures have lasted too long to be a rate limit or a run of filtered emails. */
     boolean isOutage() {
         Failure latest = provider.latest();
-        if (latest == null || latest.kind() == Failure.Kind.LOST_REPLY) {
+        if (latest == null || latest.scope() == Failure.Scope.LOST_REPLY) {
             return latest != null; // each further email could get stuck with the provider
+        }
+        if (latest.scope() == Failure.Scope.LASTING_LIMIT) {
+            return latest.kind() != Failure.Kind.RATE_LIMIT;
         }
         UnknownReply reply = replies.get(latest.signature());
         boolean isMixed = reply != null && reply.isMixedWith(provider.acceptedAt());
@@ -247,12 +282,12 @@ final class Blame {
 
     /** Whether the provider has accepted an email since this one's last attempt. */
     boolean hasAcceptedSinceLastAttempt(Mail mail) {
-        List<Attempt> attempts = Failure.attemptsOf(mail);
+        List<Attempt> attempts = AttemptLog.attemptsOf(mail);
         return !attempts.isEmpty() && !attempts.getLast().at().isAfter(provider.acceptedAt());
     }
 
-    boolean refusesAllRecipients() {
-        return recipients.areMany();
+    RecipientRefusals recipients() {
+        return recipients;
     }
 
     boolean hasFailingSenders() {

@@ -26,6 +26,7 @@ final class ConsecutiveFailures {
     private final Map<String, String> signatureByMessage = new HashMap<>();
     private final Set<String> senders = new HashSet<>();
     private final Set<Integer> codes = new HashSet<>();
+    private final UntriedEmails untried = new UntriedEmails();
     private Instant acceptedAt = Instant.EPOCH;
     private Probes probes = new Probes(Instant.EPOCH);
     private @Nullable Failure latest;
@@ -34,7 +35,8 @@ final class ConsecutiveFailures {
     private boolean hitsNewEmails;
 
     /** Ends the streak. Takes when the accepted attempt started. */
-    void onAccepted(Instant startedAt) {
+    void onAccepted(Mail mail, Instant startedAt) {
+        untried.remove(mail);
         acceptedAt = later(acceptedAt, startedAt);
         clear();
     }
@@ -63,6 +65,7 @@ final class ConsecutiveFailures {
             senders.add(failure.sender());
         }
         codes.add(failure.reply().code());
+        untried.onFailure(mail);
         latest = failure;
         probes.onFailure(mail, failure);
         if (isProven()) {
@@ -76,8 +79,12 @@ final class ConsecutiveFailures {
         return latest;
     }
 
-    boolean is(Failure.Kind kind) {
-        return latest != null && latest.kind() == kind;
+    boolean is(Failure.Scope scope) {
+        return latest != null && latest.scope() == scope;
+    }
+
+    UntriedEmails untried() {
+        return untried;
     }
 
     Probes probes() {
@@ -96,8 +103,9 @@ final class ConsecutiveFailures {
 
     /** Whether the failures cannot be explained by their emails. */
     boolean isProven() {
-        return is(Failure.Kind.AT_MAIL)
-                || is(Failure.Kind.SENDER_REFUSED)
+        return is(Failure.Scope.ENVELOPE)
+                || is(Failure.Scope.LASTING_LIMIT)
+                || is(Failure.Scope.SENDER)
                 || signatureByMessage.size() >= SEVERAL_WITH_ANY_REPLY
                 || (latest != null
                         && Collections.frequency(signatureByMessage.values(), latest.signature()) >= SEVERAL);

@@ -4,7 +4,10 @@ import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.Reply;
+import dev.bookpost.domain.outbox.WaitRepository;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -24,14 +27,31 @@ public sealed interface Decision {
     /**
      * Put it back.
      *
-     * @param cause completes {@link Attempt#NOTE}
+     * @param progress with the delay until it may probe
+     * @param longestSleep how long it may stay away if enough others probe
+     * @param isNew whether it shares the probes of new emails
+     * @param note completes {@link Attempt#NOTE}
      */
-    record Wait(Duration delay, Supplier<String> cause) implements Decision {
+    record Wait(
+            MailProgress progress,
+            WaitRepository.Wait mark,
+            Duration longestSleep,
+            boolean isNew,
+            Supplier<String> note)
+            implements Decision {
+        /** Returns the wait of an email that may already have been accepted. It never sleeps. */
+        public static Wait afterLostReply(Mail mail, Duration delay, Supplier<String> note) {
+            WaitRepository.Wait mark =
+                    new WaitRepository.Wait(Failure.Kind.LOST_REPLY.name(), WaitRepository.Wait.NOT_HELD);
+            return new Wait(Retries.asFailing(mail).waitingFor(delay), mark, delay, false, note);
+        }
 
-        /** Returns the email with its new progress, and a note that says why, unless it already has one. */
-        public Mail applyTo(Mail mail, MailProgress progress) {
-            boolean isNoted = mail.log().stream().anyMatch(Attempt::recordsNoAttempt);
-            return mail.with(progress, isNoted ? null : new Reply(0, Attempt.NOTE + cause.get()));
+        /** Returns the email as it is put back, with a note that says why, unless it already has one. */
+        public Mail applyTo(Mail mail, Duration delay) {
+            MailProgress next = progress.waitingFor(Collections.min(List.of(delay, longestSleep)));
+            return mail.log().stream().anyMatch(Attempt::recordsNoAttempt)
+                    ? mail.with(next)
+                    : AttemptLog.append(mail, next, new Reply(0, Attempt.NOTE + note.get()));
         }
     }
 

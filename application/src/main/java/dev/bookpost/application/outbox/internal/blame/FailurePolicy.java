@@ -3,19 +3,22 @@ package dev.bookpost.application.outbox.internal.blame;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.outbox.internal.payload.PayloadFields;
+import dev.bookpost.application.outbox.internal.waiting.HeldEmails;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.RejectionCause;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
+import dev.bookpost.domain.outbox.WaitRepository;
+import dev.bookpost.domain.outbox.internal.DelayRule;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.SplittableRandom;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
@@ -26,17 +29,48 @@ import org.jspecify.annotations.Nullable;
 public final class FailurePolicy {
     private final MailRules rules;
     private final UnaryOperator<Mail> decrypt;
-    private final Blame blame = new Blame();
+    private final Role role;
+    private final HeldEmails held;
+    private final Retries retries;
+    private final FailoverRules failover;
+    private final Blame blame;
     private final Holds holds;
     private final ProviderHealth health;
     private long attempts;
 
     /** Creates a policy that has seen no attempt. The clock is monotonic, in nanoseconds. */
-    public FailurePolicy(MailRules rules, UnaryOperator<Mail> decrypt, LongSupplier clock) {
-        this.rules = rules;
+    public FailurePolicy(Setup setup, UnaryOperator<Mail> decrypt, LongSupplier clock) {
         this.decrypt = decrypt;
-        holds = new Holds(blame, rules, clock);
+        rules = setup.rules();
+        role = setup.role();
+        held = setup.held();
+        retries = new Retries(rules, setup.retryFor(), role == Role.FALLBACK);
+        failover = new FailoverRules(retries);
+        blame = new Blame(rules.policy().countAllFailures());
+        holds = new Holds(blame, retries, held, clock);
         health = new ProviderHealth(clock);
+    }
+
+    /** A provider's place in its dispatcher. */
+    public enum Role {
+        ONLY,
+        PRIMARY,
+        FALLBACK
+    }
+
+    /**
+     * What a dispatcher gives the policy of each provider.
+     *
+     * @param retryFor how long refused emails are retried, or null to count their attempts
+     */
+    public record Setup(MailRules rules, @Nullable Duration retryFor, HeldEmails held, Role role) {
+        public Setup(MailRules rules, @Nullable Duration retryFor) {
+            this(rules, retryFor, new HeldEmails(), Role.ONLY);
+        }
+
+        public Setup as(Role newRole) {
+            return new Setup(rules, retryFor, held, newRole);
+        }
     }
 
     /**
@@ -51,9 +85,10 @@ public final class FailurePolicy {
      * What an attempt leads to.
      *
      * @param mail with its new state and log
-     * @param slowDown whether the reply behaves like a rate limit
+     * @param forPace the outcome from which the pace should learn
+     * @param mark why the email now waits; null after a success
      */
-    public record Judgement(Mail mail, boolean slowDown) {}
+    public record Judgement(Mail mail, SendOutcome forPace, WaitRepository.@Nullable Wait mark) {}
 
     /**
      * How the provider is doing.
@@ -84,12 +119,16 @@ public final class FailurePolicy {
      * @param canFailOver whether the email is allowed to take another provider, which works
      */
     public Decision admit(Mail mail, boolean hasLiveKey, boolean canFailOver) {
+        Optional<Decision> byLog = failover.admit(mail, canFailOver);
+        if (byLog.isPresent()) {
+            return byLog.get();
+        }
         String sender = senderIfNeeded(mail);
         synchronized (this) {
-            if (canFailOver && isCutOff() && !Failure.attemptsOf(mail).isEmpty()) {
+            if (canFailOver && isCutOff() && !AttemptLog.attemptsOf(mail).isEmpty()) {
                 return Decision.FAIL_OVER; // on a quiet system, it would otherwise be the probe every time
             }
-            return holds.admit(mail, sender, hasLiveKey, canFailOver);
+            return holds.admit(ownView(mail), sender, hasLiveKey, canFailOver);
         }
     }
 
@@ -102,7 +141,7 @@ public final class FailurePolicy {
         }
         String sender = senderIfNeeded(mail);
         synchronized (this) {
-            return holds.mayHold(mail, sender);
+            return holds.mayHold(ownView(mail), sender);
         }
     }
 
@@ -118,85 +157,97 @@ public final class FailurePolicy {
 
     /** Learns from an attempt, and decides what becomes of its email. */
     public Judgement judge(Attempted attempt) {
-        SendOutcome outcome = attempt.outcome();
-        boolean isEvidence = Failure.kindOf(outcome) != null;
-        Mail judged = isEvidence ? decrypt.apply(attempt.mail()) : attempt.mail();
+        Failure failure = Failure.of(attempt, decrypt);
         synchronized (this) {
             attempts++;
-            Verdict found = blame.judge(judged, attempt.sender(), outcome, attempt.startedAt(), attempt.endedAt());
-            Verdict verdict = rules.policy().countAllFailures() ? new Verdict.AsReported() : found;
-            if (rules.policy().countAllFailures() && isEvidence && Failure.stateOf(outcome) == RelayState.UNREACHABLE) {
-                // There are no attempts to spare for finding out more.
-                health.pause(RelayState.UNREACHABLE, outcome.reply());
-            } else {
-                health.learn(outcome, verdict);
-            }
-            Mail mail = attempt.mail();
-            if (isEvidence) {
-                holds.onFailure();
-                // It is logged with the time of its reply instead of its claim, to show its order among acceptances.
-                mail = mail.asReadAt(attempt.endedAt().truncatedTo(ChronoUnit.MICROS));
-            }
-            return new Judgement(
-                    mail.with(decide(attempt.hasLiveKey(), mail, outcome, verdict), outcome.reply()),
-                    verdict instanceof Verdict.RateLimit limit && limit.slowDown());
+            return failure == null
+                    ? onSuccess(attempt)
+                    : onFailure(attempt, blame.judge(ownView(attempt.mail()), failure));
         }
+    }
+
+    private Judgement onSuccess(Attempted attempt) {
+        Mail mail = attempt.mail();
+        SendOutcome outcome = attempt.outcome();
+        if (!(outcome instanceof SendOutcome.NotStarted)) {
+            health.onAccepted();
+        }
+        if (outcome instanceof SendOutcome.Delivered delivered) {
+            boolean wasFailing =
+                    blame.onAccepted(ownView(mail), attempt.sender(), delivered.local(), attempt.startedAt());
+            if (wasFailing || !mail.log().isEmpty()) { // another process may have seen the failure
+                held.onRecovery(attempt.sender(), role != Role.FALLBACK);
+            }
+        }
+        return new Judgement(mail.with(rules.onOutcome(mail, outcome, false), outcome.reply()), outcome, null);
+    }
+
+    private Judgement onFailure(Attempted attempt, Blame.Finding finding) {
+        Failure failure = finding.failure();
+        Verdict verdict = rules.policy().countAllFailures() ? new Verdict.AsReported() : finding.verdict();
+        learn(failure, verdict);
+        // It is logged with the time of its reply instead of its claim, to show its order among acceptances.
+        Mail mail = failure.canHold() || failure.blamesServer()
+                ? attempt.mail().asReadAt(failure.at().truncatedTo(ChronoUnit.MICROS))
+                : attempt.mail();
+        UnknownReply history = blame.historyOf(failure);
+        Retries.Evidence evidence = new Retries.Evidence(
+                verdict,
+                attempt.hasLiveKey(),
+                blame.hasAcceptedSinceLastAttempt(ownView(mail)),
+                history.isDrawnBySeveral() || history.isTemporary());
+        Mail decided = role == Role.FALLBACK
+                ? failover.afterFallback(mail, failure, evidence)
+                : failover.afterPrimary(mail, failure, evidence, role == Role.PRIMARY);
+        boolean isSuspectedLimit = verdict.equals(new Verdict.RateLimit(true));
+        boolean isThrottling = isSuspectedLimit || (failure.kind() == Failure.Kind.RATE_LIMIT && !history.isLasting());
+        return new Judgement(
+                decided,
+                paceAfter(failure, isSuspectedLimit),
+                markOf(
+                        mail,
+                        decided,
+                        isThrottling ? DelayRule.THROTTLING : failure.kind().name()));
+    }
+
+    private void learn(Failure failure, Verdict verdict) {
+        if (rules.policy().countAllFailures() && failure.canHold() && failure.state() == RelayState.UNREACHABLE) {
+            health.pause(
+                    RelayState.UNREACHABLE, failure.reply()); // there are no attempts to spare for finding out more
+        } else {
+            health.learn(
+                    failure,
+                    verdict,
+                    failure.stage() != Failure.Stage.RCPT || blame.recipients().concernSeveralDomains());
+        }
+        if (failure.canHold()) {
+            holds.onFailure();
+        }
+        held.onWaiting(WaitRepository.Wait.NOT_HELD);
+    }
+
+    private static SendOutcome paceAfter(Failure failure, boolean isSuspectedLimit) {
+        if (isSuspectedLimit) {
+            return Rejected.because(RejectionCause.RATE_LIMIT, failure.reply());
+        }
+        return failure.scope() == Failure.Scope.LASTING_LIMIT ? new SendOutcome.NotStarted() : failure.outcome();
+    }
+
+    private static WaitRepository.Wait markOf(Mail before, Mail after, String cause) {
+        boolean isUncounted = after.progress().state() == MailState.PENDING
+                && after.progress().attempts() == before.progress().attempts();
+        return isUncounted ? new WaitRepository.Wait(cause, WaitRepository.Wait.NOT_HELD) : WaitRepository.Wait.NONE;
+    }
+
+    private Mail ownView(Mail mail) {
+        return AttemptLog.seenBy(role == Role.FALLBACK, mail);
     }
 
     /** Decides about an email that was captured. The provider was not asked, so nothing is learned about it. */
     public Mail judgeCapture(Mail mail, SendOutcome outcome) {
         return mail.with(
-                outcome instanceof Unreachable ? excuse(mail, outcome) : rules.onOutcome(mail, outcome, false),
+                outcome instanceof Unreachable ? retries.excuse(mail, outcome) : rules.onOutcome(mail, outcome, false),
                 outcome.reply());
-    }
-
-    private MailProgress decide(boolean hasLiveKey, Mail mail, SendOutcome outcome, Verdict verdict) {
-        if (isUncertain(outcome)) {
-            return hasLiveKey && isExcusedByKey(mail, verdict)
-                    ? excuse(mail, outcome)
-                    : rules.onOutcome(mail, outcome, false);
-        }
-        return switch (verdict) {
-            case Verdict.AsReported reported -> rules.onOutcome(mail, outcome, false);
-            case Verdict.RateLimit limit ->
-                spread(
-                        mail,
-                        limit.slowDown() ? rules.onSuspectedRateLimit(mail, outcome.reply()) : excuse(mail, outcome));
-            case Verdict.Email(int earlier)
-            when outcome instanceof Rejected refusal -> rules.onOwnRejection(mail, refusal, earlier);
-            case Verdict.Provider all
-            when outcome instanceof Rejected refusal && Failure.isAboutRecipient(refusal) ->
-                rules.onOutcome(mail, outcome, true);
-            default -> excuse(mail, outcome); // also what comes before RCPT, which never counts
-        };
-    }
-
-    /**
-     * A retry with a live key cannot cause a duplicate, so it counts only if the provider accepts other emails. The first
-     * lost reply counts unless it would be the last, because the email may later take a provider that does not know the key.
-     */
-    private boolean isExcusedByKey(Mail mail, Verdict verdict) {
-        boolean isFirst = !mail.progress().uncertain() && mail.progress().attempts() + 1 < rules.maxAttempts();
-        boolean isShared = verdict instanceof Verdict.Sender || verdict instanceof Verdict.Provider;
-        return !isFirst && (isShared || !blame.hasAcceptedSinceLastAttempt(mail));
-    }
-
-    private MailProgress excuse(Mail mail, SendOutcome outcome) {
-        Instant failingSince = requireNonNullElse(mail.progress().failingSince(), mail.readAt());
-        return rules.onExcused(mail, outcome, Probes.gapAfter(Duration.between(failingSince, mail.readAt())));
-    }
-
-    /** Limits apply per second or per minute, so retries after exactly that long would meet the same full period. */
-    private MailProgress spread(Mail mail, MailProgress next) {
-        double extra = new SplittableRandom(mail.id().getLeastSignificantBits() + attempts).nextDouble();
-        return next.state() == MailState.PENDING
-                ? next.waitingFor(
-                        next.delay().plusMillis((long) (extra * next.delay().toMillis())))
-                : next;
-    }
-
-    private static boolean isUncertain(SendOutcome outcome) {
-        return outcome instanceof Rejected rejected && rejected.uncertain();
     }
 
     /** Whether nothing should be claimed or sent for the moment. */
@@ -230,11 +281,15 @@ public final class FailurePolicy {
         Failure shared = holds.trouble();
         RelayState named = health.trouble();
         if (shared != null
-                && (holds.isRecent() || shared.kind() == Failure.Kind.REFUSED)
+                && (holds.isRecent() || shared.scope() == Failure.Scope.MESSAGE)
                 && (named == null || health.outage() == null)) {
             return shared.state();
         }
-        return requireNonNullElse(named, blame.refusesAllRecipients() ? RelayState.REJECTING : RelayState.REACHABLE);
+        return requireNonNullElse(
+                named,
+                blame.recipients().areMany() && blame.recipients().concernSeveralDomains()
+                        ? RelayState.REJECTING
+                        : RelayState.REACHABLE);
     }
 
     private @Nullable String lastError() {

@@ -1,15 +1,19 @@
 package dev.bookpost.application.outbox.internal.blame;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
-import dev.bookpost.domain.outbox.Attempt;
+import dev.bookpost.application.outbox.internal.waiting.HeldEmails;
 import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailRules;
-import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.WaitRepository;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -17,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * Keeps emails away from a provider while {@link Blame} expects them to fail there. They take the fallback or wait, and
  * now and then one of them probes. All other emails are sent as usual.
  *
- * <p>A held email is claimed and put back, because its sender is part of the contents, which may be encrypted. That costs
- * two writes for each held email and probe, but needs no column that an older release would leave empty.
+ * <p>A held email is claimed and put back, because its sender is part of the contents, which may be encrypted.
+ * {@link HeldEmails} keeps that cheap.
  */
 @NullMarked
 final class Holds {
@@ -38,6 +42,8 @@ final class Holds {
 
     private final Blame blame;
     private final MailRules rules;
+    private final Retries retries;
+    private final HeldEmails held;
     private final LongSupplier clock;
     private Instant failoversSince = Instant.EPOCH;
     private int failovers;
@@ -46,9 +52,11 @@ final class Holds {
     private long shownUntil;
 
     /** Takes a monotonic clock in nanoseconds. */
-    Holds(Blame blame, MailRules rules, LongSupplier clock) {
+    Holds(Blame blame, Retries retries, HeldEmails held, LongSupplier clock) {
         this.blame = blame;
-        this.rules = rules;
+        this.retries = retries;
+        this.held = held;
+        rules = retries.rules();
 
         this.clock = clock;
         failedAt = clock.getAsLong() - 1;
@@ -62,34 +70,85 @@ final class Holds {
         keepShowingFor(Duration.ZERO);
     }
 
-    /**
-     * Decides about an email that is being claimed. If it probes, the next probe must wait for its own turn.
-     *
-     * @param hasLiveKey whether this provider would recognise a repeat of the email
-     * @param canFailOver whether the email is allowed to take another provider, which works
-     */
+    /** See {@link FailurePolicy#admit}. If the email probes, the next probe must wait for its own turn. */
     Decision admit(Mail mail, @Nullable String sender, boolean hasLiveKey, boolean canFailOver) {
-
         ConsecutiveFailures streak = blame.streakOf(sender);
-        // Each sender has its own turns, so that one that keeps failing cannot use up another's.
-        Probes probes =
-                requireNonNullElse(blame.ownPartOf(streak, sender), streak).probes();
-        boolean isCostly = streak.is(Failure.Kind.LOST_REPLY) && isHarmedByLostReply(mail, hasLiveKey, canFailOver);
+        Probes probes = turnsOf(streak, sender).probes();
+        boolean isCostly = streak.is(Failure.Scope.LOST_REPLY) && isHarmedByLostReply(mail, hasLiveKey, canFailOver);
         boolean isTurn = streak.latest() == null || probes.isTurnOf(mail, isCostly);
         if (canFailOver && streak.equals(blame.provider()) && failsOver(mail, sender, isTurn)) {
             return Decision.FAIL_OVER;
         }
         if (!hasLiveKey && mustKeepLastAttempt(mail, streak)) {
-            return waitFor(Decision.lookAgainAfter(mail), streak.latest());
+            Duration delay = Decision.lookAgainAfter(mail);
+            keepShowingFor(delay);
+            return Decision.Wait.afterLostReply(mail, delay, noteOn(streak.latest()));
         }
-        if (rules.policy().countAllFailures() || !isHeld(mail, sender, streak)) {
+        return rules.policy().countAllFailures() || !isHeld(mail, sender, streak)
+                ? Decision.SEND
+                : probeOrWait(mail, sender, streak, isCostly);
+    }
+
+    /** Each sender that has failed has its own turns, so that it cannot use up another's. */
+    private ConsecutiveFailures turnsOf(ConsecutiveFailures streak, @Nullable String sender) {
+        return requireNonNullElse(blame.ownPartOf(streak, sender), streak);
+    }
+
+    private Decision probeOrWait(Mail mail, @Nullable String sender, ConsecutiveFailures streak, boolean isCostly) {
+        Failure failure = requireNonNull(streak.latest());
+        ConsecutiveFailures turns = turnsOf(streak, sender);
+        Probes probes = turns.probes();
+        if (mail.log().isEmpty()) {
+            turns.untried().add(mail);
+        }
+        Duration longestSleep = timeUntilOwnTry(mail, failure);
+        if (takesTurn(mail, turns, isCostly) || probes.isInvited(mail) || !longestSleep.isPositive()) {
+            probes.onProbe(mail);
             return Decision.SEND;
         }
-        // No email is given up on a guess, because the probes may all have failed for their own reasons.
-        boolean wouldBeGivenUp = MailRules.onHeld(mail, Duration.ZERO).state() == MailState.DEAD;
-        return isTurn || wouldBeGivenUp
-                ? probe(mail, probes)
-                : waitFor(probes.delayFor(mail, isCostly), streak.latest());
+        Duration delay = probes.delayFor(mail, isCostly);
+        keepShowingFor(delay);
+        // As in a pause, waiting for a limit does not bring an email closer to being given up.
+        MailProgress progress =
+                failure.scope() == Failure.Scope.LASTING_LIMIT ? mail.progress() : Retries.asFailing(mail);
+        int party =
+                sender == null || turns.equals(blame.provider()) ? HeldEmails.ANY_SENDER : HeldEmails.partyOf(sender);
+        return new Decision.Wait(
+                progress.waitingFor(delay),
+                new WaitRepository.Wait(failure.kind().name(), party),
+                longestSleep,
+                probes.isNew(mail),
+                noteOn(failure));
+    }
+
+    /** At each turn, the newest untried email probes too. If a probe is costly, it does so instead. */
+    private boolean takesTurn(Mail mail, ConsecutiveFailures turns, boolean isCostly) {
+        Probes probes = turns.probes();
+        if (!probes.isTurnOf(mail, isCostly)) {
+            return false;
+        }
+        if (!probes.isInviting(mail.readAt())) {
+            turns.untried()
+                    .takeNewest()
+                    .filter(newest -> !newest.equals(mail.id()))
+                    .ifPresent(newest -> {
+                        probes.invite(newest, mail.readAt());
+                        held.invite(newest);
+                    });
+        }
+        return !isCostly || !probes.isInviting(mail.readAt());
+    }
+
+    /** No email expires or is given up on a guess, because the probes may all have failed for their own reasons. */
+    private Duration timeUntilOwnTry(Mail mail, Failure failure) {
+        Duration untilLastTry =
+                failure.scope() == Failure.Scope.LASTING_LIMIT ? HeldEmails.LONGEST_SLEEP : retries.timeLeft(mail);
+        if (mail.expiresAt() == null || !AttemptLog.attemptsOf(mail).isEmpty()) {
+            return untilLastTry;
+        }
+        Instant halfway = mail.dueAt()
+                .plusSeconds(Duration.between(mail.dueAt(), mail.expiresAt()).toSeconds() / 2);
+        return Collections.min(List.of(untilLastTry, Duration.between(mail.readAt(), halfway)));
     }
 
     /** It would lose an attempt, or be tied to this provider although it could have taken the other. */
@@ -100,11 +159,21 @@ final class Holds {
     /** An email that has not failed here yet stays to probe, if it is its turn. */
     private boolean failsOver(Mail mail, @Nullable String sender, boolean isTurn) {
         ConsecutiveFailures provider = blame.provider();
-        if (!blame.isOutage() || !(provider.is(Failure.Kind.LOST_REPLY) || isHeld(mail, sender, provider))) {
+        Failure failure = provider.latest();
+        if (failure == null
+                || !blame.isOutage()
+                || !(provider.is(Failure.Scope.LOST_REPLY) || failure.isSilence() || isHeld(mail, sender, provider))) {
             return false;
         }
-        boolean isProbe = isTurn && !hasFailedIn(mail, provider);
-        return !isProbe && (!provider.is(Failure.Kind.REFUSED) || takeFailover(mail.readAt()));
+        boolean isProbe = isTurn && !hasFailedIn(mail, provider) && !wouldExpireAsProbe(mail, failure);
+        return !isProbe && (!provider.is(Failure.Scope.MESSAGE) || takeFailover(mail.readAt()));
+    }
+
+    /** A lost reply would tie it to this provider. If all emails can expire, one must still probe now and then. */
+    private static boolean wouldExpireAsProbe(Mail mail, Failure latest) {
+        return latest.scope() == Failure.Scope.LOST_REPLY
+                && mail.expiresAt() != null
+                && mail.readAt().isBefore(latest.at().plus(RETRY_REFUSED_AFTER));
     }
 
     private boolean takeFailover(Instant now) {
@@ -112,16 +181,10 @@ final class Holds {
             failoversSince = now;
             failovers = 0;
         }
-        double doublings =
-                (double) Duration.between(failoversSince, now).toMillis() / FAILOVERS_DOUBLE_EVERY.toMillis();
-        boolean isAllowed = failovers < FIRST_FAILOVERS * Math.pow(2, doublings);
+        long doublings = Duration.between(failoversSince, now).toMillis() / FAILOVERS_DOUBLE_EVERY.toMillis();
+        boolean isAllowed = failovers < FIRST_FAILOVERS * Math.pow(2, (double) doublings);
         failovers += isAllowed ? 1 : 0;
         return isAllowed;
-    }
-
-    private static Decision probe(Mail mail, Probes probes) {
-        probes.onProbe(mail);
-        return Decision.SEND;
     }
 
     /** Another lost reply would make the email dead, so it waits until another email is accepted, or for an hour. */
@@ -134,21 +197,14 @@ final class Holds {
                 || rules.policy().countAllFailures()) {
             return false;
         }
-        if (streak.is(Failure.Kind.LOST_REPLY)) {
+        if (streak.is(Failure.Scope.LOST_REPLY)) {
             return mail.readAt()
                     .isBefore(ConsecutiveFailures.later(streak.since(), failingSince)
                             .plus(KEEP_LAST_ATTEMPT_FOR));
         }
         return mail.readAt().isBefore(failingSince.plus(KEEP_LAST_ATTEMPT_FOR)) // the streak may be another process's
-                && hasLostLastReply(mail)
+                && AttemptLog.hasLostLastReply(mail)
                 && !blame.hasAcceptedSinceLastAttempt(mail);
-    }
-
-    /** The log has only the code: none, or an HTTP timeout or server error. SMTP refuses an email with 550 and up. */
-    private static boolean hasLostLastReply(Mail mail) {
-        List<Attempt> attempts = Failure.attemptsOf(mail);
-        int code = attempts.isEmpty() ? -1 : attempts.getLast().code();
-        return mail.progress().uncertain() && (code == 0 || code == 408 || (code >= 500 && code < 550));
     }
 
     /** Whether the streak says that this email would fail too. */
@@ -160,8 +216,7 @@ final class Holds {
         if (failure.mayBeAboutMessage()) {
             return hasFailedIn(mail, streak) && !blame.isEmailsOwn(mail, failure, streak);
         }
-        boolean isFreeToTry =
-                failure.kind() == Failure.Kind.AT_MAIL && failure.reply().code() != 0;
+        boolean isFreeToTry = failure.scope() == Failure.Scope.ENVELOPE && !failure.isSilence();
         return blame.ownPartOf(streak, sender) != null || (!isFreeToTry && streak.hasSeveralSenders());
     }
 
@@ -170,19 +225,14 @@ final class Holds {
         Instant recently = mail.readAt().minus(RETRY_REFUSED_AFTER);
         Failure latest = streak.latest();
         return latest != null
-                && Failure.attemptsOf(mail).stream()
+                && AttemptLog.attemptsOf(mail).stream()
                         .anyMatch(attempt -> attempt.code() == latest.reply().code()
                                 && attempt.at().isAfter(recently));
     }
 
-    private Decision waitFor(Duration delay, @Nullable Failure failure) {
-        keepShowingFor(delay);
-        String cause = "the provider to accept emails like this one again";
-        return new Decision.Wait(
-                delay,
-                () -> failure == null
-                        ? cause + "."
-                        : cause + ": " + failure.reply().withoutAddresses());
+    private static Supplier<String> noteOn(@Nullable Failure failure) {
+        return () -> "the provider to accept emails like this one again"
+                + (failure == null ? "." : ": " + failure.reply().withoutAddresses());
     }
 
     private void keepShowingFor(Duration delay) {
@@ -198,13 +248,15 @@ final class Holds {
     /** Whether a claim might now put the email back. */
     boolean mayHold(Mail mail, @Nullable String sender) {
         ConsecutiveFailures streak = blame.streakOf(sender);
-        return streak.is(Failure.Kind.LOST_REPLY) || isHeld(mail, sender, streak);
+        return streak.is(Failure.Scope.LOST_REPLY) || isHeld(mail, sender, streak);
     }
 
     /** Returns the provider's latest failure, if operators should know of it. */
     @Nullable
     Failure trouble() {
-        return blame.isOutage() || blame.provider().is(Failure.Kind.AT_MAIL)
+        return blame.isOutage()
+                        || blame.provider().is(Failure.Scope.ENVELOPE)
+                        || blame.provider().is(Failure.Scope.LASTING_LIMIT)
                 ? blame.provider().latest()
                 : null;
     }

@@ -16,7 +16,11 @@ final class Probes {
 
     private static final Duration SHORTEST_GAP = Duration.ofSeconds(1);
     private static final Duration USUAL_GAP = Duration.ofMinutes(1);
-    private static final Duration LONGEST_GAP = Duration.ofMinutes(5);
+    static final Duration LONGEST_GAP = Duration.ofMinutes(5);
+    private static final Duration LONGEST_GAP_FOR_NEW = Duration.ofSeconds(30);
+    /** Time for an invited email to be woken and claimed. */
+    private static final Duration TIME_TO_ACCEPT = Duration.ofSeconds(5);
+
     private static final Duration SHORTEST_COSTLY_GAP = Duration.ofSeconds(15);
     private static final Duration LONGEST_COSTLY_GAP = Duration.ofMinutes(15);
     private static final Duration GAP_PER_ATTEMPT = Duration.ofMinutes(2);
@@ -26,6 +30,8 @@ final class Probes {
     private Instant backlogProbedAt;
     private Instant newEmailProbedAt;
     private @Nullable UUID awaitedProbe;
+    private @Nullable UUID invited;
+    private Instant invitedAt = Instant.EPOCH;
 
     Probes(Instant firstFailureAt) {
         this.firstFailureAt = firstFailureAt;
@@ -51,7 +57,7 @@ final class Probes {
         length = Duration.between(firstFailureAt, failure.at());
         awaitedProbe = null;
         useTurn(mail, failure.at());
-        if (failure.kind() == Failure.Kind.LOST_REPLY) { // while new emails probe, the backlog saves its attempts
+        if (failure.scope() == Failure.Scope.LOST_REPLY) { // while new emails probe, the backlog saves its attempts
             backlogProbedAt = failure.at();
         }
     }
@@ -59,6 +65,21 @@ final class Probes {
     /** Takes the email as it was claimed, and whether a failure would cost it anything. */
     boolean isTurnOf(Mail mail, boolean isCostly) {
         return !mail.readAt().isBefore(turnOf(mail, isCostly, mail.progress().attempts()));
+    }
+
+    /** Lets this email probe when it is claimed, whoever's turn it is. */
+    void invite(UUID email, Instant now) {
+        invited = email;
+        invitedAt = now;
+    }
+
+    boolean isInvited(Mail mail) {
+        return mail.id().equals(invited) && AttemptLog.attemptsOf(mail).isEmpty();
+    }
+
+    /** Whether an invited email is on its way. */
+    boolean isInviting(Instant now) {
+        return invited != null && now.isBefore(invitedAt.plus(TIME_TO_ACCEPT));
     }
 
     void onProbe(Mail mail) {
@@ -97,7 +118,8 @@ final class Probes {
     private Instant turnOf(Mail mail, boolean isCostly, int attempts) {
         Instant probedAt = isNew(mail) ? newEmailProbedAt : backlogProbedAt;
         if (!isCostly) {
-            return probedAt.plus(gapAfter(length));
+            return probedAt.plus(
+                    clamp(gapAfter(length), SHORTEST_GAP, isNew(mail) ? LONGEST_GAP_FOR_NEW : LONGEST_GAP));
         }
         Duration gap = clamp(Duration.ofMillis(length.toMillis() / 2), SHORTEST_COSTLY_GAP, LONGEST_COSTLY_GAP);
         return probedAt.plus(gap)
@@ -105,6 +127,9 @@ final class Probes {
     }
 
     private void useTurn(Mail mail, Instant now) {
+        if (mail.id().equals(invited)) { // it may have been given a turn of either kind
+            backlogProbedAt = now;
+        }
         if (isNew(mail)) {
             newEmailProbedAt = now;
         } else {
@@ -112,8 +137,9 @@ final class Probes {
         }
     }
 
-    private boolean isNew(Mail mail) {
-        return mail.dueAt().isAfter(firstFailureAt) && Failure.attemptsOf(mail).isEmpty();
+    boolean isNew(Mail mail) {
+        return mail.dueAt().isAfter(firstFailureAt)
+                && AttemptLog.attemptsOf(mail).isEmpty();
     }
 
     private static Duration clamp(Duration value, Duration least, Duration most) {

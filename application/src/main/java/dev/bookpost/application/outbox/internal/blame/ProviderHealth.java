@@ -1,14 +1,10 @@
 package dev.bookpost.application.outbox.internal.blame;
 
-import dev.bookpost.domain.outbox.RejectionCause;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
-import dev.bookpost.domain.outbox.SendOutcome.Delivered;
-import dev.bookpost.domain.outbox.SendOutcome.Published;
-import dev.bookpost.domain.outbox.SendOutcome.Rejected;
-import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
@@ -39,46 +35,48 @@ final class ProviderHealth {
         this.clock = clock;
     }
 
-    void learn(SendOutcome outcome, Verdict verdict) {
-        isPauseFixed &= isPaused();
-        if (isPauseFixed) {
-            return;
-        }
-        switch (outcome) {
-            case Delivered delivered -> {
-                accountTrouble = null;
-                pause = 0;
-            }
-            case Published published -> pause = 0;
-            case SendOutcome refused
-            when verdict instanceof Verdict.RateLimit limit && limit.slowDown() ->
-                resumeAndShow(RelayState.THROTTLED, refused.reply());
-            case SendOutcome refused when verdict instanceof Verdict.Sender -> pause = 0; // other emails are being sent
-            case Unreachable notForAll
-            when Failure.kindOf(notForAll) != null || verdict instanceof Verdict.Email -> resume(notForAll.reply());
-            case Unreachable unreachable -> pause(unreachable.why(), unreachable.reply());
-            case Rejected rejected -> onRejected(rejected);
-            default -> {} // the provider was not asked
+    void onAccepted() {
+        if (!keepsPause()) {
+            accountTrouble = null;
+            pause = 0;
         }
     }
 
-    private void onRejected(Rejected rejected) {
-        switch (rejected.cause()) {
-            case QUOTA, AUTHENTICATION -> {
-                RelayState why = rejected.cause() == RejectionCause.QUOTA
-                        ? RelayState.QUOTA_EXCEEDED
-                        : RelayState.PASSWORD_REFUSED;
-                if (rejected.atRecipient()) { // a stranger's domain can dictate that reply
-                    resumeAndShow(why, rejected.reply());
-                } else {
-                    pause(why, rejected.reply());
-                }
-            }
-            case SENDER -> resumeAndShow(RelayState.SENDER_REFUSED, rejected.reply());
-            case RATE_LIMIT, CONNECTION_LIMIT -> resumeAndShow(RelayState.THROTTLED, rejected.reply());
-            case OTHER, GREYLISTING -> resume(rejected.reply());
-            case MISSING_KEY -> {} // the provider was not asked
+    /** Learns from a failure. A refusal at RCPT that concerns only one domain is not shown. */
+    void learn(Failure failure, Verdict verdict, boolean isShown) {
+        if (keepsPause()
+                || failure.kind() == Failure.Kind.MISSING_KEY
+                || failure.outcome() instanceof SendOutcome.Unsendable) {
+            return;
         }
+        Reply reply = failure.outcome().reply();
+        if (verdict instanceof Verdict.Sender) {
+            pause = 0; // other emails are being sent
+        } else if (failure.scope() == Failure.Scope.LASTING_LIMIT || verdict instanceof Verdict.Email) {
+            resume(reply);
+        } else if (failure.kind() == Failure.Kind.RATE_LIMIT || verdict.equals(new Verdict.RateLimit(true))) {
+            resumeAndShow(RelayState.THROTTLED, reply);
+        } else {
+            onBelieved(failure, isShown);
+        }
+    }
+
+    private void onBelieved(Failure failure, boolean isShown) {
+        Reply reply = failure.outcome().reply();
+        if (failure.scope() == Failure.Scope.ACCOUNT) {
+            pause(failure.state(), reply);
+        } else if (isShown
+                && Set.of(Failure.Kind.LOGIN, Failure.Kind.QUOTA, Failure.Kind.SENDER)
+                        .contains(failure.kind())) {
+            resumeAndShow(failure.state(), reply);
+        } else {
+            resume(reply);
+        }
+    }
+
+    private boolean keepsPause() {
+        isPauseFixed &= isPaused();
+        return isPauseFixed;
     }
 
     private void resume(Reply reply) {

@@ -1,10 +1,13 @@
 package dev.bookpost.application.outbox.internal.blame;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What became of the emails that drew one reply. A refusal of an email's contents is repeated at every attempt, so a reply
@@ -34,6 +37,10 @@ final class UnknownReply {
     private int contradictions;
 
     private boolean wouldRecur;
+    /** When it was first drawn after the last acceptance on retry. */
+    private @Nullable Instant unresolvedSince;
+
+    private boolean isLasting;
 
     UnknownReply(Instant now) {
         firstSeenAt = now;
@@ -52,6 +59,8 @@ final class UnknownReply {
         acceptedOnRetry++;
         contradictions = 0;
         wouldRecur = true;
+        unresolvedSince = null;
+        isLasting = false;
     }
 
     /** Takes whether the email has drawn it before, and when the latest accepted attempt started. */
@@ -63,6 +72,9 @@ final class UnknownReply {
         if (!isDrawnBySeveral()) {
             recentMessages.add(messageKey);
         }
+        unresolvedSince = requireNonNullElse(unresolvedSince, now);
+        Instant longAgo = now.minus(RECENT);
+        isLasting |= unresolvedSince.isBefore(longAgo) && (isRetry || acceptedAt.isBefore(longAgo));
         if (wouldRecur) {
             recurrences++;
             wouldRecur = false;
@@ -78,6 +90,11 @@ final class UnknownReply {
             acceptedOnRetry = 0;
             recurrences = 0;
         }
+    }
+
+    /** Whether no email has got past it for over a minute. A limit per second or per minute would have let one. */
+    boolean isLasting() {
+        return isLasting;
     }
 
     boolean isDrawnBySeveral() {

@@ -139,6 +139,11 @@ public final class Pacer {
         return lastStart;
     }
 
+    /** Corrects the count of sends in flight, which an error between {@link #onStart} and {@link #onFinish} leaves too high. */
+    public synchronized void limitInFlight(int most) {
+        inFlight = Math.min(inFlight, most);
+    }
+
     /** Lets the next email have the turn of one that was not accepted, unless the rate is why it was not. */
     public synchronized void giveBack(long turn) {
         if (turn == lastStart && !isRejecting()) {

@@ -2,12 +2,13 @@ package dev.bookpost.application.outbox.internal.routing;
 
 import dev.bookpost.application.outbox.internal.blame.Decision;
 import dev.bookpost.application.outbox.internal.routing.Route.Availability;
+import dev.bookpost.application.outbox.internal.waiting.HeldEmails;
 import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.DeliveryRepository;
 import dev.bookpost.domain.outbox.DeliveryRepository.Assignment;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.OutboxRepository;
+import dev.bookpost.domain.outbox.WaitRepository;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,13 +35,16 @@ public final class ProviderAssignments {
 
     private final List<? extends Route> routes;
     private final @Nullable Route target;
+    private final HeldEmails held;
+    private final Map<UUID, WaitRepository.Wait> marks = new HashMap<>();
     private final Map<UUID, Choice> chosen = new HashMap<>();
 
     /**
      * @param routes the primary first
      * @param target is offered the emails that any provider may send; if it is unnamed, nothing is stored
      */
-    public ProviderAssignments(List<? extends Route> routes, @Nullable Route target) {
+    public ProviderAssignments(List<? extends Route> routes, @Nullable Route target, HeldEmails held) {
+        this.held = held;
         this.routes = routes;
         this.target = target;
     }
@@ -57,12 +61,14 @@ public final class ProviderAssignments {
     private record Placement(Route route, Decision decision) {}
 
     public static ProviderAssignments none() {
-        return new ProviderAssignments(List.of(), null);
+        return new ProviderAssignments(List.of(), null, new HeldEmails());
     }
 
     /** Takes the emails as the rules have decided, and returns them with those put back that must wait. */
     public List<Mail> assign(OutboxRepository outbox, List<Mail> decided) {
         Route target = this.target;
+        marks.clear(); // an earlier try of this claim was rolled back
+
         if (target == null) {
             return decided;
         }
@@ -79,7 +85,7 @@ public final class ProviderAssignments {
         List<Mail> result = new ArrayList<>();
         for (Mail mail : decided) {
             Assignment known = records.isEmpty() ? withoutRecord(mail, target) : stored.get(mail.id());
-            result.add(mail.isLeased() ? assign(mail, target, known, records.isPresent(), changed) : mail);
+            result.add(mail.isLeased() ? assign(outbox, mail, target, known, records.isPresent(), changed) : mail);
         }
         if (!changed.isEmpty()) {
             records.orElseThrow().assign(changed);
@@ -93,14 +99,19 @@ public final class ProviderAssignments {
     }
 
     private Mail assign(
-            Mail mail, Route target, @Nullable Assignment stored, boolean hasRecords, Map<UUID, Assignment> changed) {
+            OutboxRepository outbox,
+            Mail mail,
+            Route target,
+            @Nullable Assignment stored,
+            boolean hasRecords,
+            Map<UUID, Assignment> changed) {
         Assignment before = stored == null ? new Assignment(routes.getFirst().name(), 0, mail.readAt()) : stored;
         Placement placement = place(mail, target, before, hasRecords && routes.size() > 1);
         if (placement.decision() instanceof Decision.Wait wait) {
             if (stored == null && mail.progress().uncertain()) {
                 changed.put(mail.id(), before); // its hour starts now
             }
-            return wait.applyTo(mail, MailRules.onHeld(mail, wait.delay()));
+            return putBack(mail, wait, outbox.waits().isPresent());
         }
         Assignment next = hasRecords ? next(mail, before, placement.route()) : before;
         boolean isMoved = mail.progress().uncertain() && !next.equals(before);
@@ -110,6 +121,13 @@ public final class ProviderAssignments {
             changed.put(mail.id(), next);
         }
         return mail;
+    }
+
+    private Mail putBack(Mail mail, Decision.Wait wait, boolean canBeWoken) {
+        marks.put(mail.id(), wait.mark());
+        Duration delay = wait.progress().delay();
+        return wait.applyTo(
+                mail, canBeWoken ? held.putBack(wait.mark().party(), wait.isNew(), mail.readAt(), delay) : delay);
     }
 
     /** After a definite failure the key changes, or the provider could answer with that failure again. */
@@ -155,10 +173,12 @@ public final class ProviderAssignments {
             return placement;
         }
         Duration delay = placement != null && placement.decision() instanceof Decision.Wait wait
-                ? wait.delay()
+                ? wait.progress().delay()
                 : Decision.lookAgainAfter(mail);
         return new Placement(
-                own, new Decision.Wait(delay, () -> own.name() + ", which may already have accepted this email."));
+                own,
+                Decision.Wait.afterLostReply(
+                        mail, delay, () -> own.name() + ", which may already have accepted this email."));
     }
 
     /** If both providers are failing, the email may probe whichever has its turn. */
@@ -191,5 +211,10 @@ public final class ProviderAssignments {
     public Choice of(Mail mail) {
         Choice choice = chosen.get(mail.id());
         return choice != null ? choice : new Choice(new Assignment("", 0, mail.readAt()), null, false);
+    }
+
+    /** Returns why emails were put back, by id. */
+    public Map<UUID, WaitRepository.Wait> marks() {
+        return marks;
     }
 }

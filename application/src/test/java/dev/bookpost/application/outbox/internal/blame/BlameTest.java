@@ -8,7 +8,6 @@ import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RejectionCause;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
-import dev.bookpost.domain.outbox.SendOutcome.Delivered;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import java.time.Instant;
 import java.util.stream.Stream;
@@ -22,10 +21,33 @@ class BlameTest {
             new Rejected(REPLY, Reason.REFUSED, false, false, RejectionCause.OTHER, true);
     private static final SendOutcome NO_SUCH_DOMAIN = new Rejected(REPLY, null, true, false);
 
-    private final Blame blame = new Blame();
+    private final Blame blame = new Blame(false);
 
     private Verdict judge(Mail mail, SendOutcome outcome) {
-        return blame.judge(mail, "", outcome, Instant.EPOCH, Instant.EPOCH);
+        return blame.judge(mail, failure(mail, outcome)).verdict();
+    }
+
+    static Failure failure(Mail mail, SendOutcome outcome) {
+        return Failure.of(
+                new FailurePolicy.Attempted(mail, "", false, outcome, Instant.EPOCH, Instant.EPOCH), same -> same);
+    }
+
+    private void accept(String recipient, boolean isLocal) {
+        Mail any = ClaimedEmails.create().mail();
+        Mail mail = new Mail(
+                any.id(),
+                any.kind(),
+                any.reference(),
+                recipient,
+                any.locale(),
+                any.contents(),
+                any.dueAt(),
+                null,
+                false,
+                any.readAt(),
+                any.progress(),
+                any.log());
+        blame.onAccepted(mail, "", isLocal, Instant.EPOCH);
     }
 
     /** Returns how many of so many different emails were the provider's fault. */
@@ -53,12 +75,12 @@ class BlameTest {
     @Test
     void an_accepted_email_ends_the_row_unless_it_was_local() {
         providersFaults(4, DENIED);
-        providersFaults(1, new Delivered(REPLY, true));
+        accept("staff@own.example", true);
         assertThat(providersFaults(1, DENIED)).isOne();
-        assertThat(blame.refusesAllRecipients()).isTrue();
+        assertThat(blame.recipients().areMany()).isTrue();
 
-        providersFaults(1, new Delivered(REPLY, false));
-        assertThat(blame.refusesAllRecipients()).isFalse();
+        accept("ann@other.example", false);
+        assertThat(blame.recipients().areMany()).isFalse();
         assertThat(providersFaults(4, DENIED)).isZero();
     }
 

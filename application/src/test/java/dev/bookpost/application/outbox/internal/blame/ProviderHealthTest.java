@@ -2,6 +2,7 @@ package dev.bookpost.application.outbox.internal.blame;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bookpost.application.outbox.ClaimedEmails;
 import dev.bookpost.domain.outbox.RejectionCause;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
@@ -22,7 +23,7 @@ class ProviderHealthTest {
     private final ProviderHealth health = new ProviderHealth(() -> TimeUnit.SECONDS.toNanos(seconds));
 
     private void learn(SendOutcome outcome) {
-        health.learn(outcome, new Verdict.AsReported());
+        health.learn(BlameTest.failure(ClaimedEmails.create().mail(), outcome), new Verdict.AsReported(), true);
     }
 
     private long pauseAfterFailure() {

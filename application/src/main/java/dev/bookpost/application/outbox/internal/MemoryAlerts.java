@@ -1,0 +1,41 @@
+package dev.bookpost.application.outbox.internal;
+
+import dev.bookpost.domain.outbox.AlertRepository;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.NullMarked;
+
+/** Remembers the alerts that one process has only logged. In the store, they would silence another process's webhook. */
+@NullMarked
+public final class MemoryAlerts implements AlertRepository {
+    private record Change(boolean active, Instant at) {}
+
+    private final Map<String, Change> changes = new ConcurrentHashMap<>();
+    private final InstantSource clock;
+
+    public MemoryAlerts(InstantSource clock) {
+        this.clock = clock;
+    }
+
+    @Override
+    public boolean reserve(String kind, boolean active) {
+        return changes.getOrDefault(kind, new Change(false, Instant.EPOCH)).active() != active;
+    }
+
+    @Override
+    public void confirm(String kind, boolean active) {
+        changes.put(kind, new Change(active, clock.instant()));
+    }
+
+    @Override
+    public Map<String, State> states() {
+        Map<String, State> states = new HashMap<>();
+        changes.forEach((kind, change) ->
+                states.put(kind, new State(change.active(), Duration.between(change.at(), clock.instant()))));
+        return states;
+    }
+}

@@ -1,0 +1,157 @@
+package dev.bookpost.application.outbox.internal.waiting;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.OutboxRepository;
+import dev.bookpost.domain.outbox.OutboxTransactions;
+import dev.bookpost.domain.outbox.WaitRepository;
+import dev.bookpost.domain.outbox.WaitRepository.Wait;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Decides how long one dispatcher's held emails are put back, and wakes them early. A party is the emails that wait for the same
+ * event, usually the acceptance of an email from their sender.
+ *
+ * <p>Take 50,000 emails from a blocked sender. Twenty come back every few minutes to probe, and the others sleep for up to an
+ * hour. When a probe is accepted, in any process, they are woken a batch at a time, unless one of them is held again.
+ */
+@NullMarked
+public final class HeldEmails {
+    /** The party that any acceptance wakes. */
+    public static final int ANY_SENDER = 0;
+    /** The party that only an acceptance by the primary wakes. */
+    public static final int REFUSED_BY_FALLBACK = 1;
+
+    public static final Duration LONGEST_SLEEP = Duration.ofHours(1);
+
+    /** Sleeping emails come back one by one, so that a recovery is noticed even if all the probes have been discarded. */
+    private static final Duration SLEEPERS_APART = Duration.ofMinutes(1);
+
+    private static final int AWAKE = 20;
+    private static final int WAKE_BATCH = 100;
+    private static final int MOST_SCHEDULES = 2_000;
+
+    private record Parties(int first, int last) {
+        boolean contains(int party) {
+            return first <= party && party <= last;
+        }
+    }
+
+    /** New emails have their own probes. */
+    private record ScheduleKey(int party, boolean isNew) {}
+
+    private static final class Schedule {
+        private final List<Instant> awakeUntil = new ArrayList<>();
+        private Instant lastSleeper = Instant.EPOCH;
+    }
+
+    private final Map<ScheduleKey, Schedule> schedules = new HashMap<>();
+    /** A new process knows of no failure, and its settings may have fixed one. */
+    private final SequencedSet<Parties> partiesToWake = new LinkedHashSet<>(List.of(new Parties(0, Integer.MAX_VALUE)));
+
+    private final Set<UUID> emailsToWake = new HashSet<>();
+
+    /** Returns the party of a sender's emails. Senders that share a number only wake each other's emails too soon. */
+    public static int partyOf(String sender) {
+        return Math.max(REFUSED_BY_FALLBACK + 1, sender.hashCode() & Integer.MAX_VALUE);
+    }
+
+    /** Returns how long to put back an email: the given delay if it stays awake, and otherwise longer. */
+    public synchronized Duration putBack(int party, boolean isNew, Instant now, Duration delay) {
+        onWaiting(party);
+        if (schedules.size() >= MOST_SCHEDULES) {
+            schedules.clear();
+        }
+        Schedule schedule = schedules.computeIfAbsent(new ScheduleKey(party, isNew), key -> new Schedule());
+        Instant turn = now.plus(delay);
+        schedule.awakeUntil.removeIf(time -> !time.isAfter(now));
+        if (schedule.awakeUntil.size() < AWAKE) {
+            schedule.awakeUntil.add(turn);
+            return delay;
+        }
+        Instant next = Collections.max(List.of(schedule.lastSleeper, turn)).plus(SLEEPERS_APART);
+        schedule.lastSleeper = Collections.min(List.of(next, now.plus(LONGEST_SLEEP)));
+        return Duration.between(now, schedule.lastSleeper);
+    }
+
+    /** Stops waking a party, because one of its emails has to wait again. */
+    public synchronized void onWaiting(int party) {
+        partiesToWake.removeIf(parties -> parties.contains(party));
+    }
+
+    /** Asks to wake the emails that were waiting for this sender's email to be accepted. */
+    public synchronized void onRecovery(String sender, boolean isPrimary) {
+        partiesToWake.add(new Parties(partyOf(sender), partyOf(sender)));
+        partiesToWake.add(new Parties(ANY_SENDER, isPrimary ? REFUSED_BY_FALLBACK : ANY_SENDER));
+    }
+
+    /** Asks to wake every email that waits for a hold or for a failure that did not count. */
+    public synchronized void onResume() {
+        partiesToWake.add(new Parties(Wait.NOT_HELD, Integer.MAX_VALUE));
+    }
+
+    /** Asks to wake one email, which is to probe. */
+    public synchronized void invite(UUID id) {
+        emailsToWake.add(id);
+    }
+
+    public synchronized boolean hasEmailsToWake() {
+        return !partiesToWake.isEmpty() || !emailsToWake.isEmpty();
+    }
+
+    /** Wakes the next batch, if any was asked for. If that fails, those emails come back when their sleep ends. */
+    public void wakeNext(OutboxTransactions transactions) {
+        Parties parties;
+        List<UUID> ids;
+        synchronized (this) {
+            if (!hasEmailsToWake()) {
+                return;
+            }
+            parties = partiesToWake.isEmpty() ? null : partiesToWake.removeFirst();
+            ids = List.copyOf(emailsToWake);
+            emailsToWake.clear();
+            if (parties != null) {
+                schedules.keySet().removeIf(key -> parties.contains(key.party()));
+            }
+        }
+        int woken = transactions.call(outbox -> outbox.waits()
+                .map(waits -> {
+                    ids.forEach(waits::wake);
+                    return parties == null ? 0 : waits.wake(parties.first(), parties.last(), WAKE_BATCH);
+                })
+                .orElse(0));
+        if (woken == WAKE_BATCH) {
+            synchronized (this) {
+                partiesToWake.add(parties);
+            }
+        }
+    }
+
+    /** Saves emails together with their new marks, which are given by id. The others keep theirs. */
+    public static void save(OutboxRepository outbox, List<Mail> mails, Map<UUID, Wait> marks) {
+        WaitRepository waits = marks.isEmpty() ? null : outbox.waits().orElse(null);
+        if (waits == null) {
+            outbox.save(mails);
+            return;
+        }
+        outbox.save(mails.stream().filter(mail -> !marks.containsKey(mail.id())).toList());
+        mails.stream()
+                .filter(mail -> marks.containsKey(mail.id()))
+                .collect(Collectors.groupingBy(mail -> requireNonNull(marks.get(mail.id()))))
+                .forEach((wait, alike) -> waits.save(alike, wait));
+    }
+}
