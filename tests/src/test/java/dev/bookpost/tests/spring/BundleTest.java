@@ -9,6 +9,8 @@ import dev.bookpost.tests.database.Sql;
 import dev.bookpost.tests.delivery.MockProvider;
 import dev.bookpost.tests.install.Shell;
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.jar.JarFile;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -251,4 +254,18 @@ class BundleTest {
     private static Path file(Path repository, String artifact, String suffix) {
         return repository.resolve("dev/bookpost/%s/%s/%1$s-%2$s%s".formatted(artifact, VERSION, suffix));
     }
+
+@ParameterizedTest
+@FieldSource("ARTIFACTS")
+void the_javadoc_has_no_broken_links(String artifact) throws IOException {
+Pattern link = Pattern.compile("href=\"([^\":#]+\\.html)");
+try (FileSystem jar = FileSystems.newFileSystem(file(bundle, artifact, "-javadoc.jar"))) {
+for (String name : names(artifact, "-javadoc.jar", ".html")) {
+Path page = jar.getPath(name + ".html");
+String html = Files.readString(page);
+assertThat(html.contains("invalid-tag")).as("invalid reference in %s", name).isFalse();
+assertThat(link.matcher(html).results().map(found -> found.group(1))).as(name).allMatch(target -> Files.exists(page.resolveSibling(target).normalize()));
+}
+}
+}
 }
