@@ -137,10 +137,11 @@ public final class AlertOperatorUseCase {
         }
         checkThisProcess();
         checkSending(activity, now, stableAfter);
-        new DelayAlerts(alerts, this::post).check(delayed.get(), activity, stopped && stableAfter.isPositive(), now);
+
         checkDeaths(activity, now);
         failover.check(providers.get(), activity.sent() > 0, now)
                 .forEach(alert -> announce(alert.kind(), alert.active(), alert.message()));
+        new DelayAlerts(alerts, this::post).check(delayed.get(), activity, stopped && stableAfter.isPositive(), now);
     }
 
     /** Needs no reservation, because it is about one process, and the database may be refusing writes. */

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Tells the operator about {@link DelayedEmails}, and about a forgotten pause. Each kind of cause is an alert of its own in the
@@ -30,8 +29,10 @@ record DelayAlerts(AlertRepository alerts, Predicate<String> post) {
     private static final Duration CATCHING_UP = Duration.ofMinutes(6);
 
     /** Announces what is new. While sending has stopped, that alert speaks for these emails. */
-    void check(DelayedEmails delayed, OutboxActivity activity, boolean isStopped, Instant now) {
+    void check(DelayedEmails delayed, OutboxActivity activity, boolean isStopping, Instant now) {
         Map<String, AlertRepository.State> states = alerts.states();
+        AlertRepository.State stopped =
+                states.getOrDefault(AlertOperatorUseCase.STOPPED, new AlertRepository.State(false, HOUR));
         SequencedMap<String, String> messages = new LinkedHashMap<>();
         if (activity.stats().paused()) {
             if (activity.waiting() > 0
@@ -42,11 +43,14 @@ record DelayAlerts(AlertRepository alerts, Predicate<String> post) {
                         "Email sending has been paused for over an hour. Queued emails: " + activity.waiting() + ".");
                 announceNew(messages, states);
             }
-        } else if (delayed.count() == 0) {
-            if (!isStopped) {
-                announce(active(states, state -> true), false, "Emails are no longer delayed.");
+        } else if (stopped.active()) {
+            active(states, state -> true).forEach(kind -> alerts.confirm(kind, false));
+        } else if (!isStopping && delayed.count() == 0) {
+            List<String> over = active(states, state -> true);
+            if (announce(over, false, "Emails are no longer delayed.")) {
+                over.forEach(kind -> alerts.silence(kind, HOUR));
             }
-        } else if (!isStopped && !isCoveredBy(states.get(AlertOperatorUseCase.STOPPED))) {
+        } else if (!isStopping && stopped.age().compareTo(CATCHING_UP) >= 0) {
             delayed.causes()
                     .forEach(cause -> messages.put(
                             PREFIX + cause.kind(),
@@ -56,17 +60,16 @@ record DelayAlerts(AlertRepository alerts, Predicate<String> post) {
         }
     }
 
-    private static boolean isCoveredBy(AlertRepository.@Nullable State stopped) {
-        return stopped != null && (stopped.active() || stopped.age().compareTo(CATCHING_UP) < 0);
-    }
-
     private void announceNew(SequencedMap<String, String> messages, Map<String, AlertRepository.State> states) {
         if (!active(states, state -> state.age().compareTo(HOUR) < 0).isEmpty()) {
             return;
         }
         List<String> known = active(states, state -> true);
-        List<String> news =
-                messages.keySet().stream().filter(kind -> !known.contains(kind)).toList();
+        List<String> news = messages.keySet().stream()
+                .filter(kind -> !known.contains(kind))
+                .filter(kind ->
+                        !states.containsKey(kind) || !states.get(kind).age().isNegative())
+                .toList();
         if (!news.isEmpty()) {
             announce(news, true, requireNonNull(messages.get(news.getFirst())));
         }
@@ -83,11 +86,13 @@ record DelayAlerts(AlertRepository alerts, Predicate<String> post) {
     }
 
     /** One message covers all these kinds. Processes reserve them in the same order, so only one of them sends it. */
-    private void announce(List<String> kinds, boolean active, String message) {
+    private boolean announce(List<String> kinds, boolean active, String message) {
         if (!kinds.isEmpty()
                 && kinds.stream().sorted().allMatch(kind -> alerts.reserve(kind, active))
                 && post.test(message)) {
             kinds.forEach(kind -> alerts.confirm(kind, active));
+            return true;
         }
+        return false;
     }
 }

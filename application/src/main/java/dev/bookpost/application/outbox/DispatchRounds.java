@@ -194,13 +194,14 @@ final class DispatchRounds {
         if (closed || lanes.demand().lane().send().isPaused() || settle.rejectedResults() >= settings.batch()) {
             return false;
         }
-        waking.run(() -> lanes.held().wakeNext(transactions));
+        AtomicBoolean hasMoreToWake = new AtomicBoolean();
+        waking.run(() -> hasMoreToWake.set(lanes.held().wakeNext(transactions)));
         if (hasNothingToClaim()) {
             schedule.onProgress();
-            return lanes.held().hasEmailsToWake();
+            return hasMoreToWake.get();
         }
         claimAbandoned();
-        return claimDue();
+        return claimDue() || hasMoreToWake.get();
     }
 
     /** If the check fails, the claim shows whether the outbox is unavailable. */
@@ -237,10 +238,7 @@ final class DispatchRounds {
             afterPartialBatch.run();
         }
         // Settling may unblock the next email of a group.
-        return lastBatchWasFull
-                || !results.isEmpty()
-                || settlements.hasBackgroundWrite()
-                || lanes.held().hasEmailsToWake();
+        return lastBatchWasFull || !results.isEmpty() || settlements.hasBackgroundWrite();
     }
 
     /**

@@ -57,7 +57,7 @@ final class RelayReports {
         Instant asked = write(report, providers);
         if (told != null && !Objects.equals(asked, retryAt)) {
             lanes.endPauses();
-            lanes.held().onResume();
+            lanes.held().onResume(asked);
         }
         ReportedQuotas.apply(quotas, asked, lanes);
         if (told != null && told != state) {

@@ -24,7 +24,7 @@ public interface AlertRepository {
     /**
      * What the operator was last told about one kind of alert.
      *
-     * @param age the time since then; negative while a change is reserved
+     * @param age the time since then; negative while it is reserved or silenced
      */
     record State(boolean active, Duration age) {}
 

@@ -255,17 +255,22 @@ class BundleTest {
         return repository.resolve("dev/bookpost/%s/%s/%1$s-%2$s%s".formatted(artifact, VERSION, suffix));
     }
 
-@ParameterizedTest
-@FieldSource("ARTIFACTS")
-void the_javadoc_has_no_broken_links(String artifact) throws IOException {
-Pattern link = Pattern.compile("href=\"([^\":#]+\\.html)");
-try (FileSystem jar = FileSystems.newFileSystem(file(bundle, artifact, "-javadoc.jar"))) {
-for (String name : names(artifact, "-javadoc.jar", ".html")) {
-Path page = jar.getPath(name + ".html");
-String html = Files.readString(page);
-assertThat(html.contains("invalid-tag")).as("invalid reference in %s", name).isFalse();
-assertThat(link.matcher(html).results().map(found -> found.group(1))).as(name).allMatch(target -> Files.exists(page.resolveSibling(target).normalize()));
-}
-}
-}
+    @ParameterizedTest
+    @FieldSource("ARTIFACTS")
+    void the_javadoc_has_no_broken_links(String artifact) throws IOException {
+        Pattern link = Pattern.compile("href=\"([^\":#]+\\.html)");
+        try (FileSystem jar = FileSystems.newFileSystem(file(bundle, artifact, "-javadoc.jar"))) {
+            for (String name : names(artifact, "-javadoc.jar", ".html")) {
+                Path page = jar.getPath(name + ".html");
+                String html = Files.readString(page);
+                assertThat(html.contains("invalid-tag"))
+                        .as("invalid reference in %s", name)
+                        .isFalse();
+                assertThat(link.matcher(html).results().map(found -> found.group(1)))
+                        .as(name)
+                        .allMatch(target ->
+                                Files.exists(page.resolveSibling(target).normalize()));
+            }
+        }
+    }
 }

@@ -99,12 +99,15 @@ final class Promises {
             return true;
         }
         if (reply.is(Meaning.LOST) && !isFiltered(email)) {
-            return isUncertain(email)
-                    && (fault.scope() != Scope.PROVIDER
-                            || crashes() > 0
-                            || fault.length().compareTo(simulation.primary.hasKeys ? Duration.ofHours(23) : HOUR) > 0);
+            return isUncertain(email) && mayLostRepliesKill();
         }
         return failures(email) > 0 && mayDieOfRefusals(email);
+    }
+
+    private boolean mayLostRepliesKill() {
+        return fault.scope() != Scope.PROVIDER
+                || crashes() > 0
+                || fault.length().compareTo(simulation.primary.hasKeys ? Duration.ofHours(23) : HOUR) > 0;
     }
 
     private boolean mayDieOfRefusals(SimulatedEmail email) {

@@ -12,6 +12,7 @@ import dev.bookpost.domain.outbox.Reason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -135,5 +136,59 @@ class QuietSystemSimulationTest extends SimulationFixture {
                         .filteredOn(each -> each.provider().equals("fallback"))
                         .as("hourly, after one retry that rules out a rate limit")
                         .hasSizeBetween(1 + minutes / 60, 2 + minutes / 60));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {SYSTEM_PROBLEM, "554 Not verified"})
+    void a_fallback_is_used_soon_after_its_own_outage_or_after_an_operator_has_repaired_it(String reply) {
+        simulation.hasFallback = true;
+        simulation.fallback.behaviour =
+                InjectedFault.outage(Stage.MESSAGE, reply, ofSeconds(10)).behaviour(new Random(1));
+        if (!reply.equals(SYSTEM_PROBLEM)) {
+            simulation.askToRetryAt(ofSeconds(30));
+        }
+        List<SimulatedEmail> emails = enqueue(1);
+
+        run(InjectedFault.outage(Stage.GREETING, "421 Closed", ofDays(1)));
+
+        assertSentBy(emails, ofSeconds(65));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MAIL", "RCPT", "MESSAGE"})
+    void the_fallback_gives_up_no_email_that_would_have_waited_for_the_primary(Stage stage) {
+        simulation.hasFallback = true;
+        simulation.retryFor = ofMinutes(60);
+        simulation.fallback.behaviour =
+                InjectedFault.outage(stage, "554 Not verified", ofDays(1)).behaviour(new Random(1));
+        List<SimulatedEmail> emails = enqueue(12);
+
+        run(InjectedFault.outage(Stage.AUTH, "535 Bad credentials", ofMinutes(180)));
+
+        assertSentBy(emails, ofMinutes(185));
+    }
+
+    @Test
+    void an_earlier_outage_does_not_use_up_the_hour_of_a_last_attempt() {
+        List<SimulatedEmail> emails = enqueue(1);
+        var refusing =
+                InjectedFault.outage(Stage.MESSAGE, SYSTEM_PROBLEM, ofDays(1)).behaviour(new Random(1));
+        var silent = InjectedFault.outage(Stage.NO_REPLY, 0, ofMinutes(82)).behaviour(new Random(1));
+        simulation.primary.behaviour = (email, now) -> (now.toMinutes() < 67 ? refusing : silent).apply(email, now);
+
+        simulation.run(ofDays(1));
+
+        assertSentBy(emails, ofMinutes(135));
+    }
+
+    @Test
+    void retry_now_reaches_every_email_although_some_still_fail() {
+        simulation.retryFor = ofDays(3);
+        List<SimulatedEmail> emails = enqueue(500);
+        simulation.askToRetryAt(ofMinutes(100));
+
+        runFailing(Stage.RCPT, 450, (email, second) -> email.number < 10 || second < 99 * 60);
+
+        assertSentBy(emails.subList(10, 500), ofMinutes(101));
     }
 }

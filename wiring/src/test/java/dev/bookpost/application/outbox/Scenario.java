@@ -168,12 +168,16 @@ final class Scenario {
                     period.multipliedBy((long) first * bursts / emails).dividedBy(bursts));
             email.message = first;
             email.person = i % repeatEvery == 0 ? i : 0;
-            email.isToOwnDomain = variety == 1 && email.person % 3 == 0;
-            email.group = variety == 2 && i % 16 < 8 ? i / 16 : null;
-            email.lifetime = variety == 3 && first % 4 == 1 ? Duration.ofMinutes(10) : null;
+            vary(email, variety);
             email.sender = isInBlocks ? first * senders / emails : first / copies % senders;
             email.isBulk = new Random(seed + first * 7919L).nextInt(5) == 0;
         }
+    }
+
+    private static void vary(SimulatedEmail email, int variety) {
+        email.isToOwnDomain = variety == 1 && email.person % 3 == 0;
+        email.group = variety == 2 && email.number % 16 < 8 ? email.number / 16 : null;
+        email.lifetime = variety == 3 && email.message % 4 == 1 ? Duration.ofMinutes(10) : null;
     }
 
     private void addCrashes() {

@@ -8,6 +8,7 @@ import dev.bookpost.application.outbox.InjectedFault.Scope;
 import dev.bookpost.application.outbox.InjectedFault.Stage;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.RelayState;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
@@ -202,5 +203,55 @@ class WaitingSimulationTest extends SimulationFixture {
         assertThat(emails)
                 .allMatch(email -> email.tries.size() == 1
                         && email.state() == (email.number % 2 == 0 ? MailState.DEAD : MailState.SENT));
+    }
+
+    @Test
+    void loops_to_two_limited_recipients_do_not_take_every_probe() {
+        List<SimulatedEmail> limited = enqueue(600, i -> ofSeconds(2L * i));
+        limited.forEach(email -> email.person = email.number % 2);
+        List<SimulatedEmail> resets = enqueue(6, i -> ofSeconds(1 + 170L * i));
+
+        run(InjectedFault.of(Scope.RECIPIENT, Stage.MESSAGE, QUOTA, limited::contains)
+                .lasting(ofMinutes(30)));
+
+        assertSentWithin(resets, ofSeconds(90));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"451 4.3.0 Temporary lookup failure, 3", "450 4.2.0 Greylisted, 70"})
+    void a_reply_that_only_looks_like_greylisting_is_reported(String reply, int minutes) {
+        simulation.retryFor = Duration.ofDays(3);
+        enqueue(2);
+        simulation.watchUntil(ofMinutes(minutes));
+
+        run(InjectedFault.outage(Stage.RCPT, reply, ofMinutes(90)));
+
+        assertThat(simulation.alerts)
+                .singleElement()
+                .matches(alert -> alert.text().contains(reply));
+    }
+
+    @Test
+    void a_cause_that_comes_and_goes_is_announced_at_most_hourly() {
+        enqueue(24, i -> ofMinutes(5L * i));
+        simulation.watchUntil(ofMinutes(120));
+
+        runFailing(Stage.RCPT, 451, (email, second) -> second < email.enqueuedAt.toSeconds() + 150);
+
+        assertThat(simulation.alerts).as("two alerts and their ends").hasSize(4);
+    }
+
+    @Test
+    void a_filtered_email_that_is_retried_for_days_does_not_hide_a_blocked_sender() {
+        simulation.retryFor = Duration.ofDays(3);
+        enqueue(400, i -> ofSeconds(20L * i));
+        enqueue(40, i -> ofMinutes(70)).forEach(email -> email.sender = 1);
+        simulation.watchUntil(ofMinutes(75));
+
+        runFailing(Stage.MESSAGE, 554, (email, second) -> email.number == 0 || email.sender == 1);
+
+        assertThat(simulation.alerts)
+                .extracting(alert -> alert.at().toMinutes())
+                .containsExactly(2L, 72L);
     }
 }

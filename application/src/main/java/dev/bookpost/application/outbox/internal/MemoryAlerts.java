@@ -23,7 +23,8 @@ public final class MemoryAlerts implements AlertRepository {
 
     @Override
     public boolean reserve(String kind, boolean active) {
-        return changes.getOrDefault(kind, new Change(false, Instant.EPOCH)).active() != active;
+        Change latest = changes.getOrDefault(kind, new Change(false, Instant.EPOCH));
+        return latest.active() != active && !latest.at().isAfter(clock.instant());
     }
 
     @Override
@@ -37,5 +38,10 @@ public final class MemoryAlerts implements AlertRepository {
         changes.forEach((kind, change) ->
                 states.put(kind, new State(change.active(), Duration.between(change.at(), clock.instant()))));
         return states;
+    }
+
+    @Override
+    public void silence(String kind, Duration time) {
+        changes.put(kind, new Change(false, clock.instant().plus(time)));
     }
 }

@@ -4,6 +4,7 @@ import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.Reply;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -63,11 +64,24 @@ final class AttemptLog {
                 .orElse(longer);
     }
 
-    /** The log has only the code: none, or an HTTP timeout or server error. SMTP refuses an email with 550 and up. */
     static boolean hasLostLastReply(Mail mail) {
         List<Attempt> attempts = attemptsOf(mail);
-        int code = attempts.isEmpty() ? -1 : attempts.getLast().code();
-        return mail.progress().uncertain() && (code == 0 || code == 408 || (code >= 500 && code < 550));
+        return mail.progress().uncertain() && !attempts.isEmpty() && isLostReply(attempts.getLast());
+    }
+
+    static Optional<Instant> firstLostReply(Mail mail) {
+        return attemptsOf(mail).stream()
+                .filter(AttemptLog::isLostReply)
+                .map(Attempt::at)
+                .findFirst();
+    }
+
+    /** That is silence after the message, or an HTTP timeout or server error. SMTP refuses an email with 550 and up. */
+    private static boolean isLostReply(Attempt attempt) {
+        int code = attempt.code();
+        return (code == 0 || code == 408 || (code >= 500 && code < 550))
+                && Stream.of("Cannot ", "EHLO:", "MAIL FROM ", "RCPT:", "DATA:")
+                        .noneMatch(step -> startsWith(attempt, step));
     }
 
     private static boolean startsWith(Attempt line, String start) {

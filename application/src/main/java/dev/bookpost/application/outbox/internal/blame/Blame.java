@@ -51,7 +51,7 @@ final class Blame {
 
     private final ConsecutiveFailures provider = new ConsecutiveFailures();
     private final SequencedMap<String, ConsecutiveFailures> senders = new LinkedHashMap<>();
-    private final SequencedMap<String, UnknownReply> replies = new LinkedHashMap<>();
+    private final SequencedMap<String, ReplyHistory> replies = new LinkedHashMap<>();
     private final RecipientRefusals recipients = new RecipientRefusals();
     private final boolean countsAllFailures;
 
@@ -89,7 +89,7 @@ final class Blame {
      * sender or recipient, so the pause then becomes a hold, which other parties can get past.
      */
     private Finding onAccountFailure(Mail mail, Failure failure) {
-        UnknownReply reply = receive(mail, failure);
+        ReplyHistory reply = receive(mail, failure);
         Verdict verdict = failure.outcome() instanceof Unreachable ? onUnreachable(mail, failure, reply) : AS_REPORTED;
         if (!verdict.equals(AS_REPORTED)
                 || failure.stage() == Failure.Stage.CONNECT
@@ -104,8 +104,8 @@ final class Blame {
                 shared instanceof Verdict.Provider ? AS_REPORTED : requireNonNullElse(shared, new Verdict.Email(0)));
     }
 
-    private UnknownReply receive(Mail mail, Failure failure) {
-        UnknownReply reply = rememberReply(failure.signature(), failure.at());
+    private ReplyHistory receive(Mail mail, Failure failure) {
+        ReplyHistory reply = rememberReply(failure.signature(), failure.at());
         reply.onReceived(
                 failure.messageKey(),
                 failure.at(),
@@ -115,7 +115,7 @@ final class Blame {
     }
 
     /** Returns what has become of the emails that got this failure's reply. */
-    UnknownReply historyOf(Failure failure) {
+    ReplyHistory historyOf(Failure failure) {
         return rememberReply(failure.signature(), failure.at());
     }
 
@@ -151,7 +151,7 @@ final class Blame {
     }
 
     /** These replies are taken at their word, unless other emails are accepted meanwhile. */
-    private Verdict onUnreachable(Mail mail, Failure failure, UnknownReply reply) {
+    private Verdict onUnreachable(Mail mail, Failure failure, ReplyHistory reply) {
         if (provider.is(Failure.Scope.LOST_REPLY)) {
             provider.clear(); // probing is free again
         }
@@ -176,7 +176,7 @@ final class Blame {
         ConsecutiveFailures sender = remember(senders, failure.sender(), ConsecutiveFailures::new);
         int earlier = (int)
                 AttemptLog.attemptsOf(mail).stream().filter(failure::repeats).count();
-        UnknownReply reply = receive(mail, failure);
+        ReplyHistory reply = receive(mail, failure);
         boolean mayBeLimit = failure.scope() != Failure.Scope.LOST_REPLY;
         if (mayBeLimit
                 && reply.isRateLimit()
@@ -224,7 +224,7 @@ final class Blame {
      * got past the reply, or if every new email draws it now.
      */
     boolean isEmailsOwn(Mail mail, Failure failure, ConsecutiveFailures streak) {
-        UnknownReply reply = replies.get(failure.signature());
+        ReplyHistory reply = replies.get(failure.signature());
         // A daily quota also comes back after acceptances, so for a limit they must be recent.
         boolean mayBeOwn = failure.scope() == Failure.Scope.MESSAGE
                 || (failure.scope() == Failure.Scope.LASTING_LIMIT
@@ -274,7 +274,7 @@ final class Blame {
         if (latest.scope() == Failure.Scope.LASTING_LIMIT) {
             return latest.kind() != Failure.Kind.RATE_LIMIT;
         }
-        UnknownReply reply = replies.get(latest.signature());
+        ReplyHistory reply = replies.get(latest.signature());
         boolean isMixed = reply != null && reply.isMixedWith(provider.acceptedAt());
         return provider.isProven()
                 && provider.probes().length().compareTo(isMixed ? MIXED_WITHIN : ACCEPTING_WITHIN) >= 0;
@@ -304,9 +304,9 @@ final class Blame {
         senders.values().forEach(sender -> sender.probes().endWait());
     }
 
-    private UnknownReply rememberReply(String signature, Instant now) {
+    private ReplyHistory rememberReply(String signature, Instant now) {
         replies.computeIfPresent(signature, (key, reply) -> reply.isOutdated(provider.acceptedAt()) ? null : reply);
-        return remember(replies, signature, () -> new UnknownReply(now));
+        return remember(replies, signature, () -> new ReplyHistory(now));
     }
 
     private static <T> T remember(SequencedMap<String, T> recent, String key, Supplier<T> create) {

@@ -36,7 +36,7 @@ final class ConsecutiveFailures {
 
     /** Ends the streak. Takes when the accepted attempt started. */
     void onAccepted(Mail mail, Instant startedAt) {
-        untried.remove(mail);
+        untried.onAccepted(mail);
         acceptedAt = later(acceptedAt, startedAt);
         clear();
     }

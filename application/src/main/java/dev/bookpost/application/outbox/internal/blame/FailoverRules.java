@@ -22,8 +22,8 @@ import org.jspecify.annotations.NullMarked;
 record FailoverRules(Retries retries) {
     private static final Duration RETRY_FALLBACK_AFTER = Duration.ofHours(1);
 
-    /** Returns the decision if the email's own log settles it. */
-    Optional<Decision> admit(Mail mail, boolean canFailOver) {
+    /** Returns the decision if the email's own log settles it. Resuming forgets the fallback's earlier refusals. */
+    Optional<Decision> admit(Mail mail, boolean canFailOver, Instant resumedAt) {
         if (mail.log().isEmpty()) {
             return Optional.empty();
         }
@@ -33,6 +33,7 @@ record FailoverRules(Retries retries) {
                     .map(note -> Decision.FAIL_OVER);
         }
         return AttemptLog.latest(AttemptLog.REFUSED_BY_FALLBACK, mail)
+                .filter(refusal -> refusal.at().isAfter(resumedAt))
                 .filter(refusal -> mail.readAt().isBefore(refusal.at().plus(RETRY_FALLBACK_AFTER))
                         || refusal.at().isAfter(mail.dueAt().plus(retries.limit())))
                 .map(refusal -> canFailOver ? Decision.FAIL_OVER : waitForPrimary(mail, refusal));
@@ -41,7 +42,7 @@ record FailoverRules(Retries retries) {
     private static Decision waitForPrimary(Mail mail, Attempt refusal) {
         return new Decision.Wait(
                 mail.progress().waitingFor(Decision.lookAgainAfter(mail)),
-                new WaitRepository.Wait("FALLBACK", HeldEmails.REFUSED_BY_FALLBACK),
+                new WaitRepository.Wait("FALLBACK", HeldEmails.NEEDS_PRIMARY),
                 HeldEmails.LONGEST_SLEEP,
                 false,
                 () -> "the primary provider. " + refusal.text());
@@ -50,7 +51,7 @@ record FailoverRules(Retries retries) {
     /** Returns the email after a failure at the fallback. A refusal there costs it nothing that the primary could still use. */
     Mail afterFallback(Mail mail, Failure failure, Retries.Evidence evidence) {
         Mail own = AttemptLog.seenBy(true, mail);
-        return retries.isRefusedByFallback(own, failure, evidence)
+        return retries.isHarmfulRefusal(own, failure, evidence)
                 ? AttemptLog.append(
                         mail,
                         mail.progress().waitingFor(Duration.ZERO),
@@ -85,8 +86,7 @@ record FailoverRules(Retries retries) {
                 evidence.verdict() instanceof Verdict.RateLimit || evidence.verdict() instanceof Verdict.Sender;
         // The first probes of a hold are only seconds apart, which is too soon to tell.
         Instant longEnoughAgo = mail.readAt().minus(retries.rules().retryDelay().dividedBy(2));
-        return failure.blamesServer()
-                && !evidence.wereOthersAccepted()
+        return Retries.isServersFault(failure, evidence)
                 && !isRateOrSender
                 && AttemptLog.attemptsOf(mail).stream()
                         .anyMatch(attempt ->

@@ -11,6 +11,7 @@ import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
+import dev.bookpost.domain.outbox.internal.DelayRule;
 import dev.bookpost.domain.outbox.internal.MailFrom;
 import dev.bookpost.domain.outbox.internal.ReplyStatus;
 import java.time.Instant;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A failed attempt, classified once. Nothing else in this package reads a meaning into an outcome or a reply.
+ * A failed attempt, classified once into a stage, a kind and a scope.
  *
  * @param reply without recipients' addresses
  * @param messageKey see {@link PayloadFields#messageOf}
@@ -54,7 +55,7 @@ record Failure(
         MESSAGE
     }
 
-    /** What the reply says. The name is stored with a waiting email. */
+    /** What the reply says.  */
     enum Kind {
         /** No connection, or an API that is down. */
         UNAVAILABLE,
@@ -222,6 +223,17 @@ record Failure(
     /** Whether untried emails deserve their try, because a filter could have caused this and trying costs nothing. */
     boolean mayBeAboutMessage() {
         return stage == Stage.MESSAGE && (scope == Scope.MESSAGE || scope == Scope.SENDER);
+    }
+
+    /** Returns the cause under which a waiting email is reported. Real greylisting ends within an hour, and is not reported. */
+    String causeFor(Mail mail, boolean isOnlySenderFailing) {
+        if (kind == Kind.GREYLISTING) {
+            boolean isOwnProblem = blamesServer() && !reply.text().matches("(?i).*gr[ae]y-?list.*");
+            return isOwnProblem || Retries.failingFor(mail).toHours() > 0
+                    ? Kind.SERVER_ERROR.name()
+                    : DelayRule.GREYLISTING;
+        }
+        return (isOnlySenderFailing || scope == Scope.ENVELOPE ? Kind.SENDER : kind).name();
     }
 
     /** Returns what operators see if the provider is at fault. */

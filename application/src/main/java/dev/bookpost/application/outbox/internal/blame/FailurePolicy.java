@@ -119,7 +119,7 @@ public final class FailurePolicy {
      * @param canFailOver whether the email is allowed to take another provider, which works
      */
     public Decision admit(Mail mail, boolean hasLiveKey, boolean canFailOver) {
-        Optional<Decision> byLog = failover.admit(mail, canFailOver);
+        Optional<Decision> byLog = failover.admit(mail, canFailOver, held.resumedAt());
         if (byLog.isPresent()) {
             return byLog.get();
         }
@@ -190,7 +190,7 @@ public final class FailurePolicy {
         Mail mail = failure.canHold() || failure.blamesServer()
                 ? attempt.mail().asReadAt(failure.at().truncatedTo(ChronoUnit.MICROS))
                 : attempt.mail();
-        UnknownReply history = blame.historyOf(failure);
+        ReplyHistory history = blame.historyOf(failure);
         Retries.Evidence evidence = new Retries.Evidence(
                 verdict,
                 attempt.hasLiveKey(),
@@ -207,7 +207,9 @@ public final class FailurePolicy {
                 markOf(
                         mail,
                         decided,
-                        isThrottling ? DelayRule.THROTTLING : failure.kind().name()));
+                        isThrottling
+                                ? DelayRule.THROTTLING
+                                : failure.causeFor(decided, verdict instanceof Verdict.Sender)));
     }
 
     private void learn(Failure failure, Verdict verdict) {
@@ -223,7 +225,6 @@ public final class FailurePolicy {
         if (failure.canHold()) {
             holds.onFailure();
         }
-        held.onWaiting(WaitRepository.Wait.NOT_HELD);
     }
 
     private static SendOutcome paceAfter(Failure failure, boolean isSuspectedLimit) {

@@ -115,7 +115,7 @@ final class Holds {
                 sender == null || turns.equals(blame.provider()) ? HeldEmails.ANY_SENDER : HeldEmails.partyOf(sender);
         return new Decision.Wait(
                 progress.waitingFor(delay),
-                new WaitRepository.Wait(failure.kind().name(), party),
+                new WaitRepository.Wait(failure.causeFor(mail, streak.isOnlySenderFailing()), party),
                 longestSleep,
                 probes.isNew(mail),
                 noteOn(failure));
@@ -190,13 +190,15 @@ final class Holds {
     /** Another lost reply would make the email dead, so it waits until another email is accepted, or for an hour. */
     private boolean mustKeepLastAttempt(Mail mail, ConsecutiveFailures streak) {
         int attempts = mail.progress().attempts();
-        Instant failingSince = requireNonNullElse(mail.progress().failingSince(), Instant.EPOCH);
+
         if (attempts + 1 < rules.maxAttempts()
                 || attempts == 0
                 || mayUseLastAttempt
                 || rules.policy().countAllFailures()) {
             return false;
         }
+        Instant failingSince = AttemptLog.firstLostReply(mail)
+                .orElse(requireNonNullElse(mail.progress().failingSince(), Instant.EPOCH));
         if (streak.is(Failure.Scope.LOST_REPLY)) {
             return mail.readAt()
                     .isBefore(ConsecutiveFailures.later(streak.since(), failingSince)

@@ -31,11 +31,18 @@ record Retries(MailRules rules, @Nullable Duration retryFor, boolean isFallback)
      */
     record Evidence(Verdict verdict, boolean hasLiveKey, boolean wereOthersAccepted, boolean isShared) {}
 
-    /** Whether the fallback has refused the email in a way that would cost it an attempt at the primary. */
-    boolean isRefusedByFallback(Mail mail, Failure failure, Evidence evidence) {
-        return isFallback
-                && failure.kind() != Failure.Kind.MISSING_MAILBOX
-                && isCountedRefusal(mail, failure, byVerdict(mail, failure, evidence));
+    /** Whether a refusal would cost the email an attempt or end it. At the fallback, only a missing mailbox may do that. */
+    boolean isHarmfulRefusal(Mail mail, Failure failure, Evidence evidence) {
+        if (failure.kind() == Failure.Kind.MISSING_MAILBOX || failure.kind() == Failure.Kind.LOST_REPLY) {
+            return false;
+        }
+        return (isCountedRefusal(mail, failure, byVerdict(mail, failure, evidence))
+                        && !isServersFault(failure, evidence))
+                || after(mail, failure, evidence).reason() == Reason.GIVEN_UP;
+    }
+
+    static boolean isServersFault(Failure failure, Evidence evidence) {
+        return failure.blamesServer() && !evidence.wereOthersAccepted();
     }
 
     MailProgress after(Mail mail, Failure failure, Evidence evidence) {
@@ -67,7 +74,7 @@ record Retries(MailRules rules, @Nullable Duration retryFor, boolean isFallback)
     }
 
     private MailProgress unlessExcused(Mail mail, Failure failure, Evidence evidence, MailProgress counted) {
-        if (failure.blamesServer() && !evidence.wereOthersAccepted()) {
+        if (isServersFault(failure, evidence)) {
             Duration delay = Collections.max(List.of(rules.retryDelay(), Probes.gapAfter(failingFor(mail))));
             return rules.onExcused(
                     mail, failure.outcome(), AttemptLog.attemptsOf(mail).isEmpty() ? rules.retryDelay() : delay);
@@ -165,7 +172,7 @@ record Retries(MailRules rules, @Nullable Duration retryFor, boolean isFallback)
         return limit().minus(failingFor(mail));
     }
 
-    private static Duration failingFor(Mail mail) {
+    static Duration failingFor(Mail mail) {
         return Duration.between(asFailing(mail).failingSince(), mail.readAt());
     }
 

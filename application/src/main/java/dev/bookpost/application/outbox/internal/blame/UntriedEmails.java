@@ -2,9 +2,11 @@ package dev.bookpost.application.outbox.internal.blame;
 
 import dev.bookpost.domain.outbox.Mail;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.SequencedSet;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 
@@ -17,10 +19,10 @@ final class UntriedEmails {
     private static final int MEMORY = 50;
 
     private final SequencedMap<String, UUID> byRecipient = new LinkedHashMap<>();
-    private String failedRecipient = "";
+    private final SequencedSet<String> failedRecipients = new LinkedHashSet<>();
 
     void add(Mail mail) {
-        if (!mail.recipient().equals(failedRecipient)) {
+        if (!failedRecipients.contains(mail.recipient())) {
             byRecipient.putLast(mail.recipient(), mail.id());
         }
         if (byRecipient.size() > MEMORY) {
@@ -28,13 +30,17 @@ final class UntriedEmails {
         }
     }
 
-    void remove(Mail mail) {
+    void onAccepted(Mail mail) {
+        failedRecipients.remove(mail.recipient());
         byRecipient.remove(mail.recipient(), mail.id());
     }
 
     void onFailure(Mail mail) {
-        failedRecipient = mail.recipient();
-        byRecipient.remove(failedRecipient);
+        byRecipient.remove(mail.recipient());
+        failedRecipients.addLast(mail.recipient());
+        if (failedRecipients.size() > MEMORY) {
+            failedRecipients.removeFirst();
+        }
     }
 
     Optional<UUID> takeNewest() {

@@ -1,6 +1,7 @@
 package dev.bookpost.application.outbox.internal.waiting;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.OutboxRepository;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides how long one dispatcher's held emails are put back, and wakes them early. A party is the emails that wait for the same
@@ -34,7 +36,7 @@ public final class HeldEmails {
     /** The party that any acceptance wakes. */
     public static final int ANY_SENDER = 0;
     /** The party that only an acceptance by the primary wakes. */
-    public static final int REFUSED_BY_FALLBACK = 1;
+    public static final int NEEDS_PRIMARY = 1;
 
     public static final Duration LONGEST_SLEEP = Duration.ofHours(1);
 
@@ -43,6 +45,7 @@ public final class HeldEmails {
 
     private static final int AWAKE = 20;
     private static final int WAKE_BATCH = 100;
+    private static final int BATCHES_ON_RESUME = 100;
     private static final int MOST_SCHEDULES = 2_000;
 
     private record Parties(int first, int last) {
@@ -64,15 +67,17 @@ public final class HeldEmails {
     private final SequencedSet<Parties> partiesToWake = new LinkedHashSet<>(List.of(new Parties(0, Integer.MAX_VALUE)));
 
     private final Set<UUID> emailsToWake = new HashSet<>();
+    private boolean isResuming;
+    private Instant resumedAt = Instant.EPOCH;
 
     /** Returns the party of a sender's emails. Senders that share a number only wake each other's emails too soon. */
     public static int partyOf(String sender) {
-        return Math.max(REFUSED_BY_FALLBACK + 1, sender.hashCode() & Integer.MAX_VALUE);
+        return Math.max(NEEDS_PRIMARY + 1, sender.hashCode() & Integer.MAX_VALUE);
     }
 
     /** Returns how long to put back an email: the given delay if it stays awake, and otherwise longer. */
     public synchronized Duration putBack(int party, boolean isNew, Instant now, Duration delay) {
-        onWaiting(party);
+        partiesToWake.removeIf(parties -> parties.contains(party)); // its failure is not over
         if (schedules.size() >= MOST_SCHEDULES) {
             schedules.clear();
         }
@@ -88,20 +93,21 @@ public final class HeldEmails {
         return Duration.between(now, schedule.lastSleeper);
     }
 
-    /** Stops waking a party, because one of its emails has to wait again. */
-    public synchronized void onWaiting(int party) {
-        partiesToWake.removeIf(parties -> parties.contains(party));
-    }
-
     /** Asks to wake the emails that were waiting for this sender's email to be accepted. */
     public synchronized void onRecovery(String sender, boolean isPrimary) {
         partiesToWake.add(new Parties(partyOf(sender), partyOf(sender)));
-        partiesToWake.add(new Parties(ANY_SENDER, isPrimary ? REFUSED_BY_FALLBACK : ANY_SENDER));
+        partiesToWake.add(new Parties(ANY_SENDER, isPrimary ? NEEDS_PRIMARY : ANY_SENDER));
     }
 
-    /** Asks to wake every email that waits for a hold or for a failure that did not count. */
-    public synchronized void onResume() {
-        partiesToWake.add(new Parties(Wait.NOT_HELD, Integer.MAX_VALUE));
+    /** Asks to wake the emails that wait for a hold or for a failure that did not count. The time is the database's. */
+    public synchronized void onResume(@Nullable Instant time) {
+        isResuming = true;
+        resumedAt = requireNonNullElse(time, resumedAt);
+    }
+
+    /** Returns when an operator last resumed sending while this process ran. */
+    public synchronized Instant resumedAt() {
+        return resumedAt;
     }
 
     /** Asks to wake one email, which is to probe. */
@@ -109,36 +115,48 @@ public final class HeldEmails {
         emailsToWake.add(id);
     }
 
-    public synchronized boolean hasEmailsToWake() {
-        return !partiesToWake.isEmpty() || !emailsToWake.isEmpty();
-    }
-
-    /** Wakes the next batch, if any was asked for. If that fails, those emails come back when their sleep ends. */
-    public void wakeNext(OutboxTransactions transactions) {
+    /**
+     * Wakes the next batch, if any was asked for, and returns whether there are more. If that fails, those emails come back when
+     * their sleep ends.
+     */
+    public boolean wakeNext(OutboxTransactions transactions) {
         Parties parties;
         List<UUID> ids;
+        int batchesOfAll;
         synchronized (this) {
-            if (!hasEmailsToWake()) {
-                return;
-            }
             parties = partiesToWake.isEmpty() ? null : partiesToWake.removeFirst();
             ids = List.copyOf(emailsToWake);
             emailsToWake.clear();
-            if (parties != null) {
-                schedules.keySet().removeIf(key -> parties.contains(key.party()));
-            }
+            batchesOfAll = isResuming ? BATCHES_ON_RESUME : 0;
+            isResuming = false;
         }
-        int woken = transactions.call(outbox -> outbox.waits()
-                .map(waits -> {
-                    ids.forEach(waits::wake);
-                    return parties == null ? 0 : waits.wake(parties.first(), parties.last(), WAKE_BATCH);
-                })
-                .orElse(0));
-        if (woken == WAKE_BATCH) {
-            synchronized (this) {
+        // They are all woken before the next claim, or those that fail again would be woken again.
+        while (batchesOfAll > 0 && wakeBatch(transactions, new Parties(Wait.NOT_HELD, Integer.MAX_VALUE))) {
+            batchesOfAll--;
+        }
+        if (!ids.isEmpty()) {
+            transactions.call(outbox -> {
+                outbox.waits().ifPresent(waits -> ids.forEach(waits::wake));
+                return ids;
+            });
+        }
+        boolean mayHaveMore = parties != null && wakeBatch(transactions, parties);
+        synchronized (this) {
+            if (mayHaveMore) {
                 partiesToWake.add(parties);
             }
+            return !partiesToWake.isEmpty();
         }
+    }
+
+    /** Returns whether the batch was full. */
+    private boolean wakeBatch(OutboxTransactions transactions, Parties parties) {
+        synchronized (this) {
+            schedules.keySet().removeIf(key -> parties.contains(key.party()));
+        }
+        return transactions.call(outbox -> outbox.waits()
+                .filter(waits -> waits.wake(parties.first(), parties.last(), WAKE_BATCH) == WAKE_BATCH)
+                .isPresent());
     }
 
     /** Saves emails together with their new marks, which are given by id. The others keep theirs. */

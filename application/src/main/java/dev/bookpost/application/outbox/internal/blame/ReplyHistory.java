@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * after which emails are accepted is not one. Not thread-safe.
  */
 @NullMarked
-final class UnknownReply {
+final class ReplyHistory {
 
     private static final Duration FORGET_AFTER = Duration.ofMinutes(10);
     private static final Duration RECENT = Duration.ofMinutes(1);
@@ -42,7 +42,7 @@ final class UnknownReply {
 
     private boolean isLasting;
 
-    UnknownReply(Instant now) {
+    ReplyHistory(Instant now) {
         firstSeenAt = now;
         seenAt = now;
     }
