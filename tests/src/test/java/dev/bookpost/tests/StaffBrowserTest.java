@@ -2,6 +2,7 @@ package dev.bookpost.tests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,7 +51,7 @@ class StaffBrowserTest {
     }
 
     @Test
-    void dead_mails_of_one_reason_are_sent_again_after_a_look_and_the_others_stay() {
+    void dead_mails_of_one_reason_are_sent_again_after_a_look_and_the_others_stay() throws IOException {
         OPERATOR.post("/api/outbox/pause", "").expect(200);
         Program.signUp(guest);
         String lost = Program.newEmail();
@@ -65,6 +66,7 @@ class StaffBrowserTest {
         assertThat(page.text()).contains("1 email was requeued.");
         Program.mails(guest, 1);
         assertThat(page.open("/console/mails?state=DEAD").text()).contains(lost).doesNotContain(guest);
+        page.save("service-list");
     }
 
     @Test

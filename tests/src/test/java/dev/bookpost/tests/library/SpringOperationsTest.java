@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.OutboxEvent;
 import dev.bookpost.testkit.RecordEmails;
@@ -271,6 +272,18 @@ class SpringOperationsTest extends SpringHost {
             assertThat(call("read", Map.of("what", "emails")) + log.messages())
                     .contains("https://shop.example/...")
                     .doesNotContain("s3cret");
+        }
+    }
+
+    @Test
+    void the_start_says_that_emails_are_queued_and_for_which_server() {
+        try (LogRecorder log = new LogRecorder(JdbcMailOutbox.class.getName())) {
+            start();
+
+            assertThat(log.messages())
+                    .singleElement()
+                    .asString()
+                    .contains("queued", "127.0.0.1:" + provider.relay().port());
         }
     }
 }

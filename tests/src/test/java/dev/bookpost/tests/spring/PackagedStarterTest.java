@@ -8,6 +8,7 @@ import dev.bookpost.tests.databases.MysqlServer;
 import dev.bookpost.tests.spring.shop.Messages;
 import dev.bookpost.tests.spring.shop.Shop;
 import java.io.IOException;
+import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -184,6 +185,13 @@ class PackagedStarterTest {
             worker.send(worker.get("/actuator/mailoutbox/" + UUID.randomUUID()), 404)
                     .join();
             worker.send(worker.post("/actuator/mailoutbox/requeue"), 400).join();
+            String discard = "{\"filter\": \"kind=bug\", \"dryRun\": false, \"upTo\": 7}";
+            assertThat(worker.send(
+                                    worker.post("/actuator/mailoutbox/discard-queued")
+                                            .POST(HttpRequest.BodyPublishers.ofString(discard)),
+                                    200)
+                            .join())
+                    .contains("\"discarded\":0");
         }
     }
 

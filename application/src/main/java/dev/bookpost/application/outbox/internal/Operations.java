@@ -118,7 +118,9 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
         return transactions.manage(desk -> {
             Map<Tab, Integer> counts = new EnumMap<>(Tab.class);
             for (Tab tab : Tab.values()) {
-                counts.put(tab, desk.count(query.in(tab.states()), MailDesk.MOST_COUNTED));
+                // A search without results is the most expensive one, so it is not repeated for each tab.
+                boolean isEmpty = tab != Tab.ALL && counts.getOrDefault(Tab.ALL, 0) == 0;
+                counts.put(tab, isEmpty ? 0 : desk.count(query.in(tab.states()), MailDesk.MOST_COUNTED));
             }
             return counts;
         });
