@@ -43,7 +43,7 @@ public final class FloodAlert {
         this.busyRecipients = busyRecipients;
         this.limit = limit;
         this.alerts = alerts;
-        this.channel = channel == null ? log::warn : channel;
+        this.channel = channel == null ? message -> log.warn("Alert: {}", message) : channel;
         this.clock = clock;
     }
 
