@@ -63,7 +63,8 @@ class ProviderLimitsTest extends OutboxFixture {
             """)
     void a_problem_with_our_account_is_named_and_kills_nothing(String stage, String reply, MailFlow flow) {
         provider.answer(stage, reply);
-        enqueue(30, "mail.example");
+        enqueue(15, "mail.example");
+        enqueue(15, "other.example");
         start();
         awaitFlow(flow);
         provider.answer(stage, null);
@@ -84,7 +85,7 @@ class ProviderLimitsTest extends OutboxFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"450 4.2.0 Greylisted", "451 4.7.1 Try later", "451 4.3.0 Temporary lookup failure"})
+    @ValueSource(strings = {"450 4.2.0 Greylisted", "451 4.7.1 Try later", "450 4.4.3 Temporary lookup failure"})
     void greylisting_counts_only_after_an_hour(String reply) {
         provider.answer("RCPT", reply);
         enqueue(3, "mail.example");

@@ -53,6 +53,7 @@ class Latin1DatabaseTest {
                     stage.equals("RCPT") && recipient.startsWith("full") ? "550 5.4.5 <" + recipient + "> 한도 초과" : null;
             connection.setAutoCommit(false);
             outbox.enqueue(connection, HostApplication.welcome("full@mail.example"));
+            outbox.enqueue(connection, HostApplication.welcome("full@other.example"));
             connection.commit();
             outbox.wakeUp();
             Eventually.until(() -> outbox.stats().relay().state() == RelayState.QUOTA_EXCEEDED);

@@ -129,7 +129,6 @@ class FailoverTest {
         return Stream.of(
                 Rejected.because(RejectionCause.RATE_LIMIT, REPLY),
                 Rejected.because(RejectionCause.SENDER, REPLY),
-                new Rejected(REPLY, null, true, false, RejectionCause.QUOTA, true),
                 new Rejected(REPLY, null, true, false, RejectionCause.AUTHENTICATION, true));
     }
 
@@ -140,6 +139,17 @@ class FailoverTest {
         enqueue(1);
         await(1, "state = 'SENT'");
         assertThat(fallback.requests).isEmpty();
+    }
+
+    @Test
+    void a_quota_at_rcpt_moves_only_the_email_that_met_it() {
+        SendOutcome quota = new Rejected(REPLY, null, true, false, RejectionCause.QUOTA, true);
+        primary.answerWith(request -> new SendReceipt(primary.requests.isEmpty() ? quota : ACCEPTED));
+        enqueue(1);
+        await(1, "state = 'SENT'");
+        enqueue(5);
+        await(6, "state = 'SENT'");
+        assertThat(fallback.requests).hasSize(1);
     }
 
     @Test

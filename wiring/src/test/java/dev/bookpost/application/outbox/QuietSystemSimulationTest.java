@@ -163,7 +163,7 @@ class QuietSystemSimulationTest extends SimulationFixture {
                 InjectedFault.outage(stage, "554 Not verified", ofDays(1)).behaviour(new Random(1));
         List<SimulatedEmail> emails = enqueue(12);
 
-        run(InjectedFault.outage(Stage.AUTH, "535 Bad credentials", ofMinutes(180)));
+        run(InjectedFault.outage(Stage.AUTH, "535 Bad credentials", Duration.ofHours(3)));
 
         assertSentBy(emails, ofMinutes(185));
     }

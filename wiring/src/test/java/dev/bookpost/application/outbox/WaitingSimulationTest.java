@@ -234,7 +234,7 @@ class WaitingSimulationTest extends SimulationFixture {
     @Test
     void a_cause_that_comes_and_goes_is_announced_at_most_hourly() {
         enqueue(24, i -> ofMinutes(5L * i));
-        simulation.watchUntil(ofMinutes(120));
+        simulation.watchUntil(Duration.ofHours(2));
 
         runFailing(Stage.RCPT, 451, (email, second) -> second < email.enqueuedAt.toSeconds() + 150);
 
