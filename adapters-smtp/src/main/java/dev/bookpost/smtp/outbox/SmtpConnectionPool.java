@@ -176,7 +176,7 @@ final class SmtpConnectionPool implements AutoCloseable {
             log.info(
                     "Suspending SMTP pipelining to {}, after this failure: {}",
                     relay,
-                    outcome.reply().withoutAddresses());
+                    outcome.reply().redacted());
             return hasTimeToRepeat ? null : new NotStarted();
         }
         if (connection.hasTestedPipelining()) {

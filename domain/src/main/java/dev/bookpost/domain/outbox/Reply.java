@@ -18,9 +18,14 @@ public record Reply(int code, String text) {
         text = UNSTORABLE.matcher(text.substring(0, Math.min(text.length(), MAX_LENGTH))).replaceAll(" ").strip();
     }
 
-    /** The text for places that outlive the email, where erasing a member could not find their address. Links are masked too. */
+    /** The text for places that outlive the email, where erasing a member could not find their address. */
     public String withoutAddresses() {
-        return maskLinks(text.indexOf('@') < 0 ? text : text.replaceAll("[^\\s<>]+@[^\\s<>]*", "..."));
+        return text.indexOf('@') < 0 ? text : text.replaceAll("[^\\s<>]+@[^\\s<>]*", "...");
+    }
+
+    /** Returns the text without addresses or secret links, for logs and reports. */
+    public String redacted() {
+        return maskLinks(withoutAddresses());
     }
 
     /** Returns the text with only the host of each link. A refusal can quote a secret link from its email. */

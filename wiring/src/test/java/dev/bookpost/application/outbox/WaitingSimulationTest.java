@@ -158,7 +158,11 @@ class WaitingSimulationTest extends SimulationFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"PROVIDER, RCPT, 450 4.2.0 Greylisted, 1", "RATE, MESSAGE, 454 Throttling failure, 4000"})
+    @CsvSource({
+        "PROVIDER, RCPT, 450 4.2.0 Greylisted, 1",
+        "PROVIDER, RCPT, 450 4.2.0 See https://mx.example/greylisting, 1",
+        "RATE, MESSAGE, 454 Throttling failure, 4000"
+    })
     void greylisting_and_throttling_that_makes_progress_alert_nobody(
             Scope scope, Stage stage, String reply, int emails) {
         enqueue(emails);

@@ -52,7 +52,7 @@ public final class JooqMailboxStatus implements MailboxStatus {
     @Override
     public void recordFailure(String error) {
         // Only ASCII can be stored in every database encoding.
-        String storable = new Reply(0, error).withoutAddresses().replaceAll("[^ -~]+", "...");
+        String storable = new Reply(0, error).redacted().replaceAll("[^ -~]+", "...");
         transactions.call(db -> db.insertInto(FAILURE)
                 .set(FAILURE.READER, reader)
                 .set(FAILURE.ERROR, storable)

@@ -186,7 +186,7 @@ public record RecordEventUseCase(
         boolean isPlausible = at != null && at.isAfter(Instant.EPOCH) && at.isBefore(now.plus(Duration.ofDays(1)));
         // The reason outlives the email's address, and must fit any database encoding.
         String reason = new Reply(0, Objects.requireNonNullElse(event.reason(), "No reason was given."))
-                .withoutAddresses()
+                .redacted()
                 .replaceAll("[^ -~]", "?");
         Instant deliveredAt = isPlausible ? at : now;
         return new Delivery(

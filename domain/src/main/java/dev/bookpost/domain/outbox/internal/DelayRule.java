@@ -91,6 +91,6 @@ public final class DelayRule {
     private static String replyIn(Attempt line) {
         String text = requireNonNullElse(line.text(), "");
         return new Reply(line.code(), line.recordsNoAttempt() ? text.substring(text.indexOf(':') + 1) : text)
-                .withoutAddresses();
+                .redacted();
     }
 }

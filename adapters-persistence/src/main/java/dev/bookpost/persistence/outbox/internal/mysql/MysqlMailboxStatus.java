@@ -24,7 +24,7 @@ record MysqlMailboxStatus(OwnTransactions transactions, UUID reader) implements 
 
     @Override
     public void recordFailure(String error) {
-        Field<String> storable = Sql.text(new Reply(0, error).withoutAddresses(), MAILBOX_FAILURE.LAST_ERROR);
+        Field<String> storable = Sql.text(new Reply(0, error).redacted(), MAILBOX_FAILURE.LAST_ERROR);
         transactions.run(db -> db.insertInto(MAILBOX_FAILURE)
                 .set(MAILBOX_FAILURE.READER, reader)
                 .set(MAILBOX_FAILURE.LAST_ERROR, storable)

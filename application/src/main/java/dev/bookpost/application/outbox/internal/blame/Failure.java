@@ -257,7 +257,7 @@ record Failure(
 
     /** Returns the text for places that outlive the email. Operators need our sender's address, but no recipient's. */
     static String describe(Reply reply) {
-        return MailFrom.failedIn(reply) ? reply.text() : reply.withoutAddresses();
+        return MailFrom.failedIn(reply) ? reply.text() : reply.redacted();
     }
 
     /** Returns the code and the first two words after it. The rest of a reply often holds an id, a time or an address. */

@@ -234,7 +234,7 @@ final class Holds {
 
     private static Supplier<String> noteOn(@Nullable Failure failure) {
         return () -> "the provider to accept emails like this one again"
-                + (failure == null ? "." : ": " + failure.reply().withoutAddresses());
+                + (failure == null ? "." : ": " + failure.reply().redacted());
     }
 
     private void keepShowingFor(Duration delay) {

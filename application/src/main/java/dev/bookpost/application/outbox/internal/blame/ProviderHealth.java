@@ -81,7 +81,7 @@ final class ProviderHealth {
 
     private void resume(Reply reply) {
         pause = 0;
-        lastError = reply.withoutAddresses();
+        lastError = reply.redacted();
         if (accountTrouble == RelayState.THROTTLED) { // it would hide that every email is now refused
             accountTrouble = null;
         }
@@ -98,7 +98,7 @@ final class ProviderHealth {
     /** Stops sending, for longer each time. */
     void pause(RelayState why, Reply reply) {
         outage = why;
-        lastError = why == RelayState.SENDER_REFUSED ? reply.text() : reply.withoutAddresses();
+        lastError = why == RelayState.SENDER_REFUSED ? reply.text() : reply.redacted();
         if (!isPaused()) { // several workers notice the same outage
             // A quota is probed more often: the server is up, and may accept emails again at any moment.
             long longer = why == RelayState.QUOTA_EXCEEDED ? pause * 9 / 8 : 2 * pause;
