@@ -248,6 +248,7 @@ class SpringSetupsTest {
 
             assertThat(log.messages())
                     .filteredOn(line -> !line.startsWith("No bean injects the queued mail sender 'orders'"))
+                    .filteredOn(line -> !line.startsWith("Over SMTP, bookpost.outbox.from is also the envelope sender"))
                     .hasSize(named == null ? 0 : 1)
                     .allMatch(line -> line.contains(named + " bypass the outbox"));
         }

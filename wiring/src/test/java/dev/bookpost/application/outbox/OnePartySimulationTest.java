@@ -26,14 +26,17 @@ class OnePartySimulationTest extends SimulationFixture {
     private static final String SPAM = "554 5.7.1 Message rejected as spam";
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void one_email_whose_replies_are_lost_dies_after_three_attempts_and_delays_nobody(boolean hasKeys) {
+    @CsvSource({"true, false", "false, false", "false, true"})
+    void one_email_whose_replies_are_lost_dies_after_three_attempts_and_delays_nobody(
+            boolean hasKeys, boolean usesKafka) {
+        simulation.usesKafka = usesKafka;
         simulation.primary.hasKeys = hasKeys;
         List<SimulatedEmail> emails = enqueue(100, i -> Duration.ofSeconds(3L * i));
 
         run(InjectedFault.of(Scope.EMAILS, Stage.NO_REPLY, "500 Oops", email -> email.number == 0));
 
         assertDeadAfterThreeAttempts(emails.subList(0, 1));
+        assertThat(emails.getFirst().endedAt).isLessThan(Duration.ofMinutes(3));
         assertSentWithin(emails.subList(1, 100), Duration.ofSeconds(1));
     }
 

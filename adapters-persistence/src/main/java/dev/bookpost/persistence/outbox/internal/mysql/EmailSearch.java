@@ -91,13 +91,19 @@ record EmailSearch(DSLContext db, EmailQuery query) {
             return ofFilter;
         }
 
-        if (isQueue() && isFew(query.states(), MailDesk.Filter.ANY)) {
+        boolean isDead = Set.of(MailState.DEAD).equals(query.states());
+        if (isQueue() && (!isDead || hasDiscards()) && isFew(query.states(), MailDesk.Filter.ANY)) {
             return "by_lane";
         }
-        if (Set.of(MailState.DEAD).equals(query.states())) {
+        if (isDead) {
             return "by_reason";
         }
         return query.filter().kind() == null ? "by_seq" : "by_kind";
+    }
+
+    /** Whether the index of reasons may have discarded emails among the dead ones. */
+    private boolean hasDiscards() {
+        return db.fetchExists(Sql.forceIndex(db, EMAIL, "by_reason"), EMAIL.REASON.eq(Reason.OPERATOR.name()));
     }
 
     private @Nullable String indexOfFilter() {

@@ -172,7 +172,10 @@ public final class FailurePolicy {
         if (!(outcome instanceof SendOutcome.NotStarted)) {
             health.onAccepted();
         }
-        if (outcome instanceof SendOutcome.Delivered delivered) {
+        if (outcome
+                instanceof SendOutcome.Published) { // or a publisher would hold back last attempts for their whole hour
+            blame.onAccepted(mail, attempt.sender(), false, attempt.startedAt());
+        } else if (outcome instanceof SendOutcome.Delivered delivered) {
             boolean wasFailing =
                     blame.onAccepted(ownView(mail), attempt.sender(), delivered.local(), attempt.startedAt());
             if (wasFailing || !mail.log().isEmpty()) { // another process may have seen the failure
