@@ -16,7 +16,7 @@
   @endif
   <form class="fields filters" method="get" role="search">
     <input type="hidden" name="state" value="${list.tab().name()}">
-    <div class="field"><label for="q">${words.text("console.search")}</label><input id="q" name="q" type="search" maxlength="254" value="${fields.get("q")}" placeholder="${words.text("console.search.hint")}"></div>
+    <div class="field"><label for="q">${words.text("console.search")}</label><input id="q" name="q" type="search" value="${fields.get("q")}" placeholder="${words.text("console.search.hint")}"></div>
     <div class="field"><label for="reference">${words.text("mail.reference")}</label><input id="reference" name="reference" maxlength="200" value="${fields.get("reference")}"></div>
     <div class="field"><label for="kind">${words.text("console.kind")}</label>
       @if(visit.host().kinds().isEmpty())

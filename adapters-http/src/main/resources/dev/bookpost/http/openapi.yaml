@@ -446,13 +446,15 @@ paths:
       tags: [Outbox]
       summary: Discard queued emails (operators)
       description: >-
-        Count them with `dryRun`, then repeat the request with the `upTo` of that answer instead. Emails that are dead,
-        in flight or enqueued after the count are left. An unknown field is refused.
+        Count them with `dryRun`, then repeat the request with the `upTo` and `matched` of that answer instead. If more
+        emails match by then, the answer is 409 and nothing is discarded. Emails that are dead, in flight or enqueued after
+        the count are left. An unknown field is refused.
       requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/QueuedMails' } } } }
       responses:
         '200':
           description: '`discarded` is 0 in a dry run.'
           content: { application/json: { schema: { $ref: '#/components/schemas/DiscardedQueue' } } }
+        '409': { $ref: '#/components/responses/Conflict' }
         default: { $ref: '#/components/responses/Refused' }
   /api/outbox/{id}:
     get:
@@ -1295,6 +1297,7 @@ components:
         before: { $ref: '#/components/schemas/Time' }
         dryRun: { type: boolean, description: Count matches without changing anything }
         upTo: { type: integer, description: From the dry run. Required to discard }
+        matched: { type: integer, description: From the dry run. Required to discard }
     DiscardedQueue:
       type: object
       properties: { matched: { type: integer }, discarded: { type: integer }, upTo: { type: integer } }

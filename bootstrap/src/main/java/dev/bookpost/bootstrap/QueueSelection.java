@@ -66,7 +66,7 @@ final class QueueSelection {
         int found = operations.discardQueued(counted, true).matched();
         return EmailSelection.confirm("Discard", found, dryRun, yes)
                 ? "%,d queued emails were discarded."
-                        .formatted(operations.discardQueued(counted, false).done())
+                        .formatted(operations.discardConfirmed(counted, found).done())
                 : "%,d queued emails would be discarded.".formatted(found);
     }
 }

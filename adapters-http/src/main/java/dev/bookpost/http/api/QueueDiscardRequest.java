@@ -1,6 +1,7 @@
 package dev.bookpost.http.api;
 
 import dev.bookpost.application.outbox.internal.Operations;
+import dev.bookpost.application.outbox.internal.StaleCountException;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.outbox.BulkResult;
@@ -27,7 +28,8 @@ record QueueDiscardRequest(
         @Nullable String since,
         @Nullable String before,
         boolean dryRun,
-        @Nullable Long upTo) {
+        @Nullable Long upTo,
+        @Nullable Integer matched) {
 
     record Answer(int matched, int discarded, long upTo) {}
 
@@ -41,6 +43,7 @@ record QueueDiscardRequest(
                         "all",
                         "fault.missing")
                 .unless(dryRun || upTo != null, "upTo", "fault.missing")
+                .unless(dryRun || matched != null, "matched", "fault.missing")
                 .refuse();
         MailDesk.Filter filter = new MailDesk.Filter(
                 kind,
@@ -53,8 +56,14 @@ record QueueDiscardRequest(
                 parse("since", since, Typed::instant));
         EmailQuery query = EmailQuery.of(filter).enqueuedBefore(parse("before", before, Typed::instant));
         EmailQuery counted = upTo == null ? operations.upToNow(query) : query.between(0, upTo);
-        BulkResult result = operations.discardQueued(counted, dryRun);
-        return new Answer(result.matched(), dryRun ? 0 : result.done(), counted.upToSeq());
+        try {
+            BulkResult result = dryRun
+                    ? operations.discardQueued(counted, true)
+                    : operations.discardConfirmed(counted, Objects.requireNonNull(matched));
+            return new Answer(result.matched(), dryRun ? 0 : result.done(), counted.upToSeq());
+        } catch (StaleCountException e) {
+            throw Refusal.because(Refusal.Code.WRONG_STATE, "check.discard.stale");
+        }
     }
 
     /** Parses a field. Jackson would read an empty time as none, which would widen the filter. */

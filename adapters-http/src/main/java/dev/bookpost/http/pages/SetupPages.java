@@ -3,8 +3,10 @@ package dev.bookpost.http.pages;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.booking.StudioForm;
+import dev.bookpost.application.desk.internal.StaffOperations;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.member.Profile;
+import dev.bookpost.application.outbox.internal.Operations;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.ProviderCheck;
@@ -122,7 +124,12 @@ public record SetupPages(Pages pages) {
     }
 
     private void sendTest(Context ctx, Form form) {
-        List<ProviderCheck> checks = pages.useCases().mails().checkProviders(pages.member(form.page()));
+        Member operator = pages.member(form.page());
+        new StaffOperations(pages.useCases().mails().transactions()).as(operator, operations -> {
+            operations.log(Operations.OtherChange.TESTED);
+            return true;
+        });
+        List<ProviderCheck> checks = pages.useCases().mails().checkProviders(operator);
         ProviderCheck result =
                 checks.stream().filter(check -> !check.works()).findFirst().orElse(checks.getFirst());
         pages.render(ctx, "setup.jte", new View(Step.EMAIL, form, result));

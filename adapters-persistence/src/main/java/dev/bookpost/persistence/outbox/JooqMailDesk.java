@@ -29,6 +29,7 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.RecipientPatterns;
 import dev.bookpost.domain.outbox.internal.RequeueRule;
 import dev.bookpost.domain.studio.internal.CallRepository.Change;
 import dev.bookpost.persistence.generated.tables.records.OutboxActRecord;
@@ -117,7 +118,7 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
                         .filter(beginning -> beginning.endsWith("*"))
                         .map(beginning -> recipient.like(beginning.replaceAll("[!%_]", "!$0").replace('*', '%'), '!'))
                         .toList())
-                .or(or(recipients.stream().filter(StoreConventions::isDomain).map(recipient::endsWith).toList()))
+                .or(or(recipients.stream().filter(RecipientPatterns::isDomain).map(recipient::endsWith).toList()))
                 .or(recipient.eq(any(recipients.toArray(String[]::new))));
     }
 
@@ -182,7 +183,7 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
                 .limit(limit)
                 .fetch();
         Set<UUID> free = JooqOutboxStore.FLOODS.followedOnlyByStopped(
-                db, rows.stream().filter(row -> row.value5()).map(row -> row.value1()).toList());
+                db, rows.stream().filter(row -> row.value5()).map(row -> row.value1()).toList(), EMAIL_OUTBOX, isCopy);
         return rows.map(mapping((id, seq, expiresAt, now, superseded, suppressed) ->
                 new DeadMail(id, seq, RequeueRule.objection(expiresAt, now, superseded && !free.contains(id), suppressed))));
     }

@@ -3,6 +3,7 @@ package dev.bookpost.application.member;
 import dev.bookpost.application.booking.BookingLifecycle;
 import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.Reminders;
+import dev.bookpost.application.outbox.internal.Operations;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.Refusal;
@@ -159,7 +160,11 @@ public record Accounts(
 
     public void erase(Member actor, UUID id) {
         Access.toChange(actor);
-        transactions.run(tx -> eraseUnlessLastOperator(tx, id, true));
+        transactions.run(tx -> {
+            // Logged first, so that erasing the operator's own account reaches this entry.
+            tx.mailDesk().logChange(actor.email().value(), Operations.OtherChange.ERASED.name());
+            eraseUnlessLastOperator(tx, id, true);
+        });
     }
 
     private void eraseUnlessLastOperator(Transaction tx, UUID id, boolean byOperator) {

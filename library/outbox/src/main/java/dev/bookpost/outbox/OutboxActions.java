@@ -1,6 +1,6 @@
 package dev.bookpost.outbox;
 
-import dev.bookpost.application.outbox.internal.DeadSelection;
+import dev.bookpost.application.outbox.internal.DeadBatches;
 import dev.bookpost.application.outbox.internal.Operations;
 import dev.bookpost.application.outbox.internal.Operator;
 import dev.bookpost.domain.outbox.ActionResult;
@@ -56,14 +56,14 @@ public final class OutboxActions {
     /** Retries dead emails, as {@link JdbcMailOutbox#requeueAll} does. */
     public BulkResult requeueAll(EmailFilter filter, @Nullable Reason reason, boolean dryRun) {
         EmailQuery query = filter.query();
-        DeadSelection dead = new DeadSelection(new DeadFilter(query.filter(), null, reason, null), query.before());
+        DeadBatches dead = new DeadBatches(new DeadFilter(query.filter(), null, reason, null), query.before());
         return operate(operations -> operations.requeueAll(dead, dryRun, Integer.MAX_VALUE));
     }
 
     /**
      * Counts the queued emails that match, so that someone can confirm discarding them.
      *
-     * @return their number, and the {@code upTo} for {@link #discardQueued}
+     * @return the count to pass to {@link #discardQueued}
      */
     public Count countQueued(EmailFilter filter) {
         return operate(operations -> {
@@ -80,9 +80,15 @@ public final class OutboxActions {
      */
     public record Count(int emails, long upTo) {}
 
-    /** Discards the queued emails that match, except those that were enqueued after the count that returned {@code upTo}. */
-    public BulkResult discardQueued(EmailFilter filter, long upTo) {
-        return operate(operations -> operations.discardQueued(filter.query().between(0, upTo), false));
+    /**
+     * Discards the queued emails that match, but no more than were counted, and none that were enqueued after the count.
+     *
+     * @throws IllegalStateException if more emails match than were counted, for example because one was resent. Nothing is
+     *     discarded, so count them again
+     */
+    public BulkResult discardQueued(EmailFilter filter, Count confirmed) {
+        return operate(operations ->
+                operations.discardConfirmed(filter.query().between(0, confirmed.upTo()), confirmed.emails()));
     }
 
     /** Stops sending, as {@link JdbcMailOutbox#pause} does. */

@@ -61,7 +61,7 @@ final class ConsoleFilter implements Filter, Ordered, SmartInitializingSingleton
     /** A role needs Spring Security to have run. A password must come first, or Spring Security would reject it. */
     @Override
     public int getOrder() {
-        return properties.hasRole() ? LOWEST_PRECEDENCE : Webhooks.BEFORE_SECURITY;
+        return properties.usesApplicationLogin() ? LOWEST_PRECEDENCE : Webhooks.BEFORE_SECURITY;
     }
 
     @Override
@@ -83,7 +83,7 @@ final class ConsoleFilter implements Filter, Ordered, SmartInitializingSingleton
                 request.getQueryString(),
                 name -> header(request, name),
                 new FormBody(request));
-        if (properties.hasRole()) {
+        if (properties.usesApplicationLogin()) {
             Principal user = request.getUserPrincipal();
             if (user == null && askToSignIn(request, response)) {
                 return;

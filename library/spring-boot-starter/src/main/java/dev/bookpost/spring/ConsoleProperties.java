@@ -30,7 +30,7 @@ record ConsoleProperties(
     }
 
     /** Whether the application signs operators in, who then need the role or the authority. */
-    boolean hasRole() {
+    boolean usesApplicationLogin() {
         return !(role + authority).isBlank();
     }
 
@@ -39,7 +39,7 @@ record ConsoleProperties(
         if (!authority.isBlank()) {
             return PREFIX + ".authority";
         }
-        return PREFIX + (hasRole() ? ".role" : ".password");
+        return PREFIX + (usesApplicationLogin() ? ".role" : ".password");
     }
 
     private void requireOneGrant() {
@@ -57,7 +57,7 @@ record ConsoleProperties(
     /** Throws unless exactly one way to sign in is set, and can work. */
     void requireProtection(boolean hasSpringSecurity) {
         String setPassword = "Set " + PREFIX + ".password to at least " + MIN_PASSWORD_LENGTH + " characters";
-        if (hasRole() && !password.isBlank()) {
+        if (usesApplicationLogin() && !password.isBlank()) {
             throw new OutboxSetupException(
                     "The console has both a password and a role.",
                     "Remove either " + PREFIX + ".password or " + accessProperty() + ".");
@@ -68,7 +68,7 @@ record ConsoleProperties(
                     accessProperty() + " contains an unresolved ${...} placeholder.",
                     "Set the variable that it refers to.");
         }
-        if (!hasRole() && password.strip().length() < MIN_PASSWORD_LENGTH) {
+        if (!usesApplicationLogin() && password.strip().length() < MIN_PASSWORD_LENGTH) {
             throw new OutboxSetupException(
                     password.isBlank()
                             ? "The console has no password or role."
@@ -76,7 +76,7 @@ record ConsoleProperties(
                     setPassword + ". With Spring Security, you can set " + PREFIX + ".role instead.");
         }
         requireOneGrant();
-        if (hasRole() && !hasSpringSecurity) {
+        if (usesApplicationLogin() && !hasSpringSecurity) {
             throw new OutboxSetupException(
                     accessProperty() + " needs Spring Security, which is not active.",
                     setPassword + " instead, or add spring-boot-starter-security.");
@@ -90,7 +90,7 @@ record ConsoleProperties(
                 .showContents(showContents);
         Optional.ofNullable(timeZone).ifPresent(builder::timeZone);
         OutboxProperties.set("console.path", () -> builder.path(path));
-        if (hasRole()) {
+        if (usesApplicationLogin()) {
             builder.behindOwnLogin();
         } else {
             OutboxProperties.set("console.user", () -> builder.password(user, password));

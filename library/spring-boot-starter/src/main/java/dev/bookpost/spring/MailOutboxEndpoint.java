@@ -2,6 +2,7 @@ package dev.bookpost.spring;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.bookpost.application.outbox.internal.StaleCountException;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.Attempt;
@@ -141,12 +142,15 @@ final class MailOutboxEndpoint {
             @org.springframework.lang.Nullable String since,
             @org.springframework.lang.Nullable String filter,
             @org.springframework.lang.Nullable String upTo,
+            @org.springframework.lang.Nullable Integer matched,
+            @org.springframework.lang.Nullable String before,
             @org.springframework.lang.Nullable Principal user) {
         OutboxActions actions = outbox.get().asOperator(user == null ? "actuator" : user.getName());
         if (action.equals("discard-queued")) {
-            boolean hasOtherFields = Stream.of(id, address, recipient, reference, kind, reason, all, since)
+            boolean hasOtherFields = Stream.of(id, address, recipient, reference, kind, reason, all, since, before)
                     .anyMatch(Objects::nonNull);
-            return rejectingBadInput(() -> QueueDiscard.run(actions, hasOtherFields ? null : filter, dryRun, upTo));
+            return rejectingBadInput(
+                    () -> QueueDiscard.run(actions, hasOtherFields ? null : filter, dryRun, upTo, matched));
         }
         return rejectingBadInput(() -> {
             boolean isFiltered =
@@ -240,7 +244,7 @@ final class MailOutboxEndpoint {
     private static <T> @Nullable T rejectingBadInput(Supplier<@Nullable T> operation) {
         try {
             return operation.get();
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException | StaleCountException e) {
             throw new InvalidEndpointRequestException(e.getMessage(), e.getMessage(), e);
         }
     }

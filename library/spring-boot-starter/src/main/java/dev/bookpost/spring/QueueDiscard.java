@@ -30,18 +30,22 @@ final class QueueDiscard {
     private QueueDiscard() {}
 
     static Map<String, Object> run(
-            OutboxActions actions, @Nullable String conditions, @Nullable Boolean dryRun, @Nullable String upTo) {
+            OutboxActions actions,
+            @Nullable String conditions,
+            @Nullable Boolean dryRun,
+            @Nullable String upTo,
+            @Nullable Integer matched) {
         EmailFilter filter = parse(requireNonNullElse(conditions, ""));
         if (Boolean.TRUE.equals(dryRun)) {
             OutboxActions.Count count = actions.countQueued(filter);
             return new TreeMap<>(Map.of("matched", count.emails(), "discarded", 0, "upTo", count.upTo()));
         }
-        if (dryRun == null || upTo == null || !upTo.matches("\\d{1,18}")) {
+        if (dryRun == null || matched == null || upTo == null || !upTo.matches("\\d{1,18}")) {
             throw new IllegalArgumentException(
-                    "Count the emails with dryRun: true. Then send dryRun: false with the upTo of that answer");
+                    "Count the emails with dryRun: true. Then send dryRun: false with the upTo and matched of that answer");
         }
         long last = Long.parseLong(upTo);
-        BulkResult result = actions.discardQueued(filter, last);
+        BulkResult result = actions.discardQueued(filter, new OutboxActions.Count(matched, last));
         return new TreeMap<>(Map.of("matched", result.matched(), "discarded", result.done(), "upTo", last));
     }
 

@@ -103,6 +103,19 @@ class AccountSafetyTest {
     }
 
     @Test
+    void an_operators_deletion_of_an_account_is_in_the_action_log() {
+        STUDIO.db.execute("delete from outbox_act");
+        erase(STUDIO.member("Bob")).expect(204);
+        STUDIO.operator
+                .client()
+                .send("DELETE", "/api/members/" + STUDIO.member("Ann").member().id(), "")
+                .expect(204);
+
+        assertThat(STUDIO.column("select operator from outbox_act where exact_kind = 'ERASED'"))
+                .containsExactly(STUDIO.operator.member().email().value());
+    }
+
+    @Test
     void the_last_operator_cannot_be_erased() {
         erase(STUDIO.person("Second", Role.OPERATOR)).expect(204);
         assertThat(erase(STUDIO.operator).expect(409).text("detail")).contains("last operator");

@@ -122,7 +122,8 @@ abstract class ConsoleContract extends FloodContract {
                         "/mails?cursor=x",
                         "/mails?q=%00",
                         "/mails?kind=%zz",
-                        "/mails?q=" + "a".repeat(255),
+                        "/mails?q=" + "a".repeat(2_001),
+                        "/mails?kind=" + "a".repeat(255),
                         "/inbox?cursor=x",
                         "/suppressions?cursor=%00"))
                 .allSatisfy(url -> assertThat(console.get(url).status()).as(url).isEqualTo(400));

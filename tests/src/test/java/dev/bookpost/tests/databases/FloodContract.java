@@ -5,9 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bookpost.application.outbox.ClaimEmailsUseCase;
 import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.application.outbox.internal.LimitingTransactions;
+import dev.bookpost.application.outbox.internal.Operations;
+import dev.bookpost.application.outbox.internal.Operator;
 import dev.bookpost.application.outbox.internal.OutboxOptions;
 import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.AlertRepository;
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.References;
@@ -138,5 +143,45 @@ abstract class FloodContract extends PageTextsContract {
         assertThat(claim.claimDue(1).leased()).hasSize(1);
         assertThat(claim.claimDue(20).leased()).hasSize(2);
         assertThat(outbox.stats().dead()).isEqualTo(3);
+    }
+
+    @Test
+    void a_ticked_email_over_the_limit_is_resent_but_a_filter_with_ids_skips_it() {
+        outbox = builder().maxPerRecipient(1).build();
+        List<UUID> ids = loop(3, ANN);
+        outbox.sendDue();
+        Operations command = new Operations((OperatorStore) database.store, new Operator("shell", true, true));
+
+        assertThat(command.requeueAll(new MailDesk.DeadFilter(MailDesk.Filter.ANY, ids, null, null), false, 3)
+                        .done())
+                .isZero();
+        assertThat(ask("do=requeue-all&id=" + ids.getLast())).contains("2 will be skipped");
+        confirm(ask("do=requeue&state=DEAD&id=" + ids.getLast()));
+
+        assertThat(ids)
+                .map(id -> status(id).state())
+                .containsExactly(MailState.SENT, MailState.DEAD, MailState.PENDING);
+    }
+
+    @Test
+    void a_stopped_email_is_not_superseded_by_its_own_copy() {
+        outbox = builder().maxPerRecipient(1).build();
+        loop(1, ANN);
+        UUID first = commit(welcome(ANN).cc(BOB).group("h"));
+        commit(welcome(ANN).group("h"));
+        assertThat(outbox.sendDue()).isEqualTo(2);
+        assertThat(outbox.stats().dead()).isEqualTo(2);
+
+        assertThat(outbox.tryRequeue(first)).isEqualTo(ActionResult.DONE);
+    }
+
+    @Test
+    void a_stopped_email_stays_superseded_when_the_later_one_is_discarded() {
+        outbox = builder().maxPerRecipient(1).build();
+        UUID stopped = loop(2, ANN).getLast();
+        outbox.sendDue();
+        outbox.discard(loop(1, ANN).getFirst());
+
+        assertThat(outbox.tryRequeue(stopped)).isEqualTo(ActionResult.SUPERSEDED);
     }
 }

@@ -61,8 +61,8 @@ abstract class LargeConsoleContract extends StoreFixture {
                 "/mails?state=DEAD&reason=GIVEN_UP",
                 "/mails?reference=order%3A1",
                 "/mails?kind=old",
-                // PostgreSQL's queue has no index on the kind, so a rare one is a documented exception there.
-                database.url.contains("postgres") ? "/mails?kind=old&since=2020-01-01" : "/mails?kind=code",
+                "/mails?kind=old&since=2020-01-01",
+                "/mails?kind=code",
                 "/mails/" + id,
                 "/suppressions",
                 "/inbox");
@@ -83,6 +83,16 @@ abstract class LargeConsoleContract extends StoreFixture {
         assertThat(console.get("/export").status()).isEqualTo(400);
         assertThat(console.page("/export?state=DEAD&kind=old").lines().count()).isEqualTo(1 + 100_000);
         checkThatBulkRetryBlocksNoEnqueue();
+    }
+
+    @Test
+    void a_search_for_a_type_covers_a_long_queue_in_parts() {
+        UUID id = commit(welcome(ANN).kind("code"));
+        add(0, 5);
+        ConsoleClient console = new ConsoleClient(() -> OutboxConsole.builder(outbox));
+
+        assertThat(console.page("/mails?kind=code")).contains("Search older emails");
+        assertThat(console.page("/mails?kind=code&window=" + status(id).seq())).contains("/mails/" + id);
     }
 
     /** With hardly any groups, the statistics make the index of groups look useless. */

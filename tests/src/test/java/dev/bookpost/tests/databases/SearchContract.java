@@ -2,6 +2,7 @@ package dev.bookpost.tests.databases;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.Delivery;
@@ -12,11 +13,14 @@ import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.References;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.outbox.EmailFilter;
+import dev.bookpost.outbox.OutboxActions;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.testkit.OutboxContract;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.net.URLEncoder;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
@@ -115,7 +119,8 @@ abstract class SearchContract extends DeskContract {
 
         assertThat(List.of(
                         "do=discard-all&knid=bug",
-                        "do=discard-queued-all&upTo=99999999&knid=bug",
+                        "do=discard-queued-all&upTo=99999999&matched=1&knid=bug",
+                        "do=discard-queued-all&upTo=99999999",
                         "do=discard-queued-all",
                         "do=discard-queud-all"))
                 .allSatisfy(form -> assertThat(console.post("/mails", form).status())
@@ -179,5 +184,64 @@ abstract class SearchContract extends DeskContract {
                     .containsExactly(ids.get(1));
             return true;
         });
+    }
+
+    @Test
+    void the_console_asks_again_if_an_earlier_transaction_commits_after_the_count() throws SQLException {
+        String question;
+        try (Connection slow = begin()) {
+            for (int number = 0; number < 5; number++) {
+                outbox.enqueue(slow, welcome(ANN));
+            }
+            commit(welcome(BOB));
+            question = ask("do=discard-queued-all");
+            slow.commit();
+        }
+
+        String again = ConsoleClient.textOf(console.post("/mails", ConsoleClient.hiddenFieldsOf(question)));
+
+        assertThat(outbox.stats().pending()).isEqualTo(6);
+        assertThat(again).contains("Nothing was discarded", "Discard 6 emails?");
+        confirm(again);
+        assertThat(outbox.stats().pending()).isZero();
+    }
+
+    @Test
+    void the_library_refuses_a_discard_if_an_email_was_resent_after_the_count() {
+        UUID resent = dead(welcome(ANN), Reason.REFUSED, "no");
+        commit(welcome(BOB));
+        OutboxActions actions = outbox.asOperator("kim");
+        OutboxActions.Count count = actions.countQueued(EmailFilter.all());
+        outbox.requeue(resent);
+
+        assertThatThrownBy(() -> actions.discardQueued(EmailFilter.all(), count))
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessageContaining("Count them again");
+        assertThat(outbox.stats().pending()).isEqualTo(2);
+    }
+
+    @Test
+    void a_discard_never_ignores_before() {
+        dead(welcome(ANN), Reason.REFUSED, "no");
+        commit(welcome(ANN));
+        String confirmed = ConsoleClient.hiddenFieldsOf(ask("do=discard-queued-all"));
+
+        assertThat(List.of("/check", "/mails"))
+                .map(path ->
+                        console.post(path, confirmed + "&before=2020-01-01").status())
+                .containsOnly(400);
+        assertThat(ask("do=discard-all&before=2020-01-01")).contains("Nothing to discard");
+    }
+
+    @Test
+    void a_pasted_log_line_can_be_long_and_have_tabs() {
+        UUID id = commit(welcome(ANN));
+
+        assertThat(search("WARN\t" + "trace=1 ".repeat(200) + "\tEmail " + id)).contains("/mails/" + id);
+        assertThat(search("a".repeat(2_000)))
+                .contains("No matching emails")
+                .doesNotContainPattern("id=.q.[^>]*maxlength");
+        assertThat(ConsoleClient.textOf(console.get("/mails?q=" + "a".repeat(2_001))))
+                .contains("2,000 characters");
     }
 }

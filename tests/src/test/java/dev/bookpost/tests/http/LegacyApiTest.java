@@ -175,7 +175,7 @@ class LegacyApiTest {
     void queued_emails_have_their_own_route_which_needs_a_count_and_refuses_unknown_filters() {
         String path = "/api/outbox/discard-queued";
         String filter = "{'recipient': '" + member.email() + "'";
-        String counted = filter + ", 'upTo': "
+        String counted = filter + ", 'matched': 1, 'upTo': "
                 + operator.post(path, filter + ", 'dryRun': true}").text("upTo");
 
         member.client().post(path, counted + "}").expect(403);
@@ -183,6 +183,11 @@ class LegacyApiTest {
                 List.of("{'upTo': 1}", filter + "}", counted + ", 'knid': 'x'}", counted + ", 'since': ''}")) {
             operator.post(path, invalid).expect(400);
         }
+        operator.post(path, counted.replace("'matched': 1, ", "") + "}").expect(400);
+        assertThat(operator.post(path, counted.replace("'matched': 1", "'matched': 0") + "}")
+                        .expect(409)
+                        .text("detail"))
+                .contains("Nothing was discarded");
         assertThat(operator.post(path, counted + "}").expect(200).text("discarded"))
                 .isEqualTo("1");
     }

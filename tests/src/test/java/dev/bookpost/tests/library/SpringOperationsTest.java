@@ -246,8 +246,25 @@ class SpringOperationsTest extends SpringHost {
         String counted = call("act", Map.of("action", "discard-queued", "filter", "kind=bug", "dryRun", true));
         String upTo = counted.replaceAll(".*upTo=|}", "");
         commit(welcome(ANN).kind("bug"));
-        BiFunction<String, String, String> discard = (field, value) ->
-                call("act", Map.of("action", "discard-queued", field, value, "dryRun", false, "upTo", upTo));
+        BiFunction<String, String, String> discard = (field, value) -> call(
+                "act", Map.of("action", "discard-queued", field, value, "dryRun", false, "upTo", upTo, "matched", 1));
+
+        assertThat(List.<Map<String, Object>>of(
+                        Map.of(
+                                "action",
+                                "discard-queued",
+                                "filter",
+                                "all",
+                                "dryRun",
+                                true,
+                                "before",
+                                "2020-01-01T00:00:00Z"),
+                        Map.of("action", "discard-queued", "filter", "all", "dryRun", false, "upTo", upTo)))
+                .allSatisfy(request -> assertThatThrownBy(() -> call("act", request))
+                        .isInstanceOf(InvalidEndpointRequestException.class));
+        assertThatThrownBy(() -> discard.apply("filter", "all"))
+                .isInstanceOf(InvalidEndpointRequestException.class)
+                .hasMessageContaining("Count them again");
 
         for (String filter : List.of("recipient=" + ANN + "&knid=bug", "kind=", "", "kind=bug&kind=email")) {
             assertThatThrownBy(() -> discard.apply("filter", filter))

@@ -32,6 +32,7 @@ class FirstRunTest {
             assertThat(owner.send("/setup/resource", "name=Hatha", "capacity=8"))
                     .contains("Step 4 of 4");
             assertThat(owner.send("/setup/email")).contains("It works");
+            assertThat(owner.open("/console")).containsOnlyOnce("Test email requested by");
 
             assertThat(empty.inbox.mails()).map(mail -> mail.recipient()).containsExactly("ann@mail.example");
             assertThat(owner.open("/")).contains("River Yoga", "Hatha", "8 of 8 spots left");

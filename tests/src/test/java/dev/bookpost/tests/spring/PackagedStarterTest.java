@@ -185,7 +185,7 @@ class PackagedStarterTest {
             worker.send(worker.get("/actuator/mailoutbox/" + UUID.randomUUID()), 404)
                     .join();
             worker.send(worker.post("/actuator/mailoutbox/requeue"), 400).join();
-            String discard = "{\"filter\": \"kind=bug\", \"dryRun\": false, \"upTo\": 7}";
+            String discard = "{\"filter\": \"kind=bug\", \"dryRun\": false, \"upTo\": 7, \"matched\": 0}";
             assertThat(worker.send(
                                     worker.post("/actuator/mailoutbox/discard-queued")
                                             .POST(HttpRequest.BodyPublishers.ofString(discard)),

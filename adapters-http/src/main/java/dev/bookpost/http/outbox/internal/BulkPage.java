@@ -2,9 +2,10 @@ package dev.bookpost.http.outbox.internal;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.bookpost.application.outbox.internal.DeadSelection;
+import dev.bookpost.application.outbox.internal.DeadBatches;
 import dev.bookpost.application.outbox.internal.Operations;
 import dev.bookpost.application.outbox.internal.Operations.Tab;
+import dev.bookpost.application.outbox.internal.StaleCountException;
 import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.BulkResult;
 import dev.bookpost.domain.outbox.EmailQuery;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * Says what retrying or discarding many emails will do, before it is done.
  *
  * @param fields select the same emails again when the visitor confirms
+ * @param isRepeated whether the visitor has just confirmed a count that was too low
  */
 @NullMarked
 public record BulkPage(
@@ -35,13 +37,18 @@ public record BulkPage(
         Operations.Plan plan,
         Map<String, String> names,
         Map<UUID, String> subjects,
-        Map<String, List<String>> fields) {
+        Map<String, List<String>> fields,
+        boolean isRepeated) {
     private static final Pattern DISCARD = Pattern.compile("discard(-queued)?(-all)?");
 
     /** Frameworks start the names of their own fields with an underscore. */
-    private static final Pattern OTHER_FIELD = Pattern.compile("do|id|recipient|before|upTo|language|_.*|");
+    private static final Pattern OTHER_FIELD = Pattern.compile("do|id|recipient|language|_.*|");
 
     static ConsoleResponse show(Visit visit) {
+        return ask(visit, false);
+    }
+
+    private static ConsoleResponse ask(Visit visit, boolean isRepeated) {
         Operations operations = visit.operations();
         EmailQuery selected = selection(visit);
         Map<String, List<String>> fields = new LinkedHashMap<>();
@@ -53,10 +60,13 @@ public record BulkPage(
             EmailQuery counted = operations.upToNow(selected);
             fields.put("upTo", List.of(String.valueOf(counted.upToSeq())));
             plan = operations.planDiscardQueued(counted);
+            fields.put("matched", List.of(String.valueOf(plan.result().matched())));
         } else {
             Instant now = operations.now();
-            fields.put("before", List.of(now.toString()));
-            plan = operations.plan(dead(selected, now), !isDiscard(visit));
+            Instant given = Search.time(visit, "before");
+            Instant before = given != null && given.isBefore(now) ? given : now;
+            fields.put("before", List.of(before.toString()));
+            plan = operations.plan(dead(visit, selected, before), !isDiscard(visit));
         }
         BulkPage page = new BulkPage(
                 visit,
@@ -64,33 +74,45 @@ public record BulkPage(
                 plan,
                 visit.host().names(plan.first()),
                 visit.subjectsOf(plan.first()),
-                fields);
+                fields,
+                isRepeated);
         return visit.page("bulk", page.title(), page);
     }
 
     static ConsoleResponse act(Visit visit) {
-        int done = apply(visit, selection(visit)).done();
-        return visit.redirect((isDiscard(visit) ? "/mails?discarded=" : "/mails?requeued=") + done);
+        try {
+            int done = apply(visit, selection(visit)).done();
+            return visit.redirect((isDiscard(visit) ? "/mails?discarded=" : "/mails?requeued=") + done);
+        } catch (StaleCountException e) {
+            return ask(visit, true);
+        }
     }
 
     private static BulkResult apply(Visit visit, EmailQuery selected) {
         Operations operations = visit.operations();
         if (isAboutQueue(visit)) {
             Long upTo = visit.parameters().parse("upTo", "fault.unreadable", Long::valueOf);
-            if (upTo == null) {
-                throw ConsoleError.invalid("fault.unreadable", "upTo");
+            Integer matched = visit.parameters().parse("matched", "fault.unreadable", Integer::valueOf);
+            if (upTo == null || matched == null) {
+                throw ConsoleError.invalid("fault.unreadable", upTo == null ? "upTo" : "matched");
             }
-            return operations.discardQueued(selected.between(0, upTo), false);
+            return operations.discardConfirmed(selected.between(0, upTo), matched);
         }
-        DeadSelection dead = dead(selected, Search.time(visit, "before"));
+        DeadBatches dead = dead(visit, selected, Search.time(visit, "before"));
         return isDiscard(visit)
                 ? operations.discardAll(dead, false, Integer.MAX_VALUE)
                 : operations.requeueAll(dead, false, Integer.MAX_VALUE);
     }
 
-    private static DeadSelection dead(EmailQuery query, @Nullable Instant deadBefore) {
-        return new DeadSelection(
-                new DeadFilter(query.filter(), query.ids(), query.reason(), deadBefore), query.before());
+    private static DeadBatches dead(Visit visit, EmailQuery query, @Nullable Instant deadBefore) {
+        return new DeadBatches(
+                new DeadFilter(query.filter(), query.ids(), query.reason(), deadBefore),
+                query.before(),
+                isPicked(visit));
+    }
+
+    private static boolean isPicked(Visit visit) {
+        return !visit.parameters().first("do").endsWith("-all");
     }
 
     private static boolean isDiscard(Visit visit) {
@@ -104,7 +126,7 @@ public record BulkPage(
     private static EmailQuery selection(Visit visit) {
         Parameters given = visit.parameters();
         List<String> recipients = given.all("recipient"); // as they were found for the confirmation
-        if (!given.first("do").endsWith("-all")) {
+        if (isPicked(visit)) {
             return Search.query(visit, SearchText.ANY).among(ids(given.all("id")));
         }
         if (isDiscard(visit)) {
@@ -119,8 +141,10 @@ public record BulkPage(
         if (!DISCARD.matcher(visit.parameters().first("do")).matches()) {
             throw ConsoleError.invalid("fault.unreadable", "do");
         }
+        List<String> confirmation = isAboutQueue(visit) ? List.of("upTo", "matched") : List.of("before");
         for (String field : visit.parameters().values().keySet()) {
             if (!Search.FIELDS.contains(field)
+                    && !confirmation.contains(field)
                     && !OTHER_FIELD.matcher(field).matches()
                     && !visit.hiddenFields().containsKey(field)) {
                 throw ConsoleError.invalid("fault.unreadable", field);
@@ -162,6 +186,9 @@ public record BulkPage(
     /** Returns what will happen to how many emails. */
     public List<String> outcomes() {
         List<String> lines = new ArrayList<>();
+        if (isRepeated) {
+            lines.add(visit.text("check.discard.stale"));
+        }
         if (plan.first().isEmpty()) {
             lines.add(visit.text("check.none"));
         }

@@ -95,12 +95,19 @@ public record ListPage(
             return true;
         }
         if (filter.recipients() == null && filter.reference() == null) {
-            return filter.since() != null
-                    || query.before() != null
-                    || (query.reason() != null
-                            && isMany(visit, EmailQuery.of(Filter.ANY).in(Tab.DEAD.states())));
+            return filter.since() != null || query.before() != null || scansLongQueue(visit, query);
         }
         return isMany(visit, EmailQuery.of(new Filter(null, filter.recipients(), filter.reference(), null)));
+    }
+
+    /** Not every database has an index on the reason or the kind of an unfinished email. */
+    private static boolean scansLongQueue(Visit visit, EmailQuery query) {
+        EmailQuery all = EmailQuery.of(Filter.ANY);
+        if (query.reason() != null) {
+            return isMany(visit, all.in(Tab.DEAD.states()));
+        }
+        return query.filter().kind() != null
+                && (isMany(visit, all.in(Tab.DEAD.states())) || isMany(visit, all.in(Tab.WAITING.states())));
     }
 
     private static boolean isMany(Visit visit, EmailQuery query) {

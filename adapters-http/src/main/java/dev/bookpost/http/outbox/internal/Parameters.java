@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 public record Parameters(Map<String, List<String>> values) {
 
     private static final int MAX_LENGTH = 254;
+    private static final String SEARCH = "q";
+    private static final int MAX_SEARCH_LENGTH = 2_000;
 
     /** Returns the first value, or an empty string. */
     String first(String name) {
@@ -22,10 +24,15 @@ public record Parameters(Map<String, List<String>> values) {
 
     /** Strips surrounding whitespace. Refuses what no stored value can be, so that the database never has to. */
     List<String> all(String name) {
-        List<String> all =
-                values.getOrDefault(name, List.of()).stream().map(String::strip).toList();
-        if (all.stream()
-                .anyMatch(value -> value.length() > MAX_LENGTH || value.chars().anyMatch(Character::isISOControl))) {
+        boolean isSearch = name.equals(SEARCH); // which can be a whole line from a log
+        List<String> all = values.getOrDefault(name, List.of()).stream()
+                .map(value -> isSearch ? value.replaceAll("\\s", " ") : value)
+                .map(String::strip)
+                .toList();
+        if (all.stream().anyMatch(value -> value.length() > (isSearch ? MAX_SEARCH_LENGTH : MAX_LENGTH))) {
+            throw ConsoleError.invalid(isSearch ? "console.search.long" : "fault.unreadable", name);
+        }
+        if (all.stream().anyMatch(value -> value.chars().anyMatch(Character::isISOControl))) {
             throw ConsoleError.invalid("fault.unreadable", name);
         }
         return all;

@@ -4,6 +4,7 @@ import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.References;
+import dev.bookpost.domain.outbox.internal.RecipientPatterns;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -74,8 +75,7 @@ record SearchText(
     }
 
     boolean isDomain() {
-        return recipients != null
-                && recipients.stream().anyMatch(recipient -> recipient.startsWith("@") && !recipient.endsWith("*"));
+        return recipients != null && recipients.stream().anyMatch(RecipientPatterns::isDomain);
     }
 
     /** Leaves out near matches, for an action on all results. It throws if the text names no recipient exactly. */

@@ -1,15 +1,19 @@
 package dev.bookpost.persistence.outbox.internal;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.bookpost.domain.outbox.BusyRecipient;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.internal.RecipientLimit;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Table;
@@ -55,24 +59,52 @@ public record FloodQueries(
                 .fetch(row -> new BusyRecipient(row.value1(), row.value2(), UUID.fromString(row.value3())));
     }
 
-    /** Returns those of the emails that are over the limit, and are followed in their group only by others that were stopped. */
-    public Set<UUID> followedOnlyByStopped(DSLContext db, List<UUID> ids) {
-        String stopped = RecipientLimit.REASON.name();
+    /**
+     * Returns those of the emails that are over the limit, and are followed in their group only by their own copies and by
+     * other emails that are over the limit.
+     *
+     * @param dead a table that has these emails, under another name than {@code emails}
+     * @param isCopy whether a row of {@code emails} is a copy of a row of {@code dead}
+     */
+    public Set<UUID> followedOnlyByStopped(DSLContext db, List<UUID> ids, Table<?> dead, Condition isCopy) {
+        // A discarded email has the same reason.
+        Condition isStopped = state.eq(MailState.DEAD.name()).and(reason.eq(RecipientLimit.REASON.name()));
         var excess = db.select(id, seq, group)
                 .from(emails)
-                .where(id.in(ids), reason.eq(stopped), group.isNotNull())
+                .where(id.in(ids), isStopped, group.isNotNull())
                 .fetch();
         if (excess.isEmpty()) {
             return Set.of();
         }
         Map<String, Long> lastOther = db.select(group, DSL.max(seq))
                 .from(emails)
-                .where(group.in(excess.intoSet(group)), reason.isDistinctFrom(stopped))
+                .where(group.in(excess.intoSet(group)), isStopped.not())
                 .groupBy(group)
                 .fetchMap(group, DSL.max(seq));
-        return excess.stream()
-                .filter(row -> row.value2() > lastOther.getOrDefault(row.value3(), 0L))
+        Set<UUID> free = new HashSet<>(excess.intoSet(id));
+        Set<UUID> followed = excess.stream()
+                .filter(row -> row.value2() < lastOther.getOrDefault(row.value3(), 0L))
                 .map(row -> row.value1())
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(HashSet::new));
+        // The last other email decides unless it is a copy, so a long group is not read again for each of its emails.
+        for (Condition later : List.of(seq.in(lastOther.values()), isStopped.not())) {
+            Set<UUID> superseded = followedBy(db, followed, dead, later.andNot(isCopy));
+            followed.removeAll(superseded);
+            free.removeAll(superseded);
+        }
+        return free;
+    }
+
+    private Set<UUID> followedBy(DSLContext db, Set<UUID> ids, Table<?> dead, Condition later) {
+        Field<UUID> deadId = requireNonNull(dead.field(id));
+        return ids.isEmpty()
+                ? Set.of()
+                : db.select(deadId)
+                        .from(dead)
+                        .where(deadId.in(ids))
+                        .andExists(DSL.selectOne()
+                                .from(emails)
+                                .where(group.eq(dead.field(group)), seq.gt(dead.field(seq)), later))
+                        .fetchSet(deadId);
     }
 }

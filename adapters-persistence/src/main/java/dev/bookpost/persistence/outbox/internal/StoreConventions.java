@@ -95,11 +95,6 @@ public final class StoreConventions {
                 .orElseGet(() -> new MailDesk.Relay(RelayState.UNKNOWN, null, null));
     }
 
-    /** Whether a recipient in a filter stands for a whole domain, which no index finds. */
-    public static boolean isDomain(String recipient) {
-        return recipient.startsWith("@") && !recipient.endsWith("*");
-    }
-
     /** Returns the conditions of a query apart from its states and its filter, for a table with these columns. */
     public static Condition otherConditions(
             EmailQuery query, Field<UUID> id, Field<Long> seq, Field<Instant> enqueuedAt, Field<String> reason) {

@@ -323,11 +323,11 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
 
     /** Retries at most {@code limit} dead emails, oldest first. */
     public BulkResult requeueAll(DeadFilter filter, boolean dryRun, int limit) {
-        return requeueAll(new DeadSelection(filter, null), dryRun, limit);
+        return requeueAll(new DeadBatches(filter, null), dryRun, limit);
     }
 
     /** Retries at most {@code limit} of the selected emails, oldest first. */
-    public BulkResult requeueAll(DeadSelection selection, boolean dryRun, int limit) {
+    public BulkResult requeueAll(DeadBatches selection, boolean dryRun, int limit) {
         operator.requireMayChange();
         UUID act = UUID.randomUUID();
         return selection.inBatches(
@@ -339,11 +339,11 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
 
     /** Discards at most {@code limit} dead emails, oldest first. */
     public BulkResult discardAll(DeadFilter filter, boolean dryRun, int limit) {
-        return discardAll(new DeadSelection(filter, null), dryRun, limit);
+        return discardAll(new DeadBatches(filter, null), dryRun, limit);
     }
 
     /** Discards at most {@code limit} of the selected emails, oldest first. */
-    public BulkResult discardAll(DeadSelection selection, boolean dryRun, int limit) {
+    public BulkResult discardAll(DeadBatches selection, boolean dryRun, int limit) {
         operator.requireMayChange();
         UUID act = UUID.randomUUID();
         return selection.inBatches(transactions, limit, false, ids -> dryRun ? ids.size() : discardDead(ids, act));
@@ -369,7 +369,7 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
     }
 
     /** Counts what retrying or discarding the dead emails would do. */
-    public Plan plan(DeadSelection selection, boolean requeues) {
+    public Plan plan(DeadBatches selection, boolean requeues) {
         Map<UUID, ActionResult> first = new LinkedHashMap<>();
         selection.forEachBatch(transactions, MOST_SHOWN, requeues, first::putAll);
         List<TrackedMail> emails =
@@ -402,21 +402,36 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
      */
     public BulkResult discardQueued(EmailQuery query, boolean dryRun) {
         operator.requireMayChange();
-        if (dryRun) {
-            return planDiscardQueued(query).result();
+        return dryRun ? planDiscardQueued(query).result() : discardAtMost(query, Integer.MAX_VALUE);
+    }
+
+    /**
+     * Discards queued emails, but never more than an operator has confirmed. {@link #upToNow} alone cannot ensure that: an
+     * email with a lower sequence number joins the queue when its transaction commits late, or when it is resent.
+     *
+     * @throws StaleCountException if more than {@code confirmed} emails match now
+     */
+    public BulkResult discardConfirmed(EmailQuery counted, int confirmed) {
+        operator.requireMayChange();
+        if (count(counted.in(QUEUED), Integer.MAX_VALUE) > confirmed) {
+            throw new StaleCountException();
         }
+        return confirmed == 0 ? new BulkResult(0, 0, Map.of()) : discardAtMost(counted, confirmed);
+    }
+
+    private BulkResult discardAtMost(EmailQuery query, int limit) {
         UUID act = UUID.randomUUID();
         int matched = 0;
         int done = 0;
         String cursor = null;
         do {
-            Page<UUID> batch =
-                    search(query.in(QUEUED), new Page.Request(cursor, BATCH)).map(TrackedMail::id);
+            Page<UUID> batch = search(query.in(QUEUED), new Page.Request(cursor, Math.min(BATCH, limit - matched)))
+                    .map(TrackedMail::id);
             matched += batch.items().size();
             done += change(desk -> desk.discard(batch.items(), act, operator.name()));
             batch.items().forEach(onDiscard);
             cursor = batch.next();
-        } while (cursor != null);
+        } while (cursor != null && matched < limit);
         return new BulkResult(
                 matched, done, done == matched ? Map.of() : Map.of(ActionResult.WRONG_STATE, matched - done));
     }

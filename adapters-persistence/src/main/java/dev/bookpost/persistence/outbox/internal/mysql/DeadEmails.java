@@ -59,13 +59,16 @@ record DeadEmails(DSLContext db) {
                 .from(Sql.byKey(db, EMAIL))
                 .where(byKey)
                 .fetch();
+        Email dead = EMAIL.as("stopped");
         Set<UUID> free = MysqlOutboxStore.floods(EMAIL)
                 .followedOnlyByStopped(
                         db,
                         rows.stream()
                                 .filter(row -> row.value5())
                                 .map(row -> row.value1())
-                                .toList());
+                                .toList(),
+                        dead,
+                        isCopy(dead));
         return rows.map(Records.mapping((id, seq, expiresAt, now, superseded, suppressed) -> new DeadMail(
                 id, seq, RequeueRule.objection(expiresAt, now, superseded && !free.contains(id), suppressed))));
     }
@@ -76,20 +79,23 @@ record DeadEmails(DSLContext db) {
      */
     private Field<Long> lastSeqInGroup(boolean holdsGroup) {
         Email other = EMAIL.as("other");
-        Condition isCopy = other.RECIPIENT
-                .ne(EMAIL.RECIPIENT)
-                .and(RowIds.areOfOneMessage(other.ID, EMAIL.ID)
-                        // The ids of 0.4 do not show it.
-                        .or(other.CONTENT_ID.isNotNull().and(other.CONTENT_ID.isNotDistinctFrom(EMAIL.CONTENT_ID))));
         Field<Long> last = DSL.field(DSL.select(other.SEQ)
                 .from(Sql.forceIndex(db, other, "by_group"))
                 .where(
                         other.GROUP_KEY.eq(EMAIL.GROUP_KEY),
                         other.HOLDS_GROUP.eq(DSL.inline(holdsGroup)),
-                        DSL.not(isCopy))
+                        DSL.not(isCopy(other)))
                 .orderBy(other.GROUP_KEY.desc(), other.HOLDS_GROUP.desc(), other.SEQ.desc())
                 .limit(DSL.inline(1)));
         return DSL.coalesce(last, DSL.inline(0L));
+    }
+
+    private static Condition isCopy(Email other) {
+        return other.RECIPIENT
+                .ne(EMAIL.RECIPIENT)
+                .and(RowIds.areOfOneMessage(other.ID, EMAIL.ID)
+                        // The ids of 0.4 do not show it.
+                        .or(other.CONTENT_ID.isNotNull().and(other.CONTENT_ID.isNotDistinctFrom(EMAIL.CONTENT_ID))));
     }
 
     /** Also lifts their recipients' suppressions, and returns how many were still dead. */

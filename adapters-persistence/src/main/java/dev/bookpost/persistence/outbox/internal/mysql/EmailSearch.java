@@ -7,6 +7,7 @@ import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.internal.RecipientPatterns;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -117,7 +118,7 @@ record EmailSearch(DSLContext db, EmailQuery query) {
         if (filter.reference() != null) {
             return "by_reference";
         }
-        return filter.recipients() == null || filter.recipients().stream().anyMatch(StoreConventions::isDomain)
+        return filter.recipients() == null || filter.recipients().stream().anyMatch(RecipientPatterns::isDomain)
                 ? null
                 : "by_recipient";
     }
@@ -143,7 +144,7 @@ record EmailSearch(DSLContext db, EmailQuery query) {
     }
 
     private static Condition isRecipient(String given) {
-        if (StoreConventions.isDomain(given)) {
+        if (RecipientPatterns.isDomain(given)) {
             return EMAIL.RECIPIENT.endsWith(given);
         }
         return given.endsWith("*")

@@ -26,9 +26,14 @@ import org.jspecify.annotations.Nullable;
  * long nor held in memory.
  *
  * @param enqueuedBefore null for any time
+ * @param isPicked whether an operator chose each email. Ids alone do not show that, because a command's limit sets them too
  */
 @NullMarked
-public record DeadSelection(DeadFilter filter, @Nullable Instant enqueuedBefore) {
+public record DeadBatches(DeadFilter filter, @Nullable Instant enqueuedBefore, boolean isPicked) {
+    /** Selects emails by their conditions. */
+    public DeadBatches(DeadFilter filter, @Nullable Instant enqueuedBefore) {
+        this(filter, enqueuedBefore, false);
+    }
 
     /** Applies an action, which returns how many emails it changed, to those that are not skipped. */
     BulkResult inBatches(DeskTransactions transactions, int limit, boolean requeues, ToIntFunction<List<UUID>> action) {
@@ -80,8 +85,8 @@ public record DeadSelection(DeadFilter filter, @Nullable Instant enqueuedBefore)
                         .map(RequeueRule::resultOf)
                         .orElse(ActionResult.DONE)));
         List<UUID> ids = List.copyOf(results.keySet());
-        if (requeues
-                && filter.reason() != RecipientLimit.REASON) { // resending for another cause must not release a flood
+        // Resending for another cause must not release a flood.
+        if (requeues && !isPicked && filter.reason() != RecipientLimit.REASON) {
             desk.findDead(new DeadFilter(MailDesk.Filter.ANY, ids, RecipientLimit.REASON, null), 0, Operations.BATCH)
                     .forEach(mail -> results.put(mail.id(), ActionResult.WRONG_STATE));
         }
