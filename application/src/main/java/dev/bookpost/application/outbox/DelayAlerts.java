@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.OutboxActivity;
+import dev.bookpost.domain.outbox.internal.DelayRule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.NullMarked;
 record DelayAlerts(AlertRepository alerts, Predicate<String> post) {
     private static final String PREFIX = "delayed:";
     private static final Duration HOUR = Duration.ofHours(1);
-    /** Held emails follow a recovery within five minutes. */
+    /** Emails follow a recovery within five minutes, unless their own sender is still failing. */
     private static final Duration CATCHING_UP = Duration.ofMinutes(6);
 
     /** Announces what is new. While sending has stopped, that alert speaks for these emails. */
@@ -50,8 +51,10 @@ record DelayAlerts(AlertRepository alerts, Predicate<String> post) {
             if (announce(over, false, "Emails are no longer delayed.")) {
                 over.forEach(kind -> alerts.silence(kind, HOUR));
             }
-        } else if (!isStopping && stopped.age().compareTo(CATCHING_UP) >= 0) {
-            delayed.causes()
+        } else if (!isStopping) {
+            delayed.causes().stream()
+                    .filter(cause -> stopped.age().compareTo(CATCHING_UP) >= 0
+                            || cause.kind().equals(DelayRule.SENDER))
                     .forEach(cause -> messages.put(
                             PREFIX + cause.kind(),
                             "Some emails have been waiting for over two minutes, and are still being retried. Delayed emails: %d. Reason: %s"

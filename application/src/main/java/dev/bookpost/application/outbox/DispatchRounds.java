@@ -70,6 +70,7 @@ final class DispatchRounds {
     private final Runnable afterPartialBatch;
     private final BooleanSupplier isIdle;
     private final InstantSource wallClock;
+    private final LongSupplier clock;
     private final MemoryBudget budget = new MemoryBudget(Runtime.getRuntime().maxMemory());
     private final BlockingQueue<SendResult> results = new LinkedBlockingQueue<>();
     private volatile List<ClaimedEmail> lastAbandoned = List.of();
@@ -85,7 +86,7 @@ final class DispatchRounds {
             DispatchObserver observer,
             Providers providers,
             Environment environment) {
-        LongSupplier clock = environment.clock();
+        clock = environment.clock();
         MailRules rules = setup.rules();
         this.settings = settings;
         this.transactions = transactions;
@@ -195,7 +196,10 @@ final class DispatchRounds {
             return false;
         }
         AtomicBoolean hasMoreToWake = new AtomicBoolean();
-        waking.run(() -> hasMoreToWake.set(lanes.held().wakeNext(transactions)));
+        if (lanes.demand().emails()
+                > 0) { // no faster than they are claimed, because another process may still hold them
+            waking.run(() -> hasMoreToWake.set(lanes.held().wakeNext(transactions, clock.getAsLong())));
+        }
         if (hasNothingToClaim()) {
             schedule.onProgress();
             return hasMoreToWake.get();

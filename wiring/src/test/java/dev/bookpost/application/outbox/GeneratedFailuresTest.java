@@ -22,6 +22,12 @@ class GeneratedFailuresTest {
                         : Stream.of(seeds.split(",")).mapToLong(Long::parseLong));
     }
 
+    /** A refusing fallback kept emails from a recovered primary, and another process's acceptances woke nobody. */
+    @Test
+    void the_promises_hold_for_seeds_that_found_bugs() {
+        check(LongStream.of(2_788, 2_012, 3_352));
+    }
+
     @Test
     @Tag("full")
     @Tag("simulation")

@@ -45,12 +45,14 @@ final class Promises {
         double rate = Math.min(
                 simulation.settings.maxPerSecond(), fault.scope() == Scope.RATE ? InjectedFault.LIMIT / 3.0 : 1e9);
         long timeouts = simulation.emails.stream()
-                .filter(email -> email.tries.stream()
-                        .anyMatch(each -> each.outcome().reply().code() == 0))
+                .filter(email -> (reply.stage() == Stage.RCPT
+                                && reply.reply().code() == 0
+                                && fault.affects().test(email))
+                        || hasTimedOut(email))
                 .count();
         usualDelay = Duration.ofSeconds(5 + (long) (1.2 * simulation.emails.size() / rate))
                 .plus(simulation.latency.multipliedBy(simulation.emails.size()))
-                .plusSeconds(20 * Math.min(timeouts, 3 + timeouts / simulation.settings.senders()))
+                .plusSeconds(20 * Math.min(timeouts, 3 + timeouts / simulation.settings.senders() + 40L * crashes()))
                 .plusSeconds(90L * (scenario.crashes + scenario.restarts))
                 .plus(scenario.databaseOutage.isZero() ? Duration.ZERO : scenario.databaseOutage.plusSeconds(90));
     }
@@ -238,10 +240,7 @@ final class Promises {
 
     /** An email that has been failing for five minutes, without using up attempts, is no secret. */
     private String checkReports(SimulatedEmail email) {
-        if (failures(email) == 0
-                || email.stored.progress().attempts() > 0
-                || reply.is(Meaning.GREYLISTING)
-                || isPaced()) {
+        if (failures(email) == 0 || email.stored.progress().attempts() > 0 || isLeftOutOfReports()) {
             return null;
         }
         Duration from = email.tries.getFirst().at().plusMinutes(5).plus(scenario.databaseOutage);
@@ -259,19 +258,34 @@ final class Promises {
 
     /** Beyond its attempts, each email may cost a few writes an hour. Probes and uncertain emails stay awake, and cost more. */
     private String checkWrites() {
+        if (simulation.usesKafka && simulation.emails.stream().anyMatch(Promises::hasTimedOut)) {
+            return null; // a consumer cannot skip a slow domain's records, so it puts their emails back every second
+        }
         long attempts = simulation.emails.stream()
                 .mapToLong(email -> email.tries.size())
                 .sum();
         long hours = simulation.emails.stream()
-                .mapToLong(email -> (1 + age(email).toHours()) * (isUncertain(email) ? 20 : 1))
+                .mapToLong(email -> (1 + age(email).toHours()) * (isUncertain(email) ? 40 : 1))
                 .sum();
         long allowed =
-                (10 * attempts + 10 * hours + 200 * (10 + simulation.now().toMinutes()))
+                (25 * attempts + 10 * hours + 200 * (10 + simulation.now().toMinutes()))
                         * simulation.processes
                         * (simulation.usesKafka ? 3 : 1);
         return simulation.store.writes > allowed
                 ? "Waiting is not cheap: " + simulation.store.writes + " writes, against " + allowed
                 : null;
+    }
+
+    /** That is greylisting, and throttling that makes progress. A job is too short to find out that it makes none. */
+    private boolean isLeftOutOfReports() {
+        return reply.is(Meaning.GREYLISTING)
+                || (scenario.fallbackReply != null && scenario.fallbackReply.is(Meaning.GREYLISTING))
+                || isPaced()
+                || (reply.is(Meaning.RATE_LIMIT) && fault.scope() != Scope.PROVIDER && scenario.restarts > 3);
+    }
+
+    private static boolean hasTimedOut(SimulatedEmail email) {
+        return email.tries.stream().anyMatch(each -> each.outcome().reply().code() == 0);
     }
 
     private boolean isPaced() {

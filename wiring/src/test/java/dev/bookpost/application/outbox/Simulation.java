@@ -32,6 +32,7 @@ final class Simulation {
 
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
     private static final Duration ROUND_TIME = Duration.ofMillis(4);
+    private static final Duration LONGEST_SKIP = Duration.ofMinutes(2);
     private static final Duration CONSUMER_POLL = Duration.ofMillis(100);
 
     record Alert(Duration at, String text) {}
@@ -150,6 +151,8 @@ final class Simulation {
     void askToRetryAt(Duration time) {
         at(time, () -> {
             store.retryAskedAt = START.plus(time);
+            at(time.plusSeconds(10), this::poll); // an idle dispatcher reads the request with its next report
+
             nodes.forEach(node -> node.wakeIn(Duration.ZERO));
         });
     }
@@ -286,8 +289,9 @@ final class Simulation {
                     .map(due -> timeOf(due).minus(now()))
                     .ifPresent(wait -> nodes.forEach(node -> node.wakeIn(
                             wait.isPositive()
-                                    ? wait.plusMillis(
-                                            random.nextLong(settings.poll().toMillis()))
+                                    ? Collections.min(List.of(wait, LONGEST_SKIP))
+                                            .plusMillis(random.nextLong(
+                                                    settings.poll().toMillis()))
                                     : Collections.min(List.of(idle, Duration.ofSeconds(30))))));
             if (isConsumer && !topic.isEmpty()) {
                 wakeIn(rounds.lanes().hasPause() ? idle : CONSUMER_POLL);

@@ -258,4 +258,16 @@ class WaitingSimulationTest extends SimulationFixture {
                 .extracting(alert -> alert.at().toMinutes())
                 .containsExactly(2L, 72L);
     }
+
+    @Test
+    void a_sender_that_stays_over_its_quota_is_announced_although_sending_has_recovered() {
+        enqueue(200);
+        enqueue(30, i -> ofSeconds(1 + 20L * i)).forEach(email -> email.sender = 1);
+        simulation.watchUntil(ofMinutes(4));
+
+        run(InjectedFault.of(Scope.SENDER, Stage.MESSAGE, QUOTA, email -> email.sender == 0)
+                .lasting(ofMinutes(10)));
+
+        assertThat(simulation.alerts.getLast().text()).contains("Delayed emails");
+    }
 }

@@ -4,6 +4,7 @@ import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.BusyRecipient;
+import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.internal.RecipientLimit;
 import java.io.IOException;
 import java.time.Duration;

@@ -20,6 +20,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class DelayRule {
     public static final String GREYLISTING = "GREYLISTING";
+    public static final String SENDER = "SENDER";
     public static final String THROTTLING = "THROTTLING";
 
     /** A marked email that has been due for this long is waiting for its place in the queue. */

@@ -64,6 +64,11 @@ final class AttemptLog {
                 .orElse(longer);
     }
 
+    static boolean lastFailedAtFallback(Mail mail) {
+        List<Attempt> attempts = attemptsOf(mail);
+        return !attempts.isEmpty() && startsWith(attempts.getLast(), AT_FALLBACK);
+    }
+
     static boolean hasLostLastReply(Mail mail) {
         List<Attempt> attempts = attemptsOf(mail);
         return mail.progress().uncertain() && !attempts.isEmpty() && isLostReply(attempts.getLast());

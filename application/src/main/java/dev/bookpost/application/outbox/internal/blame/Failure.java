@@ -233,7 +233,7 @@ record Failure(
                     ? Kind.SERVER_ERROR.name()
                     : DelayRule.GREYLISTING;
         }
-        return (isOnlySenderFailing || scope == Scope.ENVELOPE ? Kind.SENDER : kind).name();
+        return isOnlySenderFailing || scope == Scope.ENVELOPE ? DelayRule.SENDER : kind.name();
     }
 
     /** Returns what operators see if the provider is at fault. */

@@ -125,6 +125,15 @@ public final class FailurePolicy {
         }
         String sender = senderIfNeeded(mail);
         synchronized (this) {
+            // If the fallback has just failed this email, it may be the only one that can find out whether the primary
+            // is back.
+            if (canFailOver
+                    && role == Role.PRIMARY
+                    && AttemptLog.lastFailedAtFallback(mail)
+                    && !blame.provider().is(Failure.Scope.LOST_REPLY)
+                    && holds.admit(ownView(mail), sender, hasLiveKey, false).equals(Decision.SEND)) {
+                return Decision.SEND;
+            }
             if (canFailOver && isCutOff() && !AttemptLog.attemptsOf(mail).isEmpty()) {
                 return Decision.FAIL_OVER; // on a quiet system, it would otherwise be the probe every time
             }

@@ -40,13 +40,14 @@ public final class HeldEmails {
 
     public static final Duration LONGEST_SLEEP = Duration.ofHours(1);
 
-    /** Sleeping emails come back one by one, so that a recovery is noticed even if all the probes have been discarded. */
+    /** Sleeping emails come back one by one, so that a recovery is noticed even if all the probes fail for their own reasons. */
     private static final Duration SLEEPERS_APART = Duration.ofMinutes(1);
 
     private static final int AWAKE = 20;
     private static final int WAKE_BATCH = 100;
     private static final int BATCHES_ON_RESUME = 100;
-    private static final int MOST_SCHEDULES = 2_000;
+    /** If a party's probes are this late, another process has probably sent them. */
+    private static final Duration PROBES_MISSED_AFTER = Duration.ofMinutes(3);
 
     private record Parties(int first, int last) {
         boolean contains(int party) {
@@ -67,6 +68,8 @@ public final class HeldEmails {
     private final SequencedSet<Parties> partiesToWake = new LinkedHashSet<>(List.of(new Parties(0, Integer.MAX_VALUE)));
 
     private final Set<UUID> emailsToWake = new HashSet<>();
+    private final Map<Integer, Long> probesExpectedBy = new HashMap<>();
+    private long roundStartedAt;
     private boolean isResuming;
     private Instant resumedAt = Instant.EPOCH;
 
@@ -78,9 +81,11 @@ public final class HeldEmails {
     /** Returns how long to put back an email: the given delay if it stays awake, and otherwise longer. */
     public synchronized Duration putBack(int party, boolean isNew, Instant now, Duration delay) {
         partiesToWake.removeIf(parties -> parties.contains(party)); // its failure is not over
-        if (schedules.size() >= MOST_SCHEDULES) {
-            schedules.clear();
+        if (party == Wait.NOT_HELD) {
+            return delay;
         }
+        probesExpectedBy.merge(
+                party, roundStartedAt + delay.plus(PROBES_MISSED_AFTER).toNanos(), Math::max);
         Schedule schedule = schedules.computeIfAbsent(new ScheduleKey(party, isNew), key -> new Schedule());
         Instant turn = now.plus(delay);
         schedule.awakeUntil.removeIf(time -> !time.isAfter(now));
@@ -119,11 +124,18 @@ public final class HeldEmails {
      * Wakes the next batch, if any was asked for, and returns whether there are more. If that fails, those emails come back when
      * their sleep ends.
      */
-    public boolean wakeNext(OutboxTransactions transactions) {
+    public boolean wakeNext(OutboxTransactions transactions, long nanoTime) {
         Parties parties;
         List<UUID> ids;
         int batchesOfAll;
         synchronized (this) {
+            roundStartedAt = nanoTime;
+            probesExpectedBy.forEach((party, time) -> {
+                if (nanoTime - time > 0) {
+                    partiesToWake.add(new Parties(party, party));
+                }
+            });
+            probesExpectedBy.values().removeIf(time -> nanoTime - time > 0);
             parties = partiesToWake.isEmpty() ? null : partiesToWake.removeFirst();
             ids = List.copyOf(emailsToWake);
             emailsToWake.clear();
