@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The conditions of an operator's search. An email must meet all of them, and null means any.
  *
  * @param before matches emails that were enqueued before this time
- * @param afterSeq matches emails with a higher sequence number
+ * @param afterSeq matches emails with a higher sequence number. Any value but 0 tells a store that the range is short
  * @param upToSeq matches emails with this sequence number or a lower one
  */
 @NullMarked
@@ -26,6 +26,9 @@ public record EmailQuery(
         @Nullable Collection<UUID> ids,
         long afterSeq,
         long upToSeq) {
+
+    /** The {@code afterSeq} of a short range that starts with the oldest email. */
+    public static final long BEFORE_OLDEST = -1;
 
     /** Returns the query that has no other condition than the filter. */
     public static EmailQuery of(MailDesk.Filter filter) {

@@ -83,7 +83,7 @@ public record ListPage(
                         .search(EmailQuery.of(Filter.ANY).between(0, after), new Page.Request(null, 1))
                         .items()
                         .isEmpty();
-        return query.between(hasOlder ? after : 0, newest);
+        return query.between(hasOlder ? after : EmailQuery.BEFORE_OLDEST, newest);
     }
 
     private static boolean needsWindow(Visit visit, SearchText text, EmailQuery query) {

@@ -112,7 +112,7 @@ record EmailSearch(DSLContext db, EmailQuery query) {
         if (query.ids() != null) {
             return "primary";
         }
-        if (query.afterSeq() > 0) {
+        if (query.afterSeq() != 0) {
             return "by_seq";
         }
         if (filter.reference() != null) {
