@@ -44,7 +44,7 @@ abstract class ConsoleContract extends FloodContract {
         assertThat(ConsoleClient.textOf(latePreview)).contains("Content is deleted");
         assertThat(console.page("/")).contains("1 email requeued by operator");
         assertThat(console.page("/mails/" + id))
-                .containsSubsequence(">Accepted<", "requeued by operator", ">Permanent failure<", ">Queued<");
+                .containsSubsequence(">Accepted<", "requeued by operator", ">Refused<", ">Queued<");
         assertThat(console.page("/suppressions")).contains("No addresses are suppressed");
     }
 

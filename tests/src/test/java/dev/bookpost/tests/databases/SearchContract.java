@@ -244,4 +244,14 @@ abstract class SearchContract extends DeskContract {
         assertThat(ConsoleClient.textOf(console.get("/mails?q=" + "a".repeat(2_001))))
                 .contains("2,000 characters");
     }
+
+    @Test
+    void a_search_with_a_misspelled_filter_offers_no_action_on_all_results() {
+        commit(welcome(ANN));
+
+        assertThat(console.page("/mails?state=waiting&since=2020-01-01")).contains("discard-queued-all");
+        assertThat(console.page("/mails?state=waiting&snce=2999-01-01"))
+                .contains(ANN)
+                .doesNotContain("discard-queued-all");
+    }
 }

@@ -142,14 +142,19 @@ public record BulkPage(
             throw ConsoleError.invalid("fault.unreadable", "do");
         }
         List<String> confirmation = isAboutQueue(visit) ? List.of("upTo", "matched") : List.of("before");
-        for (String field : visit.parameters().values().keySet()) {
-            if (!Search.FIELDS.contains(field)
-                    && !confirmation.contains(field)
-                    && !OTHER_FIELD.matcher(field).matches()
-                    && !visit.hiddenFields().containsKey(field)) {
-                throw ConsoleError.invalid("fault.unreadable", field);
-            }
-        }
+        unknownField(visit, confirmation).ifPresent(field -> {
+            throw ConsoleError.invalid("fault.unreadable", field);
+        });
+    }
+
+    /** Returns a field of the request that is neither a filter nor one of these. */
+    static Optional<String> unknownField(Visit visit, List<String> expected) {
+        return visit.parameters().values().keySet().stream()
+                .filter(field -> !Search.FIELDS.contains(field)
+                        && !expected.contains(field)
+                        && !OTHER_FIELD.matcher(field).matches()
+                        && !visit.hiddenFields().containsKey(field))
+                .findFirst();
     }
 
     private static List<UUID> ids(List<String> texts) {
@@ -167,7 +172,9 @@ public record BulkPage(
 
     /** Returns the question that the page asks. */
     public String title() {
-        return visit.text(key(), plan.result().matched());
+        return willBeDone() == 0
+                ? visit.text("check.nothing")
+                : visit.text(key(), plan.result().matched());
     }
 
     /** Returns how many emails the action will change. */

@@ -45,6 +45,8 @@ public record ListPage(
     /** How many consecutive emails a search reads at a time, if no index narrows it. */
     public static final int WINDOW = 50_000;
 
+    private static final List<String> PAGE_FIELDS = List.of("state", "cursor", "window", "requeued", "discarded");
+
     static ConsoleResponse show(Visit visit) {
         Parameters given = visit.parameters();
         Operations operations = visit.operations();
@@ -58,7 +60,8 @@ public record ListPage(
                 new ListPage(
                         visit,
                         query,
-                        text.hasExactMatch(visit),
+                        text.hasExactMatch(visit)
+                                && BulkPage.unknownField(visit, PAGE_FIELDS).isEmpty(),
                         tab,
                         query.reason() == null
                                 ? operations.count(query)

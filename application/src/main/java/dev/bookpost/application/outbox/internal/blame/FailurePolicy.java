@@ -212,7 +212,11 @@ public final class FailurePolicy {
                 ? failover.afterFallback(mail, failure, evidence)
                 : failover.afterPrimary(mail, failure, evidence, role == Role.PRIMARY);
         boolean isSuspectedLimit = verdict.equals(new Verdict.RateLimit(true));
-        boolean isThrottling = isSuspectedLimit || (failure.kind() == Failure.Kind.RATE_LIMIT && !history.isLasting());
+        // A new process has no history, but the email's log shows whether it has been making progress.
+        boolean isThrottling = isSuspectedLimit
+                || (failure.kind() == Failure.Kind.RATE_LIMIT
+                        && !history.isLasting()
+                        && (history.isTemporary() || AttemptLog.attemptsOf(mail).size() < ConsecutiveFailures.SEVERAL));
         return new Judgement(
                 decided,
                 paceAfter(failure, isSuspectedLimit),
