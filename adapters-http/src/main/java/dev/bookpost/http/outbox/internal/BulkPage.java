@@ -172,9 +172,7 @@ public record BulkPage(
 
     /** Returns the question that the page asks. */
     public String title() {
-        return willBeDone() == 0
-                ? visit.text("check.nothing")
-                : visit.text(key(), plan.result().matched());
+        return visit.text(key(), willBeDone() == 0 ? 0 : plan.result().matched());
     }
 
     /** Returns how many emails the action will change. */
