@@ -9,6 +9,7 @@ import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.mail.MailParseException;
 import org.springframework.mail.javamail.JavaMailSender;
 import org.springframework.mail.javamail.MimeMailMessage;
@@ -114,5 +115,26 @@ class SpringOptionsTest extends SpringHost {
                     .hasMessageContaining("X-Bookpost-" + invalid.split(":", 2)[0]);
         }
         assertThat(outbox.stats().due()).isZero();
+    }
+
+    @Test
+    void an_email_that_is_retried_for_days_shows_in_the_health_details() {
+        provider.answer("RCPT", "552 5.2.2 Full");
+        start(QUEUE_ONLY, "bookpost.outbox.retry-for=3d").send(message(ANN));
+        context.getBean(MailOutbox.class).sendDue();
+        passTenMinutes();
+        db.execute("update bookpost.email_outbox set waiting_since = waiting_since - interval '10 min'");
+
+        var health = context.getBean("mailOutboxHealthIndicator", HealthIndicator.class)
+                .health();
+
+        assertThat(health.getStatus().getCode()).isEqualTo("UP");
+        assertThat(health.getDetails()).containsEntry("delayed", 1);
+    }
+
+    @Test
+    void retry_for_cannot_be_combined_with_counting_all_failures() {
+        assertThatThrownBy(() -> start("bookpost.outbox.retry-for=3d", "bookpost.outbox.count-all-failures=true"))
+                .hasStackTraceContaining("contradict each other");
     }
 }

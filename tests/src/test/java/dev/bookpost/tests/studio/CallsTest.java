@@ -149,7 +149,16 @@ class CallsTest extends StudioFixture {
             assertThat(adult.page(booking)).doesNotContain("outage");
             STUDIO.db.execute("update outbox_dispatcher set relay_state = 'REACHABLE'");
             assertThat(STUDIO.operator.page("/studio/day")).doesNotContain("Emails aren’t being sent");
+            STUDIO.db.execute("delete from email_outbox");
+            assertThat(STUDIO.operator.page("/studio/day")).doesNotContain("Emails are delayed");
+            STUDIO.db.execute("""
+                    insert into email_outbox (kind, version, reference, recipient, locale, payload, due_at, waiting_since,
+                        next_attempt_at, wait_cause, wait_party)
+                    values ('held', 1, gen_random_uuid(), 'held@mail.example', 'en', '{}', now() - interval '3 min',
+                        now() - interval '3 min', now() + interval '1 hour', 'SENDER', 7)""");
+            assertThat(STUDIO.operator.page("/studio/day")).contains("Emails are delayed");
         } finally {
+            STUDIO.db.execute("delete from email_outbox where kind = 'held'");
             STUDIO.db.execute("delete from outbox_dispatcher");
         }
     }

@@ -194,9 +194,11 @@ final class Promises {
         return email.endedAt.compareTo(due) > 0 ? "An email did not follow the recovery by " + due : null;
     }
 
-    /** Whether it is another party's new urgent email. Kafka keeps its order, and probes after lost replies are slow. */
+    /** Whether it is another party's new urgent email. One that the fallback failed has its own retry,
+     * Kafka keeps its order, and probes after lost replies are slow. */
     private boolean isBystander(SimulatedEmail email) {
         return !fault.affects().test(email)
+                && email.tries.stream().noneMatch(Promises::isFailure)
                 && !email.isBulk
                 && !simulation.usesKafka
                 && !(reply.is(Meaning.LOST) && fault.scope() != Scope.SENDER);
