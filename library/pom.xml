@@ -103,6 +103,7 @@
             <configuration>
               <doclint>all,-missing</doclint>
               <quiet>true</quiet>
+              <use>false</use> <!-- Those pages would link to types that are left out. -->
               <detectOfflineLinks>false</detectOfflineLinks>
               <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
               <sourcepath>${project.build.directory}/sources</sourcepath>
