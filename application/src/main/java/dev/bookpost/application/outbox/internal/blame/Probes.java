@@ -67,7 +67,7 @@ final class Probes {
         return !mail.readAt().isBefore(turnOf(mail, isCostly, mail.progress().attempts()));
     }
 
-    /** Lets this email probe when it is claimed, whoever's turn it is. */
+    /** Lets this email probe when it is claimed, even if it is not its turn. */
     void invite(UUID email, Instant now) {
         invited = email;
         invitedAt = now;
