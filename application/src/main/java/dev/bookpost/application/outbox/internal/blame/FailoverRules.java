@@ -6,7 +6,6 @@ import dev.bookpost.application.outbox.internal.waiting.HeldEmails;
 import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailProgress;
-import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.WaitRepository;
 import java.time.Duration;
@@ -65,9 +64,7 @@ record FailoverRules(Retries retries) {
         Mail own = AttemptLog.seenBy(false, mail);
         MailProgress next = retries.after(own, failure, evidence);
         Mail decided = AttemptLog.append(mail, next, logged("", failure));
-        boolean isExcused = next.state() == MailState.PENDING
-                && next.attempts() == mail.progress().attempts();
-        if (!hasFallback || !isExcused || !mayTakeFallback(own, failure, evidence)) {
+        if (!hasFallback || !Retries.isUncounted(mail, next) || !mayTakeFallback(own, failure, evidence)) {
             return decided;
         }
         boolean isFirstNote = AttemptLog.latest(AttemptLog.FOR_FALLBACK, mail).isEmpty();

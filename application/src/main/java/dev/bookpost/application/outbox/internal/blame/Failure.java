@@ -39,7 +39,7 @@ record Failure(
         String signature,
         String messageKey,
         String sender,
-        String recipient,
+        String recipientDomain,
         Instant at) {
     private static final Pattern WORD = Pattern.compile("(?<!\\S)\\p{L}+(?=[:;,.!]?(\\s|$))");
     /** How the adapters begin the text of a failure that came before the email. */
@@ -123,7 +123,7 @@ record Failure(
                 signature(reply.code(), reply.text()),
                 messageKey,
                 attempt.sender(),
-                mail.recipient(),
+                mail.recipientDomain(),
                 attempt.endedAt());
     }
 
@@ -201,7 +201,7 @@ record Failure(
 
     Failure asLastingLimit() {
         return new Failure(
-                outcome, stage, kind, Scope.LASTING_LIMIT, reply, signature, messageKey, sender, recipient, at);
+                outcome, stage, kind, Scope.LASTING_LIMIT, reply, signature, messageKey, sender, recipientDomain, at);
     }
 
     /** Whether it can start or continue a hold. */
@@ -249,10 +249,6 @@ record Failure(
             case SENDER -> RelayState.SENDER_REFUSED;
             default -> RelayState.REJECTING;
         };
-    }
-
-    String recipientDomain() {
-        return recipient.substring(recipient.lastIndexOf('@') + 1);
     }
 
     /** Returns the text for places that outlive the email. Operators need our sender's address, but no recipient's. */

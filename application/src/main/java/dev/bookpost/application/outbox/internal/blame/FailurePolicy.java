@@ -6,7 +6,6 @@ import dev.bookpost.application.outbox.internal.payload.PayloadFields;
 import dev.bookpost.application.outbox.internal.waiting.HeldEmails;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailRules;
-import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.RejectionCause;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
@@ -251,9 +250,9 @@ public final class FailurePolicy {
     }
 
     private static WaitRepository.Wait markOf(Mail before, Mail after, String cause) {
-        boolean isUncounted = after.progress().state() == MailState.PENDING
-                && after.progress().attempts() == before.progress().attempts();
-        return isUncounted ? new WaitRepository.Wait(cause, WaitRepository.Wait.NOT_HELD) : WaitRepository.Wait.NONE;
+        return Retries.isUncounted(before, after.progress())
+                ? new WaitRepository.Wait(cause, WaitRepository.Wait.NOT_HELD)
+                : WaitRepository.Wait.NONE;
     }
 
     private Mail ownView(Mail mail) {

@@ -172,6 +172,12 @@ record Retries(MailRules rules, @Nullable Duration retryFor, boolean isFallback)
         return limit().minus(failingFor(mail));
     }
 
+    /** Whether the email will be retried without having used an attempt. */
+    static boolean isUncounted(Mail before, MailProgress next) {
+        return next.state() == MailState.PENDING
+                && next.attempts() == before.progress().attempts();
+    }
+
     static Duration failingFor(Mail mail) {
         return Duration.between(asFailing(mail).failingSince(), mail.readAt());
     }
