@@ -8,6 +8,7 @@ import dev.bookpost.application.outbox.SendDueUseCase;
 import dev.bookpost.application.outbox.internal.FloodAlert;
 import dev.bookpost.application.outbox.internal.LimitingTransactions;
 import dev.bookpost.application.outbox.internal.OutboxOptions;
+import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.OperatorStore;
@@ -17,11 +18,13 @@ import dev.bookpost.domain.outbox.internal.RecipientLimit;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -90,15 +93,35 @@ class RunawayLoopTest extends StoreFixture {
         assertThat(queries).hasValue(1);
     }
 
-    /** Returns one round of a new process. */
-    private Runnable start(RecipientLimit limit, boolean usesKafka) {
-        FloodAlert alert = new FloodAlert(
+    @Test
+    void a_process_that_only_logs_does_not_silence_one_with_a_webhook() {
+        List<String> posted = new ArrayList<>();
+        now = Instant.EPOCH;
+        IntStream.range(0, 100).forEach(i -> commit(welcome(ANN)));
+
+        for (AlertChannel channel : Arrays.<AlertChannel>asList(null, posted::add)) {
+            FloodAlert alert = floodAlert(RecipientLimit.NONE, channel);
+            commit(welcome(ANN));
+            sendDue(RecipientLimit.NONE, gateway, alert);
+            alert.check();
+        }
+
+        assertThat(posted).singleElement().asString().startsWith("102 emails");
+    }
+
+    private FloodAlert floodAlert(RecipientLimit limit, AlertChannel channel) {
+        return new FloodAlert(
                 (emails, period) ->
                         ((OperatorStore) database.store).manage(desk -> desk.busyRecipients(emails, period)),
                 limit,
                 database.store.alerts(),
-                message -> alerts.add(now),
+                channel,
                 () -> now);
+    }
+
+    /** Returns one round of a new process. */
+    private Runnable start(RecipientLimit limit, boolean usesKafka) {
+        FloodAlert alert = floodAlert(limit, message -> alerts.add(now));
         return () -> {
             (usesKafka ? publisherAndConsumer() : List.<MailGateway>of(gateway))
                     .forEach(role -> sendDue(limit, role, alert));

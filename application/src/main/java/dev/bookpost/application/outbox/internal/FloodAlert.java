@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 @NullMarked
 public final class FloodAlert {
     private static final Logger log = LoggerFactory.getLogger(FloodAlert.class);
-    private static final String KIND = "flood";
+
     private static final int USUAL_MOST = 100;
     private static final Duration CHECK_EVERY = Duration.ofMinutes(1);
 
@@ -30,6 +30,7 @@ public final class FloodAlert {
     private final RecipientLimit limit;
     private final AlertRepository alerts;
     private final AlertChannel channel;
+    private final String kind;
     private final InstantSource clock;
     private volatile boolean hasNewEmails;
     private Instant nextCheck = Instant.MIN;
@@ -45,6 +46,7 @@ public final class FloodAlert {
         this.limit = limit;
         this.alerts = alerts;
         this.channel = channel == null ? message -> log.warn("Alert: {}", message) : channel;
+        kind = channel == null ? "flood-logged" : "flood"; // a log line must not silence another process's webhook
         this.clock = clock;
     }
 
@@ -72,12 +74,12 @@ public final class FloodAlert {
                     .filter(busy -> !limit.exempts(busy.address()))
                     .max(Comparator.comparingInt(BusyRecipient::emails))
                     .orElse(null);
-            if (busiest != null && alerts.reserve(KIND, true)) {
+            if (busiest != null && alerts.reserve(kind, true)) {
                 channel.post(
                         busiest.emails() + " emails were queued for one address in 24 hours, such as email "
                                 + busiest.emailId()
                                 + ". If that is a bug, pause sending and discard them. If it is expected, add the address to unlimited-recipients.");
-                alerts.silence(KIND, RecipientLimit.PERIOD);
+                alerts.silence(kind, RecipientLimit.PERIOD);
             }
         } catch (IOException e) {
             hasNewEmails = true;
