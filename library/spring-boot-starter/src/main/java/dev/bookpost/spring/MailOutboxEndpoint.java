@@ -14,7 +14,6 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.QuotedLinks;
-import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.OutboxActions;
 import java.security.Principal;
@@ -89,7 +88,12 @@ final class MailOutboxEndpoint {
                 case "providers" -> outbox.get().providers();
                 case "suppressions" -> outbox.get().suppressions(cursor, rows).map(QuotedLinks::mask);
                 case "emails" ->
-                    emails(outbox.get().search(filter(recipient, reference, kind, since), states(state), cursor, rows));
+                    emails(outbox.get()
+                            .search(
+                                    new EmailConditions(recipient, reference, kind, since, null).filter(),
+                                    states(state),
+                                    cursor,
+                                    rows));
                 default ->
                     outbox.get()
                             .status(uuid(what))
@@ -98,15 +102,6 @@ final class MailOutboxEndpoint {
                             .orElse(null);
             };
         });
-    }
-
-    private static EmailFilter filter(
-            @Nullable String recipient, @Nullable String reference, @Nullable String kind, @Nullable String since) {
-        EmailFilter filter =
-                recipient == null ? EmailFilter.all() : EmailFilter.all().recipient(recipient);
-        filter = reference == null ? filter : filter.reference(reference);
-        filter = kind == null ? filter : filter.kind(kind);
-        return since == null ? filter : filter.since(QueueDiscard.time("since", since));
     }
 
     private Page<Email> emails(Page<TrackedMail> page) {
@@ -153,51 +148,38 @@ final class MailOutboxEndpoint {
                     () -> QueueDiscard.run(actions, hasOtherFields ? null : filter, dryRun, upTo, matched));
         }
         return rejectingBadInput(() -> {
-            boolean isFiltered =
-                    Stream.of(recipient, reference, kind, since, reason).anyMatch(Objects::nonNull);
             if (!action.equals("requeue-all")) {
                 // A field is refused only if ignoring it would do more than was asked, as with a pause for one kind.
-                require(!Boolean.TRUE.equals(dryRun), "Only requeue-all has a dry run");
+                require(!Boolean.TRUE.equals(dryRun), "Only requeue-all and discard-queued have a dry run");
                 require(
                         SINGLE_TARGET_ACTIONS.contains(action)
                                 || Stream.of(recipient, reference, kind, since)
                                         .allMatch(given -> given == null || given.equals(address)),
-                        "Only requeue-all takes filters");
+                        "Only requeue-all and discard-queued take filters");
                 return apply(actions, action, id, requireNonNullElse(address, ""));
             }
             require(
                     id == null && address == null,
-                    "requeue-all takes recipient, reference, kind, since and reason as filters");
-            require(isFiltered || Boolean.TRUE.equals(all), "requeue-all needs a filter, or all set to true");
+                    "requeue-all takes recipient, reference, kind, since, before and reason as filters");
+            EmailConditions conditions = new EmailConditions(recipient, reference, kind, since, before);
+            Map<String, @Nullable String> applied = conditions.byName();
+            if (reason != null) {
+                applied.put("reason", reason);
+            }
+            require(!applied.isEmpty() || Boolean.TRUE.equals(all), "requeue-all needs a filter, or all set to true");
             // Actuator drops unknown fields, so a default would turn a misspelled dry run into a real one.
             require(dryRun != null, "requeue-all needs dryRun: true to count the emails, or false to send them");
 
             BulkResult result = actions.requeueAll(
-                    filter(recipient, reference, kind, since),
+                    conditions.filter(),
                     reason == null ? null : oneOf("reason", Reason.values(), reason),
                     Boolean.TRUE.equals(dryRun));
             Map<String, Object> response = new TreeMap<>(
                     Map.of("matched", result.matched(), "requeued", result.done(), "skipped", result.skipped()));
             response.put("dryRun", Boolean.TRUE.equals(dryRun));
-            response.put("filter", applied(recipient, reference, kind, since, reason));
+            response.put("filter", applied);
             return response;
         });
-    }
-
-    private static Map<String, @Nullable String> applied(
-            @Nullable String recipient,
-            @Nullable String reference,
-            @Nullable String kind,
-            @Nullable String since,
-            @Nullable String reason) {
-        Map<String, @Nullable String> applied = new TreeMap<>();
-        applied.put("recipient", recipient);
-        applied.put("reference", reference);
-        applied.put("kind", kind);
-        applied.put("since", since);
-        applied.put("reason", reason);
-        applied.values().removeIf(Objects::isNull);
-        return applied;
     }
 
     private static Map<String, Object> apply(OutboxActions outbox, String action, @Nullable String id, String address) {

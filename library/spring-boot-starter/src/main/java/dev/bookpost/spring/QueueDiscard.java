@@ -7,11 +7,8 @@ import dev.bookpost.domain.outbox.BulkResult;
 import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.outbox.OutboxActions;
 import java.net.URLDecoder;
-import java.time.Instant;
-import java.time.format.DateTimeParseException;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -50,32 +47,22 @@ final class QueueDiscard {
     }
 
     private static EmailFilter parse(String conditions) {
-        EmailFilter filter = EmailFilter.all();
         if (conditions.equals("all")) {
-            return filter;
+            return EmailFilter.all();
         }
-        Set<String> seen = new HashSet<>();
+        Map<String, String> given = new HashMap<>();
         for (String condition : conditions.split("&", -1)) {
             String[] parts = condition.split("=", 2);
-            Assert.isTrue(parts.length == 2 && seen.add(parts[0]), USAGE);
-            String value = URLDecoder.decode(parts[1].replace("+", "%2B"), UTF_8);
-            filter = switch (parts[0]) {
-                case "recipient" -> filter.recipient(value);
-                case "reference" -> filter.reference(value);
-                case "kind" -> filter.kind(value);
-                case "since" -> filter.since(time("since", value));
-                case "before" -> filter.before(time("before", value));
-                default -> throw new IllegalArgumentException(USAGE);
-            };
+            Assert.isTrue(parts.length == 2 && !given.containsKey(parts[0]), USAGE);
+            given.put(parts[0], URLDecoder.decode(parts[1].replace("+", "%2B"), UTF_8));
         }
-        return filter;
-    }
-
-    static Instant time(String name, String text) {
-        try {
-            return Instant.parse(text);
-        } catch (DateTimeParseException e) {
-            throw new IllegalArgumentException(name + " must be a time such as 2027-03-14T02:30:00Z", e);
-        }
+        EmailConditions known = new EmailConditions(
+                given.get("recipient"),
+                given.get("reference"),
+                given.get("kind"),
+                given.get("since"),
+                given.get("before"));
+        Assert.isTrue(known.byName().equals(given), USAGE);
+        return known.filter();
     }
 }

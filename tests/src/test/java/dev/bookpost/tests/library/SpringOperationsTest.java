@@ -135,6 +135,10 @@ class SpringOperationsTest extends SpringHost {
                 .isEqualTo("{dryRun=true, filter={kind=email}, matched=1, requeued=0, skipped={SUPPRESSED=1}}");
         assertThat(call("act", Map.of("action", "requeue-all", "dryRun", false, "since", "2999-01-01T00:00:00Z")))
                 .startsWith("{dryRun=false, filter={since=2999-01-01T00:00:00Z}, matched=0,");
+        assertThat(call(
+                        "act",
+                        Map.of("action", "requeue-all", "dryRun", true, "all", true, "before", "2020-01-01T00:00:00Z")))
+                .startsWith("{dryRun=true, filter={before=2020-01-01T00:00:00Z}, matched=0,");
         assertThatThrownBy(() -> call("act", Map.of("action", "requeue-all", "all", true, "dry-run", true)))
                 .hasMessageContaining("needs dryRun");
         assertThat(call("read", Map.of("what", "emails", "since", "2999-01-01T00:00:00Z")))
