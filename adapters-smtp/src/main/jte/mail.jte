@@ -4,6 +4,7 @@
 !{var colour = mail.studio().colour().code();}
 !{var background = look.background() == null ? colour : look.background();}
 !{var height = mail.texts().locale().getLanguage().equals("ko") ? "1.7" : "1.55";}
+<%-- These two hold only constants, so they are not escaped again for every email. --%>
 !{var lines = "word-break:keep-all;overflow-wrap:anywhere;line-height:" + height;}
 !{var family = "-apple-system,'Segoe UI',Roboto,'Apple SD Gothic Neo','Malgun Gothic','Noto Sans KR',sans-serif";}
 <!doctype html>
@@ -33,7 +34,7 @@
 <body class="page" style="margin:0;padding:0;background:#f4f6f7">
 <div style="display:none;max-height:0;overflow:hidden">${mail.preview()}</div>
 <table class="page" role="presentation" width="100%" cellpadding="0" cellspacing="0" border="0" style="background:#f4f6f7"><tr><td align="center" style="padding:24px 12px">
-<table class="card" role="presentation" width="100%" cellpadding="0" cellspacing="0" border="0" style="max-width:600px;background:#ffffff;color:#192024;border-radius:16px;font-family:${family};font-size:16px;${lines}">
+<table class="card" role="presentation" width="100%" cellpadding="0" cellspacing="0" border="0" style="max-width:600px;background:#ffffff;color:#192024;border-radius:16px;font-family:$unsafe{family};font-size:16px;$unsafe{lines}">
 <tr><td style="padding:20px 28px"><img src="cid:logo.png" height="28" alt="" style="vertical-align:middle;border:0"> <strong style="display:inline-block;vertical-align:middle;padding-left:6px">${mail.studio().name()}</strong></td></tr>
 <tr><td class="${look.css()}" bgcolor="${background}" style="padding:28px;background:${background};color:${look.time()}">
 <p class="word" style="margin:0 0 8px;font-size:16px;font-weight:600;color:${look.word()}">${mail.state()}</p>
@@ -62,7 +63,7 @@ ${line.get()}@if(!line.isLast())<br>@endif
 @endif
 </td></tr>
 </table>
-<p class="soft" style="max-width:544px;margin:16px auto 0;font-family:${family};font-size:13px;${lines};color:#566167;text-align:left;white-space:pre-line">${mail.studio().contact()}<br>${mail.why()}@if(mail.unsubscribe() != null) <a class="soft" href="${mail.unsubscribe()}" style="color:#566167">${mail.texts().get("mail.unsubscribe")}</a>@endif</p>
+<p class="soft" style="max-width:544px;margin:16px auto 0;font-family:$unsafe{family};font-size:13px;$unsafe{lines};color:#566167;text-align:left;white-space:pre-line">${mail.studio().contact()}<br>${mail.why()}@if(mail.unsubscribe() != null) <a class="soft" href="${mail.unsubscribe()}" style="color:#566167">${mail.texts().get("mail.unsubscribe")}</a>@endif</p>
 </td></tr></table>
 </body>
 </html>

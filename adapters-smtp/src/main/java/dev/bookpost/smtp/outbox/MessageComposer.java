@@ -131,7 +131,8 @@ public final class MessageComposer implements EmailComposer {
         if (text != null && content.html() != null) {
             // Base64 lets the email use EncodedBody. Unlike the default encoding, it does not convert line endings.
             email.withContentTransferEncoding(ContentTransferEncoding.BASE_64)
-                    .withPlainText(text.replaceAll("\r\n?|\n", "\r\n"));
+                    .withPlainText(
+                            text.replace("\r\n", "\n").replace('\r', '\n').replace("\n", "\r\n"));
         }
         if (content.replyTo() != null) {
             email.withReplyTo(new Recipient(null, content.replyTo(), null));
