@@ -2,8 +2,11 @@ package dev.bookpost.tests.library;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.delivery.MockEndpoint;
+import dev.bookpost.tests.spring.RecordingServer;
+import dev.bookpost.tests.spring.job.AsyncSignUps;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,19 +14,21 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.mail.javamail.JavaMailSender;
 
-/** Runs the first block of properties in the production checklist. */
+/** Runs the blocks of properties in the production checklist. */
 class ProductionChecklistTest extends SpringHost {
     private static final String FULL = "full@mail.example";
     private static final String ORDERS = "orders@shop.example";
 
     @Test
     void it_retries_alerts_limits_keeps_subjects_and_sets_an_expiry() throws IOException {
-        String block = Files.readString(Path.of("../docs/production.md")).split("```(properties\n)?", 3)[1];
+
         MockEndpoint webhook = closeLater(new MockEndpoint(number -> "ok"));
         provider.script = (stage, address) -> stage.equals("RCPT") && address.equals(FULL) ? "552 5.2.2 Full" : null;
-        JavaMailSender sender = start(Stream.concat(block.lines(), Stream.of("ALERT_WEBHOOK_URL=" + webhook.url()))
+        JavaMailSender sender = start(Stream.concat(block(0), Stream.of("ALERT_WEBHOOK_URL=" + webhook.url()))
                 .toArray(String[]::new));
 
         sender.send(message(FULL));
@@ -36,5 +41,42 @@ class ProductionChecklistTest extends SpringHost {
                         "select concat_ws('|', state, attempt_count, round(extract(epoch from expires_at - due_at) / 3600), subject is not null) from bookpost.email_outbox where recipient = ?",
                         FULL))
                 .isEqualTo(List.of("PENDING|0|96|t"));
+    }
+
+    @Test
+    void with_gmails_settings_an_async_method_sends_only_after_a_commit(@TempDir Path folder) throws Exception {
+        RecordingServer server = closeLater(new RecordingServer(folder));
+        Stream<String> local = Stream.of(
+                "spring.mail.host=localhost",
+                "spring.mail.port=" + server.port(),
+                "spring.mail.properties.mail.smtp.ssl.trust=localhost",
+                "bookpost.outbox.dispatch=false",
+                "GMAIL_APP_PASSWORD=abcd efgh ijkl mnop",
+                "ALERT_WEBHOOK_URL="
+                        + closeLater(new MockEndpoint(number -> "ok")).url());
+        Stream<String> documented = Stream.concat(block(0), block(1))
+                .filter(line -> !line.startsWith("spring.mail.host") && !line.startsWith("spring.mail.port"));
+        start(
+                pool,
+                beans -> {
+                    beans.registerBean(
+                            DataSourceTransactionManager.class, () -> new DataSourceTransactionManager(pool));
+                    beans.registerBean(AsyncSignUps.class);
+                },
+                Stream.concat(documented, local).toArray(String[]::new));
+
+        AsyncSignUps.signUpWithEach(context);
+        context.getBean(MailOutbox.class).sendDue();
+
+        assertThat(server.deliveries)
+                .allMatch(email -> email.encrypted() && email.login().equals("your.shop@gmail.com"))
+                .extracting(RecordingServer.Delivery::recipient)
+                .containsExactlyInAnyOrderElementsOf(AsyncSignUps.committedRecipients());
+    }
+
+    private static Stream<String> block(int index) throws IOException {
+        return Files.readString(Path.of("../docs/production.md"))
+                .split("```(properties\n)?", -1)[2 * index + 1]
+                .lines();
     }
 }

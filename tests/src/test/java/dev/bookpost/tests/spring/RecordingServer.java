@@ -28,9 +28,9 @@ public final class RecordingServer implements AutoCloseable {
     static final String PASSWORD = "changeit";
 
     /** @param message without what may differ between two sends; only its start if it is large */
-    record Delivery(String sender, String recipient, boolean encrypted, String login, String message) {}
+    public record Delivery(String sender, String recipient, boolean encrypted, String login, String message) {}
 
-    final List<Delivery> deliveries = new CopyOnWriteArrayList<>();
+    public final List<Delivery> deliveries = new CopyOnWriteArrayList<>();
     final Path keyStore;
     private final SMTPServer server;
 
