@@ -7,6 +7,7 @@ import dev.bookpost.application.outbox.ClaimEmailsUseCase;
 import dev.bookpost.application.outbox.ClaimedEmail;
 import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.application.outbox.Dispatcher;
+import dev.bookpost.application.outbox.DispatcherClock;
 import dev.bookpost.application.outbox.DispatcherSettings;
 import dev.bookpost.application.outbox.Providers;
 import dev.bookpost.application.outbox.SendEmailUseCase;
@@ -35,6 +36,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -53,6 +55,13 @@ class DispatcherTest {
     private Dispatcher dispatcher(MailRules rules, Duration poll) {
         DispatcherSettings settings = new DispatcherSettings(4, 20, poll, Duration.ofSeconds(1), MOMENT);
         return new Dispatcher(outbox, gateway, rules, settings, new DispatchObserver() {});
+    }
+
+    private DispatcherClock useSimulatedClock() {
+        DispatcherSettings settings = new DispatcherSettings(4, 20, MOMENT, Duration.ofSeconds(30), MOMENT);
+        DispatcherClock clock = new DispatcherClock(outbox, gateway, RULES, settings);
+        dispatcher = clock.dispatcher();
+        return clock;
     }
 
     @AfterEach
@@ -84,18 +93,21 @@ class DispatcherTest {
 
     @Test
     void an_unreachable_relay_costs_no_attempt_and_is_asked_again_with_one_mail() {
+        DispatcherClock clock = useSimulatedClock();
         gateway.answerWith(mail -> new Unreachable(new Reply(0, "Connection refused")));
         List<UUID> mails = add(50, null);
         dispatcher.start();
-        Eventually.until(() -> !gateway.given().isEmpty());
-        untilWaiting(mails);
+        Eventually.until(() -> outbox.relay() == RelayState.UNREACHABLE);
+        untilWaiting(mails, clock);
         int asked = gateway.given().size();
         assertThat(asked).isLessThanOrEqualTo(4); // as many as there are senders
+        clock.advance(Duration.ofSeconds(1));
         Eventually.until(() -> gateway.given().size() > asked);
-        untilWaiting(mails);
+        untilWaiting(mails, clock);
         assertThat(gateway.given()).hasSize(asked + 1);
 
         gateway.answerWith(new FakeGateway()::send);
+        clock.advance(Duration.ofSeconds(2));
         untilSent(mails);
     }
 
@@ -170,6 +182,7 @@ class DispatcherTest {
 
     @Test
     void mails_that_were_not_begun_go_back_when_it_stops() throws InterruptedException {
+        useSimulatedClock();
         CountDownLatch begun = new CountDownLatch(4);
         CountDownLatch stopping = new CountDownLatch(1);
         gateway.answerWith(mail -> {
@@ -278,9 +291,14 @@ class DispatcherTest {
     }
 
     /** For their first attempt, as far as they know. */
-    private void untilWaiting(Collection<UUID> mails) {
+    private void untilWaiting(Collection<UUID> mails, DispatcherClock clock) {
         MailProgress waiting = OutboxContract.waiting(Duration.ZERO);
-        Eventually.until(() -> progress(mails).stream().allMatch(waiting::equals));
+        // Results are written every 50 ms. The waits double, so that all steps together stay within a pause of 1 s.
+        for (Duration wait = MOMENT; !progress(mails).stream().allMatch(waiting::equals); wait = wait.plus(wait)) {
+            assertThat(wait).as("the wait for the emails to be returned").isLessThan(Eventually.LONGEST);
+            LockSupport.parkNanos(wait.toNanos());
+            clock.advance(Duration.ofMillis(50));
+        }
     }
 
     private void untilSent(Collection<UUID> mails) {

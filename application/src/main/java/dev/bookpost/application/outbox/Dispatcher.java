@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,11 +61,19 @@ public final class Dispatcher implements AutoCloseable {
     public Dispatcher(
             OutboxTransactions transactions, MailRules rules, Duration retryFor, DispatcherSettings settings,
             DispatchObserver observer, Providers providers, BooleanSupplier isIdle, InstantSource clock) {
+        this(transactions, rules, retryFor, settings, observer, providers, isIdle, clock, System::nanoTime);
+    }
+
+    /** Takes the monotonic clock that leases and pauses run on. */
+    Dispatcher(
+            OutboxTransactions transactions, MailRules rules, Duration retryFor, DispatcherSettings settings,
+            DispatchObserver observer, Providers providers, BooleanSupplier isIdle, InstantSource clock,
+            LongSupplier nanoTime) {
         settings.requireShorterThan(rules.leaseLength());
         this.settings = settings;
         rounds = new DispatchRounds(
                 transactions, new FailurePolicy.Setup(rules, retryFor), settings, observer, providers,
-                new DispatchRounds.Environment(System::nanoTime, clock, settler, this::gatherCommits, isIdle));
+                new DispatchRounds.Environment(nanoTime, clock, settler, this::gatherCommits, isIdle));
         lanes = rounds.lanes();
         schedule = rounds.schedule();
     }

@@ -54,7 +54,7 @@ class DispatcherResilienceTest {
     }
 
     private Dispatcher start(OutboxTransactions store, MailGateway through, Duration lease) {
-        DispatcherSettings settings = new DispatcherSettings(1, 20, MOMENT, MOMENT, MOMENT);
+        DispatcherSettings settings = new DispatcherSettings(1, 20, MOMENT, lease.dividedBy(3), MOMENT);
         Dispatcher dispatcher =
                 new Dispatcher(store, through, new MailRules(lease, 3, MINUTE), settings, new DispatchObserver() {});
         running.add(dispatcher);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.application.outbox.Dispatcher;
+import dev.bookpost.application.outbox.DispatcherClock;
 import dev.bookpost.application.outbox.DispatcherSettings;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.MailDesk;
@@ -100,6 +101,24 @@ abstract class OutboxFixture {
         running.push(dispatcher);
         dispatcher.start();
         return dispatcher;
+    }
+
+    DispatcherClock startWithClock(MailGateway gateway) {
+        DispatcherClock clock = new DispatcherClock(database.outboxTransactions(), gateway, rules, settings);
+        running.push(clock.dispatcher());
+        clock.dispatcher().start();
+        return clock;
+    }
+
+    /** Lets two leases pass, for both the dispatcher and the database. The only email must stay leased throughout. */
+    void assertLeaseIsRenewed(DispatcherClock clock) {
+        Duration step = rules.leaseLength().dividedBy(2);
+        for (int i = 0; i < 4; i++) {
+            db.execute("update email_outbox set next_attempt_at = next_attempt_at - ?::interval", step.toString());
+            clock.advance(step);
+            assertThat(db.fetch("select id from email_outbox where lease is not null and next_attempt_at > now()"))
+                    .hasSize(1);
+        }
     }
 
     static NewMail email(String recipient, String group) {

@@ -2,12 +2,15 @@ package dev.bookpost.tests.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.outbox.Dispatcher;
+import dev.bookpost.application.outbox.DispatcherClock;
 import dev.bookpost.application.outbox.DispatcherSettings;
 import dev.bookpost.domain.outbox.Backoff;
+import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailFlow;
+import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.RetryPolicy;
+import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.smtp.outbox.ClockedGateway;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.tests.Eventually;
@@ -15,13 +18,16 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
 class SlowRepliesTest extends OutboxFixture {
 
+    private final AtomicInteger waitChecks = new AtomicInteger();
     private CountDownLatch waiting;
     private CountDownLatch reply;
 
@@ -37,24 +43,41 @@ class SlowRepliesTest extends OutboxFixture {
         };
     }
 
-    private Dispatcher startLongWait(SmtpOptions options, RetryPolicy policy) throws InterruptedException {
-        settings = new DispatcherSettings(4, 20, MOMENT, Duration.ofSeconds(1), Duration.ofMillis(500));
-        rules = new MailRules(Duration.ofSeconds(3), 3, MINUTE, policy, MINUTE);
+    private DispatcherClock startLongWait(SmtpOptions options, RetryPolicy policy) throws InterruptedException {
+        rules = new MailRules(MINUTE, 3, MINUTE, policy, MINUTE);
         hold("DOT");
         enqueue(1, "slow.example");
-        AtomicLong clock = new AtomicLong();
-        Dispatcher dispatcher =
-                start(closeLater(ClockedGateway.of(provider.relay(), SENDER, COMPOSER, options, clock::get)));
+        AtomicLong smtpClock = new AtomicLong();
+        MailGateway smtp = closeLater(ClockedGateway.of(provider.relay(), SENDER, COMPOSER, options, smtpClock::get));
+        DispatcherClock clock = startWithClock(countingWaitChecks(smtp));
         assertThat(waiting.await(1, TimeUnit.MINUTES)).isTrue();
-        clock.addAndGet(ClockedGateway.DEADLINE.toNanos());
-        return dispatcher;
+        smtpClock.addAndGet(ClockedGateway.DEADLINE.toNanos());
+        return clock;
+    }
+
+    private MailGateway countingWaitChecks(MailGateway smtp) {
+        return new MailGateway() {
+            @Override
+            public SendOutcome send(Mail mail) {
+                return smtp.send(mail);
+            }
+
+            @Override
+            public SendOutcome send(Mail mail, BooleanSupplier mayKeepWaiting) {
+                return smtp.send(mail, () -> {
+                    waitChecks.incrementAndGet();
+                    return mayKeepWaiting.getAsBoolean();
+                });
+            }
+        };
     }
 
     @Test
     void a_final_reply_after_the_first_lease_is_still_one_delivery() throws InterruptedException {
-        startLongWait(SmtpOptions.DEFAULT, RetryPolicy.DEFAULT);
-        Object firstLeaseEnd = db.fetchValue("select next_attempt_at from email_outbox");
-        await(1, "now() > '" + firstLeaseEnd + "'");
+        DispatcherClock clock = startLongWait(SmtpOptions.DEFAULT, RetryPolicy.DEFAULT);
+        assertLeaseIsRenewed(clock);
+        waitChecks.set(0);
+        Eventually.until(() -> waitChecks.get() >= 2); // a second check shows that the first let the wait continue
         Eventually.until(() -> overview().delivery().slowSends() == 1);
         reply.countDown();
         awaitSentOnce(1);
@@ -62,9 +85,10 @@ class SlowRepliesTest extends OutboxFixture {
 
     @Test
     void the_wait_ends_when_the_lease_cannot_be_renewed() throws InterruptedException {
-        startLongWait(SmtpOptions.DEFAULT, RetryPolicy.DEFAULT);
+        DispatcherClock clock = startLongWait(SmtpOptions.DEFAULT, RetryPolicy.DEFAULT);
         db.transaction(tx -> {
             tx.dsl().execute("select id from email_outbox for update");
+            clock.advance(rules.leaseLength().minus(settings.margin()));
             awaitFlow(MailFlow.UNREACHABLE);
         });
         await(1, "uncertain and attempt_count = 1");
@@ -80,7 +104,11 @@ class SlowRepliesTest extends OutboxFixture {
 
     @Test
     void shutdown_settles_a_long_wait_as_uncertain() throws InterruptedException {
-        startLongWait(SmtpOptions.DEFAULT, RetryPolicy.DEFAULT).close();
+        DispatcherClock clock = startLongWait(SmtpOptions.DEFAULT, RetryPolicy.DEFAULT);
+        Thread closer = Thread.ofPlatform().start(clock.dispatcher()::close);
+        Eventually.until(() -> closer.getState() == Thread.State.TIMED_WAITING);
+        clock.advance(settings.deadlineWithMargin());
+        closer.join();
         assertThat(count("state = 'PENDING' and uncertain and attempt_count = 1"))
                 .isOne();
     }
@@ -93,7 +121,9 @@ class SlowRepliesTest extends OutboxFixture {
         hold("RCPT");
         enqueue(100, "slow.example");
         enqueue(10, "fast.example");
-        start();
+        DispatcherClock clock = startWithClock(gateway(provider.relay(), SmtpOptions.DEFAULT));
+        Eventually.until(() -> provider.open.size() >= settings.senders());
+        clock.advance(Duration.ofSeconds(3)); // only these sends become slow
         Eventually.until(() -> provider.accepted.size() == 10);
         assertThat(provider.open).hasSizeLessThanOrEqualTo(8);
         reply.countDown();

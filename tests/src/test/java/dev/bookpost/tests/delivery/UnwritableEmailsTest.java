@@ -3,10 +3,9 @@ package dev.bookpost.tests.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.outbox.Dispatcher;
+import dev.bookpost.application.outbox.DispatcherClock;
 import dev.bookpost.application.outbox.DispatcherSettings;
-import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.RelayState;
-import dev.bookpost.smtp.outbox.SmtpMailGateway;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.tests.Eventually;
 import java.time.Duration;
@@ -114,16 +113,12 @@ class UnwritableEmailsTest extends OutboxFixture {
 
     @Test
     void while_the_history_is_unavailable_leases_are_renewed_and_the_dispatcher_still_reports() {
-        SmtpMailGateway withUsualDeadline = gateway(provider.relay(), SmtpOptions.DEFAULT);
-        rules = new MailRules(Duration.ofSeconds(2), 3, MOMENT);
-        settings = new DispatcherSettings(4, 20, MOMENT, Duration.ofSeconds(1), Duration.ofMillis(200));
         refuse("insert on email_history", "internal_error");
         enqueue(1, "mail.example");
-        start(withUsualDeadline);
+        DispatcherClock clock = startWithClock(gateway(provider.relay(), SmtpOptions.DEFAULT));
+        Eventually.until(clock.dispatcher()::hasUnwrittenResults);
 
-        Eventually.until(() -> db.fetchExists(db.selectOne()
-                .from("email_outbox")
-                .where("lease is not null and next_attempt_at > enqueued_at + interval '4 s'")));
+        assertLeaseIsRenewed(clock);
         assertThat(overview().stats().relay().state()).isEqualTo(RelayState.REACHABLE);
         db.execute("drop function refuse cascade");
         awaitSentOnce(1);
