@@ -55,7 +55,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class KafkaTest {
 
     private static final Duration MOMENT = Duration.ofMillis(20);
-    private static final Duration DEADLINE = Duration.ofSeconds(6);
+    private static final Duration DEADLINE = Duration.ofSeconds(45); // each call to Kafka gets a third
     private static final MailRules RULES = new MailRules(OutboxContract.MINUTE, 3, OutboxContract.MINUTE);
 
     private static KafkaServer broker;
@@ -79,10 +79,14 @@ class KafkaTest {
     }
 
     private static Topic topic(String name, String address, String group, TopicLayout layout) {
+        return topic(name, address, group, layout, DEADLINE);
+    }
+
+    private static Topic topic(String name, String address, String group, TopicLayout layout, Duration deadline) {
         Properties clientConfig = new Properties();
         clientConfig.put("bootstrap.servers", address);
         clientConfig.put("group.id", group);
-        return new Topic(name, clientConfig, DEADLINE, layout);
+        return new Topic(name, clientConfig, deadline, layout);
     }
 
     @AfterAll
@@ -234,7 +238,8 @@ class KafkaTest {
 
     @Test
     void mails_wait_uncounted_while_the_broker_is_away() throws Exception {
-        startPublisher();
+        Topic impatient = keep(topic("mails", broker.address(), "group", TopicLayout.DEFAULT, Duration.ofSeconds(6)));
+        start(keep(new KafkaMailPublisher(impatient)));
         add("before");
         untilStatesAre("PUBLISHED");
         signalBroker("-STOP");

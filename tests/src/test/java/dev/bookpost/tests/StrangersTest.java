@@ -101,15 +101,22 @@ class StrangersTest {
                 ? REFUSALS.get(Math.floorMod(recipient.hashCode(), REFUSALS.size()))
                 : null;
         signUp("stranger", STRANGERS);
+        db.execute("create table tick as select now() as at, interval '0' as length");
         start();
 
         Eventually.repeat(Duration.ofMinutes(3), () -> {
+            tick();
             signUp("guest", 1);
             return count("email_outbox where not dead and recipient like 'stranger%'") == 0;
         });
-        Eventually.until(() -> count("email_outbox where not dead") == 0);
+        Eventually.repeat(Eventually.LONGEST, () -> {
+            tick();
+            return count("email_outbox where not dead") == 0;
+        });
 
-        assertThat(count("email_history where recipient like 'guest%' and finished_at > enqueued_at + interval '5 s'"))
+        assertThat(count("""
+                email_history where recipient like 'guest%' and finished_at > enqueued_at + interval '5 s'
+                and (select sum(length) from tick where at between enqueued_at and finished_at) > interval '5 s'"""))
                 .isLessThanOrEqualTo(count("email_history") / 100);
         assertThat(count("email_outbox where reason in ('ATTEMPTS', 'REFUSED')")).isEqualTo(STRANGERS);
     }
@@ -128,6 +135,11 @@ class StrangersTest {
 
     /** Four before the fifth shows that the relay is at fault, and those that other threads had in hand. */
     private static final int REJECTIONS_THAT_COUNT = 4 + SETTINGS.senders();
+
+    /** Records the time since the last tick, up to 100 ms, so that a stalled machine does not count as a delay. */
+    private void tick() {
+        db.execute("insert into tick select now(), least(now() - max(at), interval '100 ms') from tick");
+    }
 
     private void signUp(String name, int people) {
         db.execute("""

@@ -69,16 +69,24 @@ final class ObservedOptions {
     private void observeRetries() throws SQLException {
         gateway.answerWith(email -> new SendOutcome.Rejected(new Reply(450, "450 4.2.0 later"), null, true, false));
         UUID id = enqueue(database, outbox);
+        // Measures each delay in the transaction that sets it, however long after the attempt that is.
+        database.execute("""
+                create table public.last_delay as select 0 as seconds;
+                create function public.note_delay() returns trigger language plpgsql as $$
+                begin
+                    update public.last_delay set seconds = extract(epoch from new.next_attempt_at - now());
+                    return null;
+                end $$;
+                create trigger note_delay after update on %s.email_outbox
+                for each row when (new.id = '%s') execute function public.note_delay()""".formatted(schema, id));
         outbox.sendDue();
         TrackedMail email = outbox.status(id).orElseThrow();
         options.add("kind=" + email.kind());
         options.add("lease=" + gateway.given().getFirst().progress().delay());
         for (int attempt = 1; email.state() == MailState.PENDING; attempt++) {
             assertThat(attempt).isLessThan(10);
-            // The attempt and the next due time are stamped a moment apart.
-            long seconds = Duration.between(email.log().getLast().at(), email.nextAttemptAt())
-                    .toSeconds();
-            options.add("retry-delay " + attempt + "=" + Duration.ofSeconds((seconds + 5) / 10 * 10));
+            long seconds = Long.parseLong(database.value("select seconds::text from public.last_delay"));
+            options.add("retry-delay " + attempt + "=" + Duration.ofSeconds(seconds));
             database.execute("update " + schema + ".email_outbox set next_attempt_at = now()");
             outbox.sendDue();
             email = outbox.status(id).orElseThrow();

@@ -170,6 +170,7 @@ class MailOutboxTest extends HostApplication {
         UUID id = commit(welcome(ANN));
         outbox = builder()
                 .lease(Duration.ofSeconds(30))
+                .retryDelay(Duration.ofSeconds(1)) // a slow machine can miss the deadline, a third of the lease
                 .metrics(new OutboxMetrics(registry))
                 .open();
         Eventually.until(() -> registry.counter("bookpost.mails.finished", "kind", "email", "outcome", "SENT")

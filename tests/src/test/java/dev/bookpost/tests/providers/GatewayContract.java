@@ -22,6 +22,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -200,24 +202,25 @@ abstract class GatewayContract {
         send(Emails.simple()); // loads the classes, which can take longer than the deadline
         MailGateway gateway = server.gateway(Emails.COMPOSER, BRIEF);
         server.holdReplies();
-        assertThat(onceReached(() -> gateway.send(Emails.simple(), () -> false)))
+        assertThat(onceReached(() -> gateway.send(Emails.simple(), () -> false), GatewayContract::isUncertain))
                 .matches(GatewayContract::isUncertain);
 
         AtomicInteger asked = new AtomicInteger();
-        assertThat(onceReached(() -> gateway.send(Emails.simple(), () -> {
-                    if (asked.incrementAndGet() == 2) {
-                        server.release();
-                    }
-                    return true;
-                })))
+        BooleanSupplier keepWaiting = () -> {
+            if (asked.incrementAndGet() == 2) {
+                server.release();
+            }
+            return true;
+        };
+        assertThat(onceReached(() -> gateway.send(Emails.simple(), keepWaiting), outcome -> asked.get() > 0))
                 .isInstanceOf(Delivered.class);
     }
 
     /** On a busy machine, the deadline can pass before the server has the email. */
-    private SendOutcome onceReached(Supplier<SendOutcome> attempt) {
+    private SendOutcome onceReached(Supplier<SendOutcome> attempt, Predicate<SendOutcome> hasReached) {
         return Stream.generate(attempt)
                 .limit(30)
-                .filter(outcome -> outcome instanceof Delivered || isUncertain(outcome))
+                .filter(outcome -> outcome instanceof Delivered || hasReached.test(outcome))
                 .findFirst()
                 .orElseThrow();
     }

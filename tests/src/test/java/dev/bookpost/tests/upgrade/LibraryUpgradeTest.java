@@ -42,6 +42,7 @@ class LibraryUpgradeTest {
                 .smtp(MailServer.unencrypted("127.0.0.1", provider.relay().port()))
                 .from("hello@shop.example")
                 .lease(Duration.ofSeconds(18)) // abandoned emails are taken over a sixth of this after the start
+                .retryDelay(Duration.ofSeconds(1)) // a slow machine can miss the deadline, a third of the lease
                 .open()) {
             Eventually.until(() -> database.count("bookpost.email_outbox where not dead") == 1);
 
