@@ -109,6 +109,21 @@ class RunawayLoopTest extends StoreFixture {
         assertThat(posted).singleElement().asString().startsWith("102 emails");
     }
 
+    @ParameterizedTest
+    @CsvSource({"100, true", "101, false"})
+    void the_alert_says_whether_the_limit_stops_emails(int max, boolean isExceeded) {
+        List<String> posted = new ArrayList<>();
+        now = Instant.EPOCH;
+        RecipientLimit limit = RecipientLimit.NONE.withMax(max);
+        FloodAlert alert = floodAlert(limit, posted::add);
+        IntStream.range(0, 101).forEach(i -> commit(welcome(ANN)));
+
+        sendDue(limit, gateway, alert);
+        alert.check();
+
+        assertThat(posted).singleElement().matches(text -> text.contains("max-per-recipient") == isExceeded);
+    }
+
     private FloodAlert floodAlert(RecipientLimit limit, AlertChannel channel) {
         return new FloodAlert(
                 (emails, period) ->

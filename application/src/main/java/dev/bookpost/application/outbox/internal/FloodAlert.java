@@ -75,10 +75,7 @@ public final class FloodAlert {
                     .max(Comparator.comparingInt(BusyRecipient::emails))
                     .orElse(null);
             if (busiest != null && alerts.reserve(kind, true)) {
-                channel.post(
-                        busiest.emails() + " emails were queued for one address in 24 hours, such as email "
-                                + busiest.emailId()
-                                + ". If that is a bug, pause sending and discard them. If it is expected, add the address to unlimited-recipients.");
+                channel.post(describe(busiest));
                 alerts.silence(kind, RecipientLimit.PERIOD);
             }
         } catch (IOException e) {
@@ -88,5 +85,14 @@ public final class FloodAlert {
             hasNewEmails = true;
             log.debug("Could not count the emails per recipient", e); // the dispatcher reports the database's outages
         }
+    }
+
+    private String describe(BusyRecipient busy) {
+        Integer max = limit.max();
+        String advice = max != null && busy.emails() > max
+                ? "Those over max-per-recipient (" + max + ") become dead, and you can resend or discard them."
+                : "If that is a bug, pause sending and discard them.";
+        return busy.emails() + " emails were queued for one address in 24 hours, such as email " + busy.emailId() + ". "
+                + advice + " If so many are expected, add the address to unlimited-recipients.";
     }
 }
