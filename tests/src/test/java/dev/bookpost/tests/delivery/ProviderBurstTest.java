@@ -75,9 +75,10 @@ class ProviderBurstTest extends OutboxFixture {
         Eventually.until(() -> provider.accepted.size() > 40);
         long begin = System.nanoTime();
         enqueue(email("reset@mail.example", null));
+        int acceptedBefore = provider.accepted.size();
         Eventually.until(() -> provider.recipients().contains("reset@mail.example"));
         System.out.printf("burst: reset sent after %.1f s%n", (System.nanoTime() - begin) / 1e9);
-        assertThat(provider.accepted).hasSizeLessThan(200);
+        assertThat(provider.recipients().indexOf("reset@mail.example")).isLessThan(acceptedBefore + 150);
     }
 
     private void drain(String name, int emails, double minimumSeconds) {
