@@ -88,6 +88,7 @@ class SmallHeapTest {
         try (MockProvider provider = new MockProvider()) {
             provider.script = (stage, argument) -> {
                 provider.accepted.clear(); // they would fill this JVM's heap
+                provider.uploads.clear();
                 return null;
             };
             serve(
