@@ -84,7 +84,8 @@ class LargeStudioTest {
             on conflict do nothing;
             insert into email_history (id, seq, kind, reference, group_key, recipient, locale, enqueued_at, due_at,
                                        finished_at, attempt_count, uncertain, state, log)
-            select booking.id, row_number() over (), 'booking-confirmed', booking.id, booking.id, email, 'en',
+            select booking.id, row_number() over (), case when unit > 10 then 'booking-confirmed' else 'receipt' end,
+                   booking.id, booking.id, email, 'en',
                    now(), now(), now(), 0, false, 'SENT', '[]'
             from booking join member on member.id = member_id;
             insert into calendar_feed (id, digest, owner_id, scope, teacher)
@@ -172,6 +173,7 @@ class LargeStudioTest {
     private void checkStreamsAreComplete() throws IOException, InterruptedException {
         assertThat(count("/api/bookings/export", "")).isEqualTo(200_001);
         assertThat(count("/api/members/export", "")).isEqualTo(20_001);
+        assertThat(count("/console/export?kind=receipt", "")).isEqualTo(100_001);
         // The margins allow for the classes that begin, or leave the feed's 30 days, while it is read.
         assertThat(count("/calendar.ics?token=STUDIO", "SUMMARY:Class"))
                 .isCloseTo(database.count(CLASSES_IN_FEED), Offset.offset(2L));
@@ -241,6 +243,9 @@ class LargeStudioTest {
     private List<String> queries(String route) {
         if (route.equals("/calendar.ics")) {
             return List.of("token=STUDIO", "token=TEACHER", "token=MEMBER");
+        }
+        if (route.equals("/console/export")) {
+            return List.of("", "kind=receipt"); // twice the limit, and exactly the limit
         }
         if (route.endsWith("/export")) {
             return List.of(""); // everything
