@@ -98,12 +98,12 @@ class DispatcherTest {
         List<UUID> mails = add(50, null);
         dispatcher.start();
         Eventually.until(() -> outbox.relay() == RelayState.UNREACHABLE);
-        untilWaiting(mails, clock);
+        advanceUntilWaiting(mails, clock);
         int asked = gateway.given().size();
         assertThat(asked).isLessThanOrEqualTo(4); // as many as there are senders
         clock.advance(Duration.ofSeconds(1));
         Eventually.until(() -> gateway.given().size() > asked);
-        untilWaiting(mails, clock);
+        advanceUntilWaiting(mails, clock);
         assertThat(gateway.given()).hasSize(asked + 1);
 
         gateway.answerWith(new FakeGateway()::send);
@@ -291,7 +291,7 @@ class DispatcherTest {
     }
 
     /** For their first attempt, as far as they know. */
-    private void untilWaiting(Collection<UUID> mails, DispatcherClock clock) {
+    private void advanceUntilWaiting(Collection<UUID> mails, DispatcherClock clock) {
         MailProgress waiting = OutboxContract.waiting(Duration.ZERO);
         // Results are written every 50 ms. The waits double, so that all steps together stay within a pause of 1 s.
         for (Duration wait = MOMENT; !progress(mails).stream().allMatch(waiting::equals); wait = wait.plus(wait)) {

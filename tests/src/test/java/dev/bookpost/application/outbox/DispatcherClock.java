@@ -42,7 +42,10 @@ public final class DispatcherClock {
         Eventually.until(() -> rounds.get() > seen || !dispatcher.isAlive());
     }
 
-    /** Each round reads the wall clock once, between transactions. A step during a write would look like a timeout. */
+    /**
+     * Runs before a round reports its state, between transactions. A step during a write would look like a timeout. After a
+     * failed report this is not called again, so a test of database outages cannot use this clock.
+     */
     private Instant onRound() {
         rounds.incrementAndGet();
         nanos.addAndGet(nextStep.getAndSet(0));

@@ -88,7 +88,9 @@ class SlowRepliesTest extends OutboxFixture {
         DispatcherClock clock = startLongWait(SmtpOptions.DEFAULT, RetryPolicy.DEFAULT);
         db.transaction(tx -> {
             tx.dsl().execute("select id from email_outbox for update");
-            clock.advance(rules.leaseLength().minus(settings.margin()));
+            Duration half = rules.leaseLength().dividedBy(2);
+            clock.advance(half); // the renewal is tried, and finds the row locked
+            clock.advance(half.minus(settings.margin()));
             awaitFlow(MailFlow.UNREACHABLE);
         });
         await(1, "uncertain and attempt_count = 1");
@@ -123,7 +125,7 @@ class SlowRepliesTest extends OutboxFixture {
         enqueue(10, "fast.example");
         DispatcherClock clock = startWithClock(gateway(provider.relay(), SmtpOptions.DEFAULT));
         Eventually.until(() -> provider.open.size() >= settings.senders());
-        clock.advance(Duration.ofSeconds(3)); // only these sends become slow
+        clock.advance(Duration.ofSeconds(3)); // the four held sends become slow
         Eventually.until(() -> provider.accepted.size() == 10);
         assertThat(provider.open).hasSizeLessThanOrEqualTo(8);
         reply.countDown();

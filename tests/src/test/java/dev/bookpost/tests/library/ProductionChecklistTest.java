@@ -25,7 +25,6 @@ class ProductionChecklistTest extends SpringHost {
 
     @Test
     void it_retries_alerts_limits_keeps_subjects_and_sets_an_expiry() throws IOException {
-
         MockEndpoint webhook = closeLater(new MockEndpoint(number -> "ok"));
         provider.script = (stage, address) -> stage.equals("RCPT") && address.equals(FULL) ? "552 5.2.2 Full" : null;
         JavaMailSender sender = start(Stream.concat(block(0), Stream.of("ALERT_WEBHOOK_URL=" + webhook.url()))
