@@ -160,6 +160,11 @@ class SpringOperationsTest extends SpringHost {
         assertThat(call("read", Map.of("what", id + "." + UUID.randomUUID())))
                 .contains("DISCARDED")
                 .doesNotContain(ANN);
+    }
+
+    @Test
+    void the_endpoint_rejects_an_invalid_query() {
+        start("bookpost.outbox.dispatch=false", "management.endpoints.web.exposure.include=mailoutbox");
 
         for (Map<String, Object> invalid : List.<Map<String, Object>>of(
                 Map.of("what", "nothing"),
