@@ -24,24 +24,26 @@ record FootprintBench(BenchRun run, LocalPostgres server, Sink sink) {
     private static final Duration IDLE = Duration.ofSeconds(30);
 
     static void run(BenchRun run) throws IOException, InterruptedException {
-        // A server of its own, because counting statements would slow down the other scenarios.
-        try (LocalPostgres server = LocalPostgres.temporary("shared_preload_libraries=pg_stat_statements")) {
+        // A server of its own, because statements are counted in its log. By default, that has only fatal errors.
+        try (LocalPostgres server = LocalPostgres.temporary("log_min_messages=log")) {
             new FootprintBench(run, server, new Sink()).compare();
         }
     }
 
     private void compare() throws IOException, InterruptedException {
-        admin().execute("create extension pg_stat_statements");
         List<Library> libraries = new ArrayList<>(List.of(new Library("current", LibraryBench.library())));
         Optional.ofNullable(System.getProperty("bench.baseline"))
                 .ifPresent(jar -> libraries.add(new Library("baseline", Path.of(jar))));
         for (Library library : libraries) {
             run.progress(library.name() + ": migrating, and counting statements");
             admin().createDatabase(library.name()).execute();
+            admin().execute("alter database {0} set log_statement = 'all'", DSL.name(library.name()));
             Process process = start(library);
             measure(process);
-            run.report("Statements per second when idle, " + library.name(), List.of(countStatements(library)));
+            run.report("Statements per second when idle, " + library.name(), List.of(measureIdleStatementRate()));
             stop(process);
+            // Logging would slow down the timed starts.
+            admin().execute("alter database {0} reset log_statement", DSL.name(library.name()));
         }
         for (int round = 0; round < (run.quick() ? 1 : STARTS); round++) {
             for (Library library : libraries) {
@@ -77,13 +79,19 @@ record FootprintBench(BenchRun run, LocalPostgres server, Sink sink) {
         return DSL.using(server.dataSource("postgres"), SQLDialect.POSTGRES);
     }
 
-    private double countStatements(Library library) throws InterruptedException {
+    private double measureIdleStatementRate() throws InterruptedException {
         Duration idle = run.quick() ? IDLE.dividedBy(10) : IDLE;
         Thread.sleep(idle.dividedBy(6)); // the first email is settled and reported meanwhile
-        admin().fetch("select pg_stat_statements_reset()");
+        long before = countLoggedStatements();
+        BenchRun.check(before > 0, "The server's log shows no statements");
         Thread.sleep(idle); // the period that is measured
-        String calls = "select sum(calls) from pg_stat_statements join pg_database on oid = dbid where datname = ?";
-        return admin().fetchSingle(calls, library.name()).get(0, double.class) / idle.toSeconds();
+        return (countLoggedStatements() - before) / (double) idle.toSeconds();
+    }
+
+    /** Counts in the server's log, because {@code pg_stat_statements} misses repeated runs of a prepared COMMIT. */
+    private long countLoggedStatements() {
+        return admin().fetchSingle("select regexp_count(pg_read_file('server.log'), 'LOG:  (statement|execute)')")
+                .get(0, long.class);
     }
 
     private Process start(Library library) throws IOException {
