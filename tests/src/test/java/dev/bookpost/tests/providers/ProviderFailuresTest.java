@@ -48,6 +48,7 @@ class ProviderFailuresTest {
     private static final AtomicInteger DATABASES = new AtomicInteger();
     private static final int EMAILS = 2_000;
     private static final int KILLS = 20;
+    private static final String UNFINISHED = "state not in ('SENT', 'DEAD')";
 
     private final String name = "provider_failures_" + DATABASES.incrementAndGet();
     private final String databaseUrl = TestDatabase.createEmpty(name);
@@ -57,6 +58,7 @@ class ProviderFailuresTest {
     private final AtomicInteger enqueued = new AtomicInteger();
     private final Map<String, String> settings = new HashMap<>();
     private final List<AutoCloseable> opened = new ArrayList<>(List.of(pool));
+    private volatile boolean hasProviderRecovered;
 
     @TempDir
     private Path folder;
@@ -104,7 +106,7 @@ class ProviderFailuresTest {
     }
 
     private boolean losesReply() {
-        return random.nextInt(100) < 5;
+        return !hasProviderRecovered && random.nextInt(100) < 5;
     }
 
     /** Kills the process 20 times while it is sending, and returns how many acceptances were repeats. */
@@ -122,15 +124,29 @@ class ProviderFailuresTest {
             Eventually.repeat(PATIENCE, () -> acceptances.get().size() >= goal);
             process.killAndRestart();
         }
-        Eventually.within(PATIENCE, () -> count("state in ('SENT', 'DEAD')") == EMAILS);
+        Eventually.within(PATIENCE, () -> {
+            if (!url.startsWith("resend:")) { // with an idempotency key, a last attempt must not wait
+                enqueueIfOnlyLastAttemptsRemain();
+            }
+            return count(UNFINISHED) == 0;
+        });
         long repeats = acceptances.get().values().stream()
                 .mapToLong(times -> times - 1)
                 .sum();
         System.out.printf(
                 "%s: %d of %d emails accepted, %d repeats, %d uncertain, %d dead%n",
-                what, acceptances.get().size(), EMAILS, repeats, count("uncertain"), count("state = 'DEAD'"));
-        assertThat(acceptances.get()).hasSize(EMAILS);
+                what, acceptances.get().size(), enqueued.get(), repeats, count("uncertain"), count("state = 'DEAD'"));
+        assertThat(acceptances.get()).hasSize(enqueued.get());
         return repeats;
+    }
+
+    /** After a lost reply, last attempts wait for an hour unless another email is accepted. */
+    private void enqueueIfOnlyLastAttemptsRemain() {
+        int onLastAttempt = count("state = 'PENDING' and attempt_count >= 2");
+        if (onLastAttempt > 0 && onLastAttempt == count(UNFINISHED)) {
+            hasProviderRecovered = true; // another lost reply would start the wait again
+            enqueue(1);
+        }
     }
 
     @ParameterizedTest
@@ -173,7 +189,7 @@ class ProviderFailuresTest {
         sendWithKills("SES with events", ses.url(), ses::acceptances);
         Map<String, Long> acceptances = ses.acceptances();
         assertThat(inTime).hasSizeGreaterThan(EMAILS * 9 / 10).allMatch(recipient -> acceptances.get(recipient) == 1);
-        assertThat(count("state = 'SENT'")).isEqualTo(EMAILS);
+        Eventually.until(() -> count("state = 'SENT'") == enqueued.get()); // the last events may still be on their way
     }
 
     private void recordClaims() {

@@ -98,6 +98,18 @@ class LostRepliesSimulationTest extends SimulationFixture {
         assertSentBy(emails, Duration.ofMinutes(22));
     }
 
+    @ParameterizedTest
+    @CsvSource({"10, 10", "120, 60"})
+    void last_attempts_wait_until_another_email_is_accepted_or_for_an_hour(int otherEmailMinute, int sentMinute) {
+        List<SimulatedEmail> emails = enqueue(2);
+        simulation.enqueueAt(Duration.ofMinutes(otherEmailMinute));
+
+        run(InjectedFault.outage(Stage.NO_REPLY, 500, Duration.ofSeconds(90)));
+
+        assertSentBy(emails, Duration.ofMinutes(sentMinute + 2));
+        assertThat(emails).allMatch(email -> email.tries.size() == 3 && email.endedAt.toMinutes() >= sentMinute);
+    }
+
     @Test
     void a_key_is_trusted_for_23_hours() {
         simulation.primary.hasKeys = true;
