@@ -18,6 +18,7 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.Function;
 import org.jooq.DSLContext;
 import org.jooq.SQLDialect;
@@ -75,7 +76,7 @@ class StrangersTest {
         public void done() {}
     }
 
-    private void start() {
+    private void start(DispatchObserver observer) {
         relay.start();
         gateway = new SmtpMailGateway(
                 new Relay("localhost", relay.getPortAllocated(), Security.NONE, null, null), STUDIO,
@@ -83,7 +84,7 @@ class StrangersTest {
                 SETTINGS.sendDeadline());
         MailRules rules = new MailRules(Duration.ofMinutes(1), 3, Duration.ofSeconds(1));
         dispatcher = new Dispatcher(
-                new Database(pool).outboxTransactions(), gateway, rules, SETTINGS, new DispatchObserver() {});
+                new Database(pool).outboxTransactions(), gateway, rules, SETTINGS, observer);
         dispatcher.start();
     }
 
@@ -96,28 +97,25 @@ class StrangersTest {
     }
 
     @Test
-    void dead_addresses_of_strangers_delay_nobody_else_and_end_by_their_attempts() {
+    void dead_addresses_of_strangers_hold_nobody_else_and_end_by_their_attempts() {
         answer = recipient -> recipient.startsWith("stranger")
                 ? REFUSALS.get(Math.floorMod(recipient.hashCode(), REFUSALS.size()))
                 : null;
         signUp("stranger", STRANGERS);
-        db.execute("create table tick as select now() as at, interval '0' as length");
-        start();
+        GuestWaits waits = new GuestWaits();
+        start(waits);
 
-        Eventually.repeat(Duration.ofMinutes(3), () -> {
-            tick();
-            signUp("guest", 1);
+        Eventually.repeat(Duration.ofMinutes(3).plusSeconds(STRANGERS / 2), () -> {
+            signUp("guest" + UUID.randomUUID(), 1).forEach(waits::afterEnqueue);
             return count("email_outbox where not dead and recipient like 'stranger%'") == 0;
         });
-        Eventually.repeat(Eventually.LONGEST, () -> {
-            tick();
-            return count("email_outbox where not dead") == 0;
-        });
+        Eventually.until(() -> count("email_outbox where not dead") == 0);
 
-        assertThat(count("""
-                email_history where recipient like 'guest%' and finished_at > enqueued_at + interval '5 s'
-                and (select sum(length) from tick where at between enqueued_at and finished_at) > interval '5 s'"""))
-                .isLessThanOrEqualTo(count("email_history") / 100);
+        // One pass, and another if a slow send put the guest back. OnePartySimulationTest checks the delay in seconds.
+        assertThat(waits.strangersAhead()).isNotEmpty().allMatch(ahead -> ahead <= 2 * STRANGERS);
+        assertThat(count("email where recipient like 'guest%' and (state <> 'SENT' or log -> 1 is not null)"))
+                .as("guests' emails that were held, retried or not sent")
+                .isZero();
         assertThat(count("email_outbox where reason in ('ATTEMPTS', 'REFUSED')")).isEqualTo(STRANGERS);
     }
 
@@ -125,7 +123,7 @@ class StrangersTest {
     void a_relay_that_refuses_everybody_kills_a_handful_and_the_rest_leaves_when_it_is_mended() {
         answer = recipient -> REFUSALS.getLast();
         signUp("guest", STRANGERS);
-        start();
+        start(new DispatchObserver() {});
         Eventually.until(() -> count("email_outbox where log <> '[]'") == STRANGERS);
 
         answer = recipient -> null;
@@ -136,20 +134,15 @@ class StrangersTest {
     /** Four before the fifth shows that the relay is at fault, and those that other threads had in hand. */
     private static final int REJECTIONS_THAT_COUNT = 4 + SETTINGS.senders();
 
-    /** Records the time since the last tick, up to 100 ms, so that a stalled machine does not count as a delay. */
-    private void tick() {
-        db.execute("insert into tick select now(), least(now() - max(at), interval '100 ms') from tick");
-    }
-
-    private void signUp(String name, int people) {
-        db.execute("""
+    private List<String> signUp(String name, int people) {
+        return db.fetch("""
                 insert into email_outbox (kind, version, reference, recipient, locale, payload)
                 select 'member-welcome', 1, gen_random_uuid(), ? || i || '@domain' || i % 300 || '.example', 'en',
                     '{"studio": {"name": "Hangang", "address": "", "phone": "", "footer": "",
                                  "colour": {"code": "#0d5c75"}},
                       "text": "member-welcome", "words": {"subject": "Welcome", "first": "Is it you?", "second": ""},
                       "page": "/confirm", "token": "secret"}'
-                from generate_series(1, ?) i""", name, people);
+                from generate_series(1, ?) i returning recipient""", name, people).getValues(0, String.class);
     }
 
     private int count(String mails) {

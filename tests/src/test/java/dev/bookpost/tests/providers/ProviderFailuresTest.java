@@ -126,7 +126,7 @@ class ProviderFailuresTest {
         }
         Eventually.within(PATIENCE, () -> {
             if (!url.startsWith("resend:")) { // with an idempotency key, a last attempt must not wait
-                enqueueIfOnlyLastAttemptsRemain();
+                recoverIfOnlyLastAttemptsRemain();
             }
             return count(UNFINISHED) == 0;
         });
@@ -141,7 +141,7 @@ class ProviderFailuresTest {
     }
 
     /** After a lost reply, last attempts wait for an hour unless another email is accepted. */
-    private void enqueueIfOnlyLastAttemptsRemain() {
+    private void recoverIfOnlyLastAttemptsRemain() {
         int onLastAttempt = count("state = 'PENDING' and attempt_count >= 2");
         if (onLastAttempt > 0 && onLastAttempt == count(UNFINISHED)) {
             hasProviderRecovered = true; // another lost reply would start the wait again

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bookpost.application.outbox.InjectedFault.Scope;
 import dev.bookpost.application.outbox.InjectedFault.Stage;
 import dev.bookpost.application.outbox.SimulatedProvider.Response;
+import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
+import dev.bookpost.smtp.outbox.ParsedReplies;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +40,31 @@ class OnePartySimulationTest extends SimulationFixture {
         assertDeadAfterThreeAttempts(emails.subList(0, 1));
         assertThat(emails.getFirst().endedAt).isLessThan(Duration.ofMinutes(3));
         assertSentWithin(emails.subList(1, 100), Duration.ofSeconds(1));
+    }
+
+    @Test
+    void a_thousand_refused_recipients_delay_nobody_by_more_than_five_seconds() {
+        List<String> refusals = List.of(
+                "450 4.1.2 Domain not found",
+                "450 4.2.0 later",
+                "451 Try again later",
+                "554 5.7.1 Relay access denied");
+        simulation.rules = new MailRules(Duration.ofMinutes(1), 3, Duration.ofSeconds(1));
+        List<SimulatedEmail> refused = enqueue(1_000);
+        List<SimulatedEmail> good = enqueue(300, i -> Duration.ofMillis(100L * i));
+        simulation.primary.behaviour = (email, now) -> {
+            if (email.number >= refused.size()) {
+                return SimulatedProvider.ACCEPT;
+            }
+            String reply = refusals.get(email.number % refusals.size());
+            var outcome = ParsedReplies.of("RCPT", reply, email.from(), email.recipient());
+            return new Response(outcome, false, Duration.ofMillis(10)); // a pass takes 2.5 s on four connections
+        };
+
+        simulation.run(Duration.ofSeconds(40));
+
+        assertSentWithin(good, Duration.ofSeconds(5));
+        assertThat(refused).allMatch(email -> !email.tries.isEmpty() && email.state() != MailState.SENT);
     }
 
     @Test
