@@ -12,6 +12,7 @@ import dev.bookpost.tests.providers.StandIn;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -68,18 +69,39 @@ class UploadHeapTest {
         return contentOf(directory.resolve("log").toFile());
     }
 
-    private void assertServes() {
+    /** Sends a webhook and an API request, and returns their statuses. */
+    private List<Integer> probe() {
         String url = "http://127.0.0.1:" + port;
         assertThat(service.isAlive()).as(this::log).isTrue();
-        assertThat(ses.event(StandIn.Event.DELIVERED, new StandIn.Email("id", "ann@mail.example", ""))
-                        .postTo(url))
-                .isEqualTo(200);
-        new Client(url, null).get("/api/resources").expect(200);
+        StandIn.Email email = new StandIn.Email("id", "ann@mail.example", "");
+        int webhook = ses.event(StandIn.Event.DELIVERED, email).postTo(url);
+        int api = new Client(url, null).get("/api/resources").status();
+        return List.of(webhook, api);
+    }
+
+    private void assertServes() {
+        assertThat(probe()).as(this::log).containsOnly(200);
+    }
+
+    /**
+     * A page reads the database before it reads its form, so hundreds that arrive at once can briefly overload the
+     * service. It must recover before the server's 30-second timeout ends the remaining uploads.
+     */
+    private void assertServesAfterOverload() {
+        Eventually.within(Duration.ofSeconds(20), () -> {
+            List<Integer> statuses = probe();
+            assertThat(statuses).as(this::log).isSubsetOf(200, 503);
+            return !statuses.contains(503);
+        });
     }
 
     private void upload(int count, String path, String type, String body, int usualStatus) throws IOException {
         try (LateUploads uploads = new LateUploads(port, count, path, type, body)) {
-            assertServes();
+            if (type.equals(JSON)) {
+                assertServes();
+            } else {
+                assertServesAfterOverload();
+            }
             assertThat(uploads.finish()).as(this::log).isSubsetOf(usualStatus, 503, LateUploads.RESET);
         }
         assertServes();
