@@ -48,7 +48,6 @@ class ProviderFailuresTest {
     private static final AtomicInteger DATABASES = new AtomicInteger();
     private static final int EMAILS = 2_000;
     private static final int KILLS = 20;
-    private static final String UNFINISHED = "state not in ('SENT', 'DEAD')";
 
     private final String name = "provider_failures_" + DATABASES.incrementAndGet();
     private final String databaseUrl = TestDatabase.createEmpty(name);
@@ -128,7 +127,7 @@ class ProviderFailuresTest {
             if (!url.startsWith("resend:")) { // with an idempotency key, a last attempt must not wait
                 recoverIfOnlyLastAttemptsRemain();
             }
-            return count(UNFINISHED) == 0;
+            return count("state in ('SENT', 'DEAD')") == enqueued.get();
         });
         long repeats = acceptances.get().values().stream()
                 .mapToLong(times -> times - 1)
@@ -143,7 +142,7 @@ class ProviderFailuresTest {
     /** After a lost reply, last attempts wait for an hour unless another email is accepted. */
     private void recoverIfOnlyLastAttemptsRemain() {
         int onLastAttempt = count("state = 'PENDING' and attempt_count >= 2");
-        if (onLastAttempt > 0 && onLastAttempt == count(UNFINISHED)) {
+        if (onLastAttempt > 0 && onLastAttempt == count("state not in ('SENT', 'DEAD')")) {
             hasProviderRecovered = true; // another lost reply would start the wait again
             enqueue(1);
         }
