@@ -440,6 +440,22 @@ paths:
           description: '`skipped` counts emails that are expired, superseded or suppressed.'
           content: { application/json: { schema: { $ref: '#/components/schemas/Requeued' } } }
         default: { $ref: '#/components/responses/Refused' }
+  /api/outbox/discard-queued:
+    post:
+      operationId: discardQueuedEmails
+      tags: [Outbox]
+      summary: Discard queued emails (operators)
+      description: >-
+        Count them with `dryRun`, then repeat the request with the `upTo` and `matched` of that answer instead. If more
+        emails match by then, the answer is 409 and nothing is discarded. Emails that are dead, in flight or enqueued after
+        the count are left. An unknown field is refused.
+      requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/QueuedMails' } } } }
+      responses:
+        '200':
+          description: '`discarded` is 0 in a dry run.'
+          content: { application/json: { schema: { $ref: '#/components/schemas/DiscardedQueue' } } }
+        '409': { $ref: '#/components/responses/Conflict' }
+        default: { $ref: '#/components/responses/Refused' }
   /api/outbox/{id}:
     get:
       operationId: getEmail
@@ -1269,6 +1285,22 @@ components:
         deadBefore: { $ref: '#/components/schemas/Time' }
         dryRun: { type: boolean, description: Count matches without changing anything }
         limit: { type: integer, minimum: 1, description: Act on at most this many; oldest first }
+    QueuedMails:
+      type: object
+      description: Either `all`, or a filter. `since` and `before` are times of enqueueing
+      properties:
+        all: { type: boolean }
+        kind: { type: string }
+        recipient: { type: string }
+        reference: { type: string }
+        since: { $ref: '#/components/schemas/Time' }
+        before: { $ref: '#/components/schemas/Time' }
+        dryRun: { type: boolean, description: Count matches without changing anything }
+        upTo: { type: integer, description: From the dry run. Required to discard }
+        matched: { type: integer, description: From the dry run. Required to discard }
+    DiscardedQueue:
+      type: object
+      properties: { matched: { type: integer }, discarded: { type: integer }, upTo: { type: integer } }
     Discarded: { type: object, properties: { matched: { type: integer }, discarded: { type: integer } } }
     Availability:
       type: object

@@ -84,6 +84,15 @@ class CommandsTest {
                 assertThat(printed).contains(name + "=" + (name.endsWith("PASSWORD") ? "***" : value)));
     }
 
+    /** It cannot be in {@code settings.txt}, because it contradicts {@code BOOKPOST_OUTBOX_COUNT_ALL_FAILURES} there. */
+    @Test
+    void the_time_to_retry_is_still_read_from_the_environment() {
+        String printed = Cli.run(Map.of("BOOKPOST_OUTBOX_RETRY_FOR", "3d"), "config", "--embedded")
+                .out();
+
+        assertThat(printed).contains("BOOKPOST_OUTBOX_RETRY_FOR=PT72H");
+    }
+
     private static byte[] anyCertificate() throws GeneralSecurityException {
         TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         trust.init((KeyStore) null);
