@@ -18,17 +18,39 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.mail.javamail.JavaMailSender;
 
-/** Runs the blocks of properties in the production checklist. */
+/** Runs the blocks of properties in the production checklist, alone and with the options that need a decision. */
 class ProductionChecklistTest extends SpringHost {
     private static final String FULL = "full@mail.example";
     private static final String ORDERS = "orders@shop.example";
 
     @Test
-    void it_retries_alerts_limits_keeps_subjects_and_sets_an_expiry() throws IOException {
+    void the_block_alone_sets_no_limit_and_no_expiry() throws IOException {
         MockEndpoint webhook = closeLater(new MockEndpoint(number -> "ok"));
         provider.script = (stage, address) -> stage.equals("RCPT") && address.equals(FULL) ? "552 5.2.2 Full" : null;
         JavaMailSender sender = start(Stream.concat(block(0), Stream.of("ALERT_WEBHOOK_URL=" + webhook.url()))
                 .toArray(String[]::new));
+
+        sender.send(message(FULL));
+        IntStream.rangeClosed(0, 100).forEach(i -> sender.send(message(ANN)));
+
+        awaitAccepted(101);
+        assertThat(db.fetchValues(
+                        "select concat_ws('|', state, expires_at) from bookpost.email_outbox where recipient = ?",
+                        FULL))
+                .isEqualTo(List.of("PENDING"));
+        assertThat(block(0)).noneMatch(line -> line.contains("async-after-commit"));
+    }
+
+    @Test
+    void it_retries_alerts_limits_keeps_subjects_and_sets_an_expiry() throws IOException {
+        MockEndpoint webhook = closeLater(new MockEndpoint(number -> "ok"));
+        provider.script = (stage, address) -> stage.equals("RCPT") && address.equals(FULL) ? "552 5.2.2 Full" : null;
+        Stream<String> chosen = Stream.of(
+                "bookpost.outbox.max-per-recipient=100",
+                "bookpost.outbox.unlimited-recipients=" + ORDERS,
+                "bookpost.outbox.expire-after=4d",
+                "ALERT_WEBHOOK_URL=" + webhook.url());
+        JavaMailSender sender = start(Stream.concat(block(0), chosen).toArray(String[]::new));
 
         sender.send(message(FULL));
         IntStream.rangeClosed(0, 100).forEach(i -> sender.send(message(ANN, ORDERS)));
@@ -50,6 +72,7 @@ class ProductionChecklistTest extends SpringHost {
                 "spring.mail.port=" + server.port(),
                 "spring.mail.properties.mail.smtp.ssl.trust=localhost",
                 "bookpost.outbox.dispatch=false",
+                "bookpost.outbox.async-after-commit=true",
                 "GMAIL_APP_PASSWORD=abcd efgh ijkl mnop",
                 "ALERT_WEBHOOK_URL="
                         + closeLater(new MockEndpoint(number -> "ok")).url());
