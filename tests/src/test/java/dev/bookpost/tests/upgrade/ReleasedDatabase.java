@@ -20,10 +20,12 @@ public enum ReleasedDatabase {
     FORMAT_3("format-3", "2026-12-25"),
     FORMAT_4("format-4", "2026-12-26"),
     FORMAT_5("format-5", "2026-12-28"),
+    FORMAT_6("format-6", "2026-12-30"),
     /** The {@code bookpost} schema of an application that uses the library of 0.3. */
     LIBRARY_3("library-3", "2026-12-25"),
     LIBRARY_4("format-4-library-postgresql", "2026-12-26"),
-    LIBRARY_5("format-5-library-postgresql", "2026-12-28");
+    LIBRARY_5("format-5-library-postgresql", "2026-12-28"),
+    LIBRARY_6("format-6-library-postgresql", "2026-12-30");
 
     private static final Pattern DATE = Pattern.compile("20\\d\\d-\\d\\d-\\d\\d(?=[ T]\\d\\d:|['\"])");
 
@@ -54,6 +56,10 @@ public enum ReleasedDatabase {
     /** Returns that version's API responses, and the IDs of its queued emails and reminders. */
     JsonNode expectations() throws IOException {
         return new JsonMapper().readTree(read(".json"));
+    }
+
+    JsonNode unshiftedExpectations() throws IOException {
+        return new JsonMapper().readTree(Scripts.read("formats/" + file + ".json"));
     }
 
     private String read(String extension) {

@@ -13,6 +13,7 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.MailServer;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.OutgoingEmail;
@@ -24,10 +25,12 @@ import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.simplejavamail.api.email.AttachmentResource;
@@ -54,18 +57,12 @@ public abstract class ReleasedLibraryContract {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {4, 5})
+    @ValueSource(ints = {4, 5, 6})
     void emails_stored_by_a_released_library_are_intact_and_are_sent(int format) throws IOException, SQLException {
         JsonNode settings = fixture("format-" + format + "-library");
         List<JsonNode> emails = emails(format).valueStream().toList();
-        pool.setJdbcUrl(load(format));
-        pool.setMaximumPoolSize(4);
-        try (JdbcMailOutbox outbox = MailOutbox.builder(pool)
-                .smtp(MailServer.unencrypted("127.0.0.1", provider.relay().port()))
-                .from(settings.path("from").asText())
-                .secretKey(settings.path("secretKey").asText())
-                .retention(Duration.parse(settings.path("retention").asText()))
-                .build()) {
+
+        try (JdbcMailOutbox outbox = loadAndConfigure(format).build()) {
             assertThat(emails).hasSizeGreaterThan(15).allSatisfy(email -> assertStored(outbox, email));
             if (format >= 5) {
                 assertThat(outbox.suppressions(null, 10).items())
@@ -108,6 +105,94 @@ public abstract class ReleasedLibraryContract {
         }
     }
 
+    @Test
+    void what_version_0_6_added_is_intact() throws IOException, SQLException {
+        JsonNode settings = fixture("format-6-library");
+        List<JsonNode> emails = emails(6).valueStream().toList();
+        String atTheLimit = settings.path("atTheLimit").asText();
+
+        try (JdbcMailOutbox outbox = loadAndConfigure(6)
+                .maxPerRecipient(settings.path("maxPerRecipient").asInt())
+                .unlimitedRecipients(emails.stream()
+                        .map(email -> email.path("recipient").asText())
+                        .filter(address -> !address.isEmpty() && !address.equals(atTheLimit))
+                        .toArray(String[]::new))
+                .retryFor(Duration.ofDays(3))
+                .combineRecipients(true)
+                .build()) {
+            ConsoleClient withoutContents = new ConsoleClient(() -> OutboxConsole.builder(outbox));
+            assertThat(having("keptSubject", emails))
+                    .hasSizeGreaterThan(5)
+                    .allSatisfy(email -> assertThat(consolePage(outbox, email).replace("&#34;", "\""))
+                            .contains(email.path("keptSubject").asText()));
+            assertThat(settings.path("actions"))
+                    .hasSize(5)
+                    .allSatisfy(action -> assertThat(withoutContents.page("/")).contains(action.asText()));
+            assertThat(outbox.delayed().causes())
+                    .anyMatch(cause ->
+                            cause.kind().equals("SENDER") && cause.reply().contains("553 5.7.1"))
+                    .anyMatch(cause -> cause.reply().contains("450 4.2.1"));
+
+            UUID excess =
+                    commit(outbox, OutgoingEmail.to(atTheLimit).subject("Again").text("Again"));
+            outbox.start();
+            Eventually.until(() -> outbox.status(excess).orElseThrow().state() == MailState.DEAD);
+            Eventually.until(() -> emails.stream().allMatch(email -> isIn(outbox, email, "stateAfter")));
+            assertThat(having("attachmentBytes", emails)).singleElement().satisfies(this::assertWholeAttachment);
+            assertCopiesShareMessageId(outbox, having("sharesMessageId", emails));
+        }
+    }
+
+    private MailOutboxBuilder loadAndConfigure(int format) throws IOException, SQLException {
+        JsonNode settings = fixture("format-" + format + "-library");
+        String url = load(format);
+        if (format >= 6) {
+            List<JsonNode> sleeping =
+                    having("sleeping", emails(format).valueStream().toList());
+            assertThat(sleeping).isNotEmpty();
+            ReleasedTables.renewTallyAndSleep(
+                    url,
+                    sleeping.stream().map(email -> email.path("id").asText()).toList());
+        }
+        pool.setJdbcUrl(url);
+        pool.setMaximumPoolSize(4);
+        return MailOutbox.builder(pool)
+                .smtp(MailServer.unencrypted("127.0.0.1", provider.relay().port()))
+                .from(settings.path("from").asText())
+                .secretKey(settings.path("secretKey").asText())
+                .retention(Duration.parse(settings.path("retention").asText()));
+    }
+
+    private static List<JsonNode> having(String field, List<JsonNode> emails) {
+        return emails.stream().filter(email -> email.has(field)).toList();
+    }
+
+    private void assertWholeAttachment(JsonNode email) throws IOException {
+        assertThat(parse(received(email)).getAttachments().getFirst().readAllBytes())
+                .isEqualTo(new byte[email.path("attachmentBytes").asInt()]);
+    }
+
+    private void assertCopiesShareMessageId(MailOutbox outbox, List<JsonNode> copies) {
+        List<String> messageIds = new ArrayList<>();
+        for (JsonNode copy : copies) { // One at a time, or they would travel as one message.
+            assertThat(outbox.requeue(status(outbox, copy).id())).isTrue();
+            Eventually.until(() -> status(outbox, copy).state() == MailState.SENT);
+            MockProvider.Accepted accepted = provider.accepted.getLast();
+            assertThat(accepted.recipient()).isEqualTo(copy.path("recipient").asText());
+            messageIds.add(parse(accepted).getId());
+        }
+        assertThat(messageIds).hasSize(2).doesNotContainNull().containsOnly(messageIds.getFirst());
+    }
+
+    private UUID commit(MailOutbox outbox, OutgoingEmail email) throws SQLException {
+        try (Connection connection = pool.getConnection()) {
+            connection.setAutoCommit(false);
+            UUID id = outbox.enqueue(connection, email);
+            connection.commit();
+            return id;
+        }
+    }
+
     private static void assertStored(MailOutbox outbox, JsonNode email) {
         TrackedMail stored = status(outbox, email);
         assertThat(stored.state()).hasToString(email.path("state").asText());
@@ -141,11 +226,7 @@ public abstract class ReleasedLibraryContract {
                     .subject("Again")
                     .text("Again")
                     .dedupKey(email.path("dedupKey").asText());
-            try (Connection connection = pool.getConnection()) {
-                connection.setAutoCommit(false);
-                assertThat(outbox.enqueue(connection, again)).isEqualTo(id);
-                connection.commit();
-            }
+            assertThat(commit(outbox, again)).isEqualTo(id);
         }
         boolean isDead = status(outbox, email).state() == MailState.DEAD;
         boolean mayBeRequeued = email.path("requeue").asBoolean(isDead);
@@ -159,24 +240,25 @@ public abstract class ReleasedLibraryContract {
     }
 
     private void assertReceived(JsonNode email) {
-        assertThat(provider.accepted)
-                .filteredOn(
-                        accepted -> accepted.source().contains(email.path("id").asText()))
-                .singleElement()
-                .satisfies(accepted -> {
-                    Email received = parse(accepted);
-                    assertThat(accepted.recipient())
-                            .isEqualToIgnoringCase(email.path("recipient").asText());
-                    assertThat(accepted.sender())
-                            .isEqualTo(email.path("envelopeFrom").asText("hello@shop.example"));
-                    assertThat(received.getSubject())
-                            .isEqualTo(email.path("subject").asText());
-                    assertThat(received.getPlainText())
-                            .contains(email.path("text").asText());
-                    assertThat(received.getAttachments())
-                            .extracting(AttachmentResource::getName)
-                            .containsAll(email.findValuesAsText("attachment"));
-                });
+        MockProvider.Accepted accepted = received(email);
+        Email parsed = parse(accepted);
+        assertThat(accepted.recipient())
+                .isEqualToIgnoringCase(email.path("recipient").asText());
+        assertThat(accepted.sender()).isEqualTo(email.path("envelopeFrom").asText("hello@shop.example"));
+        assertThat(parsed.getSubject()).isEqualTo(email.path("subject").asText());
+        assertThat(parsed.getPlainText()).contains(email.path("text").asText());
+        assertThat(parsed.getAttachments())
+                .extracting(AttachmentResource::getName)
+                .containsAll(email.findValuesAsText("attachment"));
+    }
+
+    /** Returns the only message that the provider accepted for this email. */
+    private MockProvider.Accepted received(JsonNode email) {
+        List<MockProvider.Accepted> matches = provider.accepted.stream()
+                .filter(accepted -> accepted.source().contains(email.path("id").asText()))
+                .toList();
+        assertThat(matches.size()).as("messages for %s", email).isOne();
+        return matches.getFirst();
     }
 
     private static boolean isIn(MailOutbox outbox, JsonNode email, String stateField) {

@@ -15,6 +15,7 @@ import java.sql.Statement;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPInputStream;
 
 /**
@@ -33,7 +34,8 @@ public final class ReleasedTables {
             if (connection.getMetaData().getDatabaseProductName().equals("MySQL")) {
                 // MySQL refuses the values that MariaDB dumps for the two generated columns.
                 dump = dump.replaceAll(
-                        "(?m)^(INSERT INTO `bookpost_email` .*),'\\w+',\\d((,[^,]+)?\\);)$", "$1,DEFAULT,DEFAULT$2");
+                        "(?m)^(INSERT INTO `bookpost_email` .*),'(?:URGENT|BULK|SENDING|DEAD|FINISHED)',[01]((,.+)?\\);)$",
+                        "$1,DEFAULT,DEFAULT$2");
             }
             for (String sql : dump.strip().split(";\n")) {
                 statement.execute(sql);
@@ -52,6 +54,24 @@ public final class ReleasedTables {
         String url = "jdbc:h2:file:" + folder.resolve("shop") + ";USER=sa";
         shiftTimes(new Sql(url));
         return url;
+    }
+
+    /**
+     * Resets the two things in format 6 that age within days, on any database. The counts for the limit per recipient date
+     * from now, and the sleeping emails have an hour left to sleep.
+     */
+    static void renewTallyAndSleep(String url, List<String> sleepingIds) {
+        Sql database = new Sql(url);
+        String sleeping = " where id in ('" + String.join("', '", sleepingIds) + "')";
+        if (url.startsWith("jdbc:postgresql:")) {
+            database.execute("update bookpost.email_tally set due_at = now()");
+            database.execute("update bookpost.email_outbox set next_attempt_at = now() + '1 hour'" + sleeping);
+        } else {
+            long now = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
+            database.execute("update bookpost_tally set due_at = " + now);
+            database.execute(
+                    "update bookpost_email set next_attempt_at = " + (now + TimeUnit.HOURS.toMicros(1)) + sleeping);
+        }
     }
 
     /** These tables store a time as microseconds since 1970. */

@@ -72,7 +72,7 @@ class UpgradeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"FORMAT_3, 15, 9, 0", "FORMAT_4, 28, 10, 0", "FORMAT_5, 39, 15, 2"})
+    @CsvSource({"FORMAT_3, 15, 9, 0", "FORMAT_4, 28, 10, 0", "FORMAT_5, 39, 15, 2", "FORMAT_6, 42, 16, 2"})
     void a_database_with_studio_features_opens_with_everything_intact(
             ReleasedDatabase release, int waiting, int reminders, int suppressedReminders) throws IOException {
         Sql database = release.load();
@@ -115,8 +115,17 @@ class UpgradeTest {
 
     @Test
     void what_version_0_5_added_is_intact() throws IOException {
-        Sql database = ReleasedDatabase.FORMAT_5.load();
-        JsonNode expected = ReleasedDatabase.FORMAT_5.expectations();
+        assertAdditionsOfFormat5(ReleasedDatabase.FORMAT_5, 2);
+    }
+
+    @Test
+    void the_same_is_intact_when_version_0_6_wrote_it() throws IOException {
+        assertAdditionsOfFormat5(ReleasedDatabase.FORMAT_6, 3);
+    }
+
+    private static void assertAdditionsOfFormat5(ReleasedDatabase release, int membersToCall) throws IOException {
+        Sql database = release.load();
+        JsonNode expected = release.expectations();
         try (TestService service = new TestService(database.url(), 4, settings -> {
             settings.secretKey = expected.path("secretKey").asText();
             settings.historyRetention =
@@ -132,7 +141,9 @@ class UpgradeTest {
                             expected.at("/captured/text").asText());
 
             String day = pages.open("/studio/day");
-            assertThat(expected.path("toCall")).hasSize(2).allMatch(member -> day.contains("call-" + member.asText()));
+            assertThat(expected.path("toCall"))
+                    .hasSize(membersToCall)
+                    .allMatch(member -> day.contains("call-" + member.asText()));
             String unannounced =
                     "/studio/resources/" + expected.path("unannounced").asText();
             assertThat(pages.open(unannounced)).contains(unannounced + "/details");
