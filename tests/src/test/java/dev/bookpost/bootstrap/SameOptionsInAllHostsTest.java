@@ -7,6 +7,7 @@ import dev.bookpost.application.outbox.internal.Running;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.spring.MailOutboxAutoConfiguration;
+import dev.bookpost.tests.install.Shell;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
@@ -26,8 +27,8 @@ import picocli.CommandLine.Model.CommandSpec;
 /** A new option must be added to the service, the builder and the starter, or be listed here with the reason why not. */
 class SameOptionsInAllHostsTest {
 
-    static final Path METADATA =
-            Path.of("../library/spring-boot-starter/src/main/resources/META-INF/spring-configuration-metadata.json");
+    static final Path METADATA = Shell.PROJECT.resolve(
+            "library/spring-boot-starter/src/main/resources/META-INF/spring-configuration-metadata.json");
 
     /** The service's flag, the builder's method, the starter's property, and a value if it ends up in the runtime's options. */
     static final List<List<String>> OPTIONS =

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.bookpost.bootstrap.settings.Secrets;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutboxConsole;
+import dev.bookpost.tests.install.Shell;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Model.OptionSpec;
 /** Generates the tables in docs/settings.md from the service's options and the starter's metadata, and fails if they are stale. */
 class SettingsReferenceTest {
 
-    private static final Path PAGE = Path.of("../docs/settings.md");
+    private static final Path PAGE = Shell.PROJECT.resolve("docs/settings.md");
     private static final String OUTBOX =
             "| Property | Builder method | Variable | Default | Description |\n|---|---|---|---|---|\n";
     private static final String SERVICE = "| Variable | Default | Description |\n|---|---|---|\n";

@@ -5,9 +5,9 @@ import static dev.bookpost.tests.Program.NOBODY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.tests.Client.Answer;
+import dev.bookpost.tests.install.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -38,8 +38,8 @@ class MonitoringTest {
 
     @Test
     void every_alert_names_metrics_that_exist_and_leads_to_what_to_do() throws IOException {
-        String alerts = Files.readString(Path.of("../ops/alerts.yml"));
-        String symptoms = Files.readString(Path.of("../docs/operations.md")).toLowerCase().replace(' ', '-');
+        String alerts = Files.readString(Shell.PROJECT.resolve("ops/alerts.yml"));
+        String symptoms = Files.readString(Shell.PROJECT.resolve("docs/operations.md")).toLowerCase().replace(' ', '-');
         assertThat(Pattern.compile("bookpost_\\w+").matcher(alerts).results().map(MatchResult::group))
                 .hasSizeGreaterThan(5)
                 .allMatch(metrics()::contains);

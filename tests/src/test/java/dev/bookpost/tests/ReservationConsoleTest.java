@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.contentOf;
 
 import dev.bookpost.tests.databases.MysqlServer;
 import dev.bookpost.tests.delivery.MockProvider;
+import dev.bookpost.tests.install.Shell;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -47,7 +48,7 @@ class ReservationConsoleTest {
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "-jar",
-                "../library/examples/reservations/target/reservations-example-1.jar",
+                Shell.PROJECT + "/library/examples/reservations/target/reservations-example-1.jar",
                 "--spring.profiles.active=console",
                 "--server.port=" + port,
                 "--bookpost.outbox.allowed-recipients=*@mail.example");

@@ -10,6 +10,7 @@ import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayCheck;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.http.pages.InboxPages.Fault;
+import dev.bookpost.tests.install.Shell;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +33,7 @@ class WordsTest {
     @Test
     void whatever_a_page_or_mail_asks_for_is_in_the_catalogue() throws IOException {
         Set<String> keys;
-        try (Stream<Path> modules = Files.list(Path.of(".."))) {
+        try (Stream<Path> modules = Files.list(Shell.PROJECT)) {
             keys = modules.filter(module -> module.getFileName().toString().matches("adapters-.*|domain"))
                     .flatMap(module -> FileUtils.listFiles(
                             module.resolve("src/main").toFile(), new String[] {"jte", "java"}, true).stream())

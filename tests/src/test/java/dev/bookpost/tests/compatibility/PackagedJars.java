@@ -1,5 +1,6 @@
 package dev.bookpost.tests.compatibility;
 
+import dev.bookpost.tests.install.Shell;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -13,7 +14,7 @@ public final class PackagedJars {
 
     /** Asks the last build for the name, because jars of other versions may be left in the directory. */
     public static Path of(String module) throws IOException {
-        Path target = Path.of("../library", module, "target");
+        Path target = Shell.PROJECT.resolve(Path.of("library", module, "target"));
         Properties build = new Properties();
         try (Reader file = Files.newBufferedReader(target.resolve("maven-archiver/pom.properties"))) {
             build.load(file);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.contentOf;
 
 import dev.bookpost.tests.databases.MysqlServer.Product;
 import dev.bookpost.tests.delivery.MockProvider;
+import dev.bookpost.tests.install.Shell;
 import java.io.File;
 import java.io.IOException;
 import java.io.Writer;
@@ -61,7 +62,7 @@ class ReservationExampleTest {
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "-jar",
-                "../library/examples/reservations/target/reservations-example-1.jar");
+                Shell.PROJECT + "/library/examples/reservations/target/reservations-example-1.jar");
         builder.environment().put("DATABASE_URL", url);
         builder.environment().put("SMTP_PORT", String.valueOf(provider.relay().port()));
         Process process = builder.redirectErrorStream(true).redirectOutput(log).start();

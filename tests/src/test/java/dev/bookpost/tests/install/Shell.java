@@ -6,13 +6,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Runs commands in a directory, without the Bookpost settings of the person who runs the tests. */
 public record Shell(Path directory, Map<String, String> environment) {
 
     /** The root of the checkout. */
-    public static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
+    public static final Path PROJECT = findProject();
 
     /** The exit status of a command, and its standard output and error together. */
     public record Result(int status, String output) {
@@ -21,6 +23,13 @@ public record Shell(Path directory, Map<String, String> environment) {
             assertThat(status).as("exit status after:%n%s", output).isEqualTo(expected);
             return output;
         }
+    }
+
+    private static Path findProject() {
+        return Stream.iterate(Path.of("").toAbsolutePath(), Objects::nonNull, Path::getParent)
+                .filter(folder -> Files.isDirectory(folder.resolve(".mvn")))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("Run the tests inside the checkout"));
     }
 
     public Result run(String... command) throws IOException, InterruptedException {

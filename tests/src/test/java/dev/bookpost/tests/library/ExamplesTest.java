@@ -8,6 +8,7 @@ import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.database.Sql;
 import dev.bookpost.tests.delivery.MockProvider;
+import dev.bookpost.tests.install.Shell;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ExamplesTest {
 
-    private static final Path EXAMPLES = Path.of("../library/examples");
+    private static final Path EXAMPLES = Shell.PROJECT.resolve("library/examples");
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @TempDir

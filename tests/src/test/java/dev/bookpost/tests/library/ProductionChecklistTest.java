@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.delivery.MockEndpoint;
+import dev.bookpost.tests.install.Shell;
 import dev.bookpost.tests.spring.RecordingServer;
 import dev.bookpost.tests.spring.job.AsyncSignUps;
 import java.io.IOException;
@@ -97,7 +98,7 @@ class ProductionChecklistTest extends SpringHost {
     }
 
     private static Stream<String> block(int index) throws IOException {
-        return Files.readString(Path.of("../docs/production.md"))
+        return Files.readString(Shell.PROJECT.resolve("docs/production.md"))
                 .split("```(properties\n)?", -1)[2 * index + 1]
                 .lines();
     }

@@ -23,12 +23,12 @@ import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.database.Sql;
 import dev.bookpost.tests.delivery.MockEndpoint;
 import dev.bookpost.tests.delivery.MockProvider;
+import dev.bookpost.tests.install.Shell;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -86,7 +86,7 @@ class SameInBothHostsTest {
                 .anyMatch(line -> line.contains("expired"));
         assertThat(library.alerts()).singleElement().asString().contains("Dead emails: 1");
         assertThat(Pattern.compile("bookpost_\\w+")
-                        .matcher(Files.readString(Path.of("../ops/alerts.yml")))
+                        .matcher(Files.readString(Shell.PROJECT.resolve("ops/alerts.yml")))
                         .results()
                         .map(MatchResult::group))
                 .as("the metrics that the alert rules need")

@@ -16,9 +16,9 @@ import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.databases.ConsoleClient;
 import dev.bookpost.tests.delivery.MockEndpoint;
 import dev.bookpost.tests.http.LogRecorder;
+import dev.bookpost.tests.install.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.Principal;
 import java.util.List;
 import java.util.Locale;
@@ -216,10 +216,8 @@ class SpringOperationsTest extends SpringHost {
     @Test
     void the_metadata_for_ides_and_the_manual_name_every_property() throws IOException, ClassNotFoundException {
         JsonNode metadata = new JsonMapper()
-                .readTree(
-                        Files.readString(
-                                Path.of(
-                                        "../library/spring-boot-starter/src/main/resources/META-INF/spring-configuration-metadata.json")));
+                .readTree(Files.readString(Shell.PROJECT.resolve(
+                        "library/spring-boot-starter/src/main/resources/META-INF/spring-configuration-metadata.json")));
         List<String> bound = Stream.of(
                         propertiesOf(Class.forName("dev.bookpost.spring.OutboxProperties")),
                         propertiesOf(Class.forName("dev.bookpost.spring.SendingProperties")),
@@ -234,7 +232,7 @@ class SpringOperationsTest extends SpringHost {
         assertThat(metadata.get("properties").findValuesAsText("name"))
                 .containsExactlyInAnyOrderElementsOf(
                         names.stream().map("bookpost.outbox."::concat).toList());
-        assertThat(Files.readString(Path.of("../docs/settings.md")))
+        assertThat(Files.readString(Shell.PROJECT.resolve("docs/settings.md")))
                 .contains(names.stream().map(name -> "`" + name + "`").toList());
     }
 

@@ -143,7 +143,8 @@ class PackagedSetupsTest {
     void flyway_can_follow_a_start_without_it_and_have_its_own_user(String boot, String profiles)
             throws IOException, InterruptedException, SQLException {
         resolve(boot, profiles);
-        FileSystemUtils.copyRecursively(Path.of("src/test/resources/databases/shop"), folder.resolve("db/migration"));
+        FileSystemUtils.copyRecursively(
+                Shell.PROJECT.resolve("tests/src/test/resources/databases/shop"), folder.resolve("db/migration"));
         try (Connection connection = DriverManager.getConnection(h2(), "sa", "");
                 Statement statement = connection.createStatement()) {
             statement.execute("create user app password 'secret'");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bookpost.tests.database.Sql;
 import dev.bookpost.tests.databases.MysqlServer;
+import dev.bookpost.tests.install.Shell;
 import dev.bookpost.tests.spring.shop.Messages;
 import dev.bookpost.tests.spring.shop.Shop;
 import java.io.IOException;
@@ -228,7 +229,8 @@ class PackagedStarterTest {
     @Test
     void the_examples_build_against_the_repository_alone() throws IOException, InterruptedException {
         for (String example : List.of("jdbc", "spring", "spring-boot3", "reservations")) {
-            Path target = PublishedLibrary.build(Path.of("../library/examples", example), example, "package");
+            Path target =
+                    PublishedLibrary.build(Shell.PROJECT.resolve("library/examples/" + example), example, "package");
 
             assertThat(target.resolve("classes/example")).isNotEmptyDirectory();
         }

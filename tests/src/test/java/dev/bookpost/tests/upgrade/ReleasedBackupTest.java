@@ -7,14 +7,21 @@ import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.database.Sql;
 import dev.bookpost.tests.database.TestService;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each file is what {@code bookpost backup} of a released version wrote for its {@link ReleasedDatabase}. */
 @Tag("slow")
 class ReleasedBackupTest {
+
+    @TempDir
+    Path folder;
 
     @ParameterizedTest
     @CsvSource({
@@ -25,7 +32,10 @@ class ReleasedBackupTest {
     })
     void a_released_backup_restores_to_the_same_data_as_an_upgrade(ReleasedDatabase release, String file)
             throws IOException {
-        String backup = "src/test/resources/formats/" + file;
+        Path backup = folder.resolve(file);
+        try (InputStream original = ReleasedDatabase.class.getResourceAsStream("/formats/" + file)) {
+            Files.copy(original, backup);
+        }
         Sql upgraded = release.loadUnshifted();
         // A restore deliberately changes the tables that are left out here.
         List<String> queries = upgraded.column("""
@@ -37,7 +47,8 @@ class ReleasedBackupTest {
         Cli.on(upgraded.url(), "migrate").succeeded();
 
         Sql restored = Sql.emptyDatabase();
-        assertThat(Cli.on(restored.url(), "restore", backup).succeeded()).contains("paused");
+        assertThat(Cli.on(restored.url(), "restore", backup.toString()).succeeded())
+                .contains("paused");
 
         assertThat(queries).hasSizeGreaterThan(10);
         queries.add("select (id, seq, kind, recipient, payload, dead, reason, log) from email_outbox");
