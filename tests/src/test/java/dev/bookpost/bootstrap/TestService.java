@@ -3,7 +3,7 @@ package dev.bookpost.bootstrap;
 import dev.bookpost.http.pages.InboxPages.Inbox;
 import java.time.Clock;
 
-/** Starts the service with cheap password hashes. {@link Argon2PasswordsTest} and the child processes use real ones. */
+/** Starts the service with cheap password hashes. {@code Argon2PasswordsTest} and the child processes use real ones. */
 public final class TestService {
 
     private static final int KIBIBYTES = 64;

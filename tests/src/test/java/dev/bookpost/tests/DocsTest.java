@@ -14,6 +14,14 @@ import org.junit.jupiter.api.Test;
 /** The description of the API. That it tells the truth is checked by {@link OpenApi}, in all other tests. */
 class DocsTest {
 
+    /** The service moves the dates of its examples to next week. */
+    private static final String DATE = "\\d{4}-\\d\\d-\\d\\d";
+
+    @Test
+    void the_service_serves_the_description_that_the_tests_check() {
+        assertThat(served().replaceAll(DATE, "")).isEqualTo(OpenApi.TEXT.replaceAll(DATE, ""));
+    }
+
     @Test
     void every_route_is_described_and_every_operation_has_a_route() {
         Javalin running = (Javalin) assertThat(Program.BOOKPOST).extracting("http.javalin").actual();
@@ -43,7 +51,12 @@ class DocsTest {
     }
 
     private static String example(String path) {
-        return FILE.at("/paths/~1api~1" + path + "/post/requestBody/content/application~1json/example").toString();
+        return OpenApi.read(served())
+                .at("/paths/~1api~1" + path + "/post/requestBody/content/application~1json/example").toString();
+    }
+
+    private static String served() {
+        return NOBODY.get("/openapi.yaml").expect(200).response().body();
     }
 
     @Test

@@ -10,6 +10,7 @@ import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Token.Purpose;
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.persistence.Database;
 import dev.bookpost.testkit.OutboxContract;
 import java.time.Clock;
 import java.time.Duration;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /** Names and addresses do not stay longer than they are needed. */
 class ForgettingTest {
 
-    private final Transactions transactions = TestDatabase.DATABASE.transactions(() -> {});
+    private final Transactions transactions = new Database(TestDatabase.shared()).transactions(() -> {});
 
     @BeforeEach
     void empty() {

@@ -27,8 +27,10 @@ import org.junit.jupiter.api.Test;
 /** The outbox in PostgreSQL, from both of its sides. */
 class JooqOutboxTest extends OutboxContract {
 
+    private static final Database DATABASE = new Database(TestDatabase.shared());
+
     private final AtomicInteger wakeUps = new AtomicInteger();
-    private final Transactions business = TestDatabase.DATABASE.transactions(wakeUps::incrementAndGet);
+    private final Transactions business = DATABASE.transactions(wakeUps::incrementAndGet);
 
     @BeforeEach
     void empty() {
@@ -38,7 +40,7 @@ class JooqOutboxTest extends OutboxContract {
 
     @Override
     protected OutboxTransactions outbox() {
-        return TestDatabase.DATABASE.outboxTransactions();
+        return DATABASE.outboxTransactions();
     }
 
     @Override

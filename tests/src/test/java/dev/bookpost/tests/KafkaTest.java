@@ -18,6 +18,7 @@ import dev.bookpost.kafka.outbox.KafkaMailConsumer;
 import dev.bookpost.kafka.outbox.KafkaMailPublisher;
 import dev.bookpost.kafka.outbox.Topic;
 import dev.bookpost.kafka.outbox.TopicLayout;
+import dev.bookpost.persistence.Database;
 import dev.bookpost.testkit.FakeGateway;
 import dev.bookpost.testkit.OutboxContract;
 import java.io.IOException;
@@ -58,10 +59,11 @@ class KafkaTest {
     private static final Duration DEADLINE = Duration.ofSeconds(45); // each call to Kafka gets a third
     private static final MailRules RULES = new MailRules(OutboxContract.MINUTE, 3, OutboxContract.MINUTE);
 
+    private static final Database DATABASE = new Database(TestDatabase.shared());
     private static KafkaServer broker;
     private static Topic topic;
 
-    private final OutboxTransactions outbox = TestDatabase.DATABASE.outboxTransactions();
+    private final OutboxTransactions outbox = DATABASE.outboxTransactions();
     private final FakeGateway relay = new FakeGateway();
     private final Deque<AutoCloseable> running = new ArrayDeque<>();
 
@@ -144,7 +146,7 @@ class KafkaTest {
         TestDatabase.run("""
                 update email_outbox set next_attempt_at = now(), published_at = now() - interval '33 minutes',
                     due_at = now() - interval '33 minutes'""");
-        int oldestDue = TestDatabase.DATABASE.transactions(() -> {}).call(tx -> tx.mailDesk().stats()).oldestDueSeconds();
+        int oldestDue = DATABASE.transactions(() -> {}).call(tx -> tx.mailDesk().stats()).oldestDueSeconds();
         assertThat(oldestDue).isGreaterThanOrEqualTo(33 * 60);
 
         TestDatabase.run("update email_outbox set published_at = now() - interval '1 day'");
@@ -285,7 +287,7 @@ class KafkaTest {
     }
 
     private void add(String kind) {
-        TestDatabase.DATABASE.transactions(() -> {}).call(tx -> {
+        DATABASE.transactions(() -> {}).call(tx -> {
             tx.outbox().add(OutboxContract.greeting(kind, null));
             return null;
         });

@@ -50,7 +50,7 @@ class LibraryConsoleBrowserTest {
     @BeforeEach
     void serve() throws IOException {
         outbox = MailOutbox.builder(pool)
-                .smtp(MailServer.unencrypted("127.0.0.1", provider.relay().port()))
+                .smtp(MailServer.unencrypted("127.0.0.1", provider.port()))
                 .from("hello@shop.example")
                 .allowedRecipients("*@mail.example")
                 .build();

@@ -39,7 +39,7 @@ class ManyMailsTest {
 
     @Test
     void no_look_at_the_mails_reads_them_all() {
-        try (HikariDataSource pool = TestDatabase.pool(TestDatabase.create("many"))) {
+        try (HikariDataSource pool = TestDatabase.pool(TestDatabase.createOutbox("many"))) {
             DSLContext db = DSL.using(pool, SQLDialect.POSTGRES);
             add(db, "now() + interval '1 year'", null);
             add(db, "now()", "REFUSED");

@@ -13,6 +13,7 @@ import com.networknt.schema.SchemaRegistryConfig;
 import com.networknt.schema.dialect.Dialect;
 import com.networknt.schema.dialect.Dialects;
 import com.networknt.schema.keyword.NonValidationKeyword;
+import dev.bookpost.db.schema.Scripts;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Locale;
@@ -22,7 +23,8 @@ import org.yaml.snakeyaml.Yaml;
 /** Holds what tests send to the API and what they get against the description that the service serves. */
 final class OpenApi {
 
-    static final JsonNode FILE = read(Program.NOBODY.get("/openapi.yaml").expect(200).response().body());
+    static final String TEXT = Scripts.read("dev/bookpost/http/openapi.yaml");
+    static final JsonNode FILE = read(TEXT);
 
     private static final SchemaRegistry SCHEMAS = SchemaRegistry.withDialect(
             Dialect.builder(Dialects.getOpenApi31()).keyword(new NonValidationKeyword("components")).build(),
@@ -31,7 +33,7 @@ final class OpenApi {
 
     private OpenApi() {}
 
-    private static JsonNode read(String yaml) {
+    static JsonNode read(String yaml) {
         JsonNode file = new JsonMapper().valueToTree(new Yaml().load(yaml));
         close(file);
         return file;

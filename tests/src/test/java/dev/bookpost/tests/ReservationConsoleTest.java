@@ -53,13 +53,7 @@ class ReservationConsoleTest {
                 "--server.port=" + port,
                 "--bookpost.outbox.allowed-recipients=*@mail.example");
         builder.environment()
-                .putAll(Map.of(
-                        "DATABASE_URL",
-                        url,
-                        "OUTBOX_PASSWORD",
-                        PASSWORD,
-                        "SMTP_PORT",
-                        "" + provider.relay().port()));
+                .putAll(Map.of("DATABASE_URL", url, "OUTBOX_PASSWORD", PASSWORD, "SMTP_PORT", "" + provider.port()));
         process = builder.redirectErrorStream(true).redirectOutput(log).start();
         Eventually.within(PATIENCE, () -> {
             assertThat(process.isAlive()).as(() -> contentOf(log, UTF_8)).isTrue();

@@ -8,7 +8,7 @@ import dev.bookpost.application.outbox.Dispatcher;
 import dev.bookpost.application.outbox.DispatcherSettings;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.MailRules;
-import dev.bookpost.persistence.Database;
+import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import dev.bookpost.smtp.BookpostComposer;
 import dev.bookpost.smtp.outbox.Relay;
 import dev.bookpost.smtp.outbox.Relay.Security;
@@ -42,7 +42,7 @@ class StrangersTest {
     private static final EmailAddress STUDIO = new EmailAddress("studio@hangang.example");
     private static final DispatcherSettings SETTINGS = DispatcherSettings.DEFAULT;
 
-    private final HikariDataSource pool = TestDatabase.pool(TestDatabase.create("strangers" + System.nanoTime()));
+    private final HikariDataSource pool = TestDatabase.pool(TestDatabase.createOutbox("strangers" + System.nanoTime()));
     private final DSLContext db = DSL.using(pool, SQLDialect.POSTGRES);
     /** Throws what the relay answers to a recipient. */
     private volatile Function<String, RejectException> answer = recipient -> null;
@@ -84,7 +84,7 @@ class StrangersTest {
                 SETTINGS.sendDeadline());
         MailRules rules = new MailRules(Duration.ofMinutes(1), 3, Duration.ofSeconds(1));
         dispatcher = new Dispatcher(
-                new Database(pool).outboxTransactions(), gateway, rules, SETTINGS, observer);
+                new JooqOutboxStore(pool, null), gateway, rules, SETTINGS, observer);
         dispatcher.start();
     }
 

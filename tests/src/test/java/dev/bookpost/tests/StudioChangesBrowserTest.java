@@ -42,7 +42,7 @@ class StudioChangesBrowserTest {
         texts = new Texts(Locale.of(language));
         try (Bookpost service = Program.start(
                 TestDatabase.create("changes_" + language), inbox, Clock.fixed(NOW, ZoneOffset.UTC), settings -> {
-                    settings.smtpPort = server.relay().port();
+                    settings.smtpPort = server.port();
                     settings.throttleFactor = 100;
                     settings.adminEmail = new EmailAddress("owner@studio.example");
                     settings.adminPassword = "long enough";

@@ -64,7 +64,7 @@ class SupportJobsBrowserTest {
                                 "spring.mail.host",
                                 "127.0.0.1",
                                 "spring.mail.port",
-                                provider.relay().port(),
+                                provider.port(),
                                 "bookpost.outbox.mail-sender",
                                 "true",
                                 "bookpost.outbox.dispatch",

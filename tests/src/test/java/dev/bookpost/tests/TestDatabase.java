@@ -3,9 +3,12 @@ package dev.bookpost.tests;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.db.Migrations;
-import dev.bookpost.persistence.Database;
+import dev.bookpost.db.schema.Migrator;
+import dev.bookpost.db.schema.SchemaPart;
 import dev.bookpost.tests.database.DatabaseServer;
 import java.util.List;
+import java.util.function.Consumer;
+import javax.sql.DataSource;
 import org.jooq.SQLDialect;
 import org.jooq.impl.DSL;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -15,35 +18,57 @@ public final class TestDatabase {
 
     private static final DatabaseServer SERVER = DatabaseServer.start();
 
-    /** Copying it is cheaper than migrating again. Nothing may connect to it. */
-    private static final String SAMPLE = createSample();
-
-    /** Shared by tests that need no program around it. */
-    private static final HikariDataSource POOL = pool(create("shared"));
-
-    public static final Database DATABASE = new Database(POOL);
+    // Each is created on first use. Copying a template is cheaper than migrating again, but nothing may connect to it.
+    private static String sampleTemplate;
+    private static String outboxTemplate;
+    private static HikariDataSource shared;
 
     private TestDatabase() {}
 
     public static HikariDataSource pool(String url) {
+        return pool(url, 20);
+    }
+
+    public static HikariDataSource pool(String url, int connections) {
         HikariConfig config = new HikariConfig();
         config.setJdbcUrl(url);
-        config.setMaximumPoolSize(20);
+        config.setMaximumPoolSize(connections);
         config.setMinimumIdle(0); // each connection is a server process
         return new HikariDataSource(config);
     }
 
-    /** @return the URL of a new database with the sample studio */
-    public static String create(String name) {
-        return SERVER.copyDatabase(SAMPLE, name);
+    /** A database with the sample studio, shared by tests that need no program around it. */
+    public static synchronized DataSource shared() {
+        if (shared == null) {
+            shared = pool(create("shared"));
+        }
+        return shared;
     }
 
-    private static String createSample() {
-        String url = createEmpty("sample_template");
+    /** @return the URL of a new database with the sample studio */
+    public static synchronized String create(String name) {
+        if (sampleTemplate == null) {
+            sampleTemplate = createTemplate("sample_template", database -> {
+                Migrations.migrate(database);
+                Migrations.addSample(database);
+            });
+        }
+        return SERVER.copyDatabase(sampleTemplate, name);
+    }
+
+    /** @return the URL of a new database with only the outbox's tables, in its default schema */
+    public static synchronized String createOutbox(String name) {
+        if (outboxTemplate == null) {
+            outboxTemplate = createTemplate("outbox_template", database -> Migrator.run(database, SchemaPart.OUTBOX::migrate));
+        }
+        return SERVER.copyDatabase(outboxTemplate, name);
+    }
+
+    private static String createTemplate(String name, Consumer<DataSource> migrate) {
+        String url = createEmpty(name);
         PGSimpleDataSource database = new PGSimpleDataSource();
         database.setUrl(url);
-        Migrations.migrate(database);
-        Migrations.addSample(database);
+        migrate.accept(database);
         return url;
     }
 
@@ -52,12 +77,12 @@ public final class TestDatabase {
     }
 
     public static void run(String sql) {
-        DSL.using(POOL, SQLDialect.POSTGRES).execute(sql);
+        DSL.using(shared(), SQLDialect.POSTGRES).execute(sql);
     }
 
     /** @return the first column */
     @SuppressWarnings("unchecked")
     public static <T> List<T> get(String sql) {
-        return (List<T>) DSL.using(POOL, SQLDialect.POSTGRES).fetchValues(sql);
+        return (List<T>) DSL.using(shared(), SQLDialect.POSTGRES).fetchValues(sql);
     }
 }

@@ -91,7 +91,7 @@ class SpringPropertiesTest {
             properties.addAll(List.of(
                     "bookpost.outbox.dispatch=false",
                     "spring.mail.host=127.0.0.1",
-                    "spring.mail.port=" + provider.relay().port()));
+                    "spring.mail.port=" + provider.port()));
             try (var context = start(properties, builder -> builder.skipMigrations())) {
                 JdbcMailOutbox outbox = context.getBean(JdbcMailOutbox.class);
                 database.execute("delete from bookpost.email_outbox");

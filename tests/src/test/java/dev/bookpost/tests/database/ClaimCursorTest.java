@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.application.outbox.DispatcherSettings;
-import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.persistence.jdbc.JdbcTransactions;
 import dev.bookpost.persistence.outbox.ClaimCursor;
 import dev.bookpost.persistence.outbox.JooqOutboxRepository;
+import dev.bookpost.tests.TestDatabase;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class ClaimCursorTest {
 
-    private static final Sql DATABASE = Sql.sampleDatabase();
+    private static final Sql DATABASE = Sql.outboxDatabase();
     private static final MailRules RULES = new MailRules(Duration.ofMinutes(1), 3, Duration.ofMinutes(1));
     private static final String ADD_EMAILS = """
             insert into email_outbox (kind, version, reference, recipient, locale, payload)
@@ -37,7 +37,7 @@ class ClaimCursorTest {
 
     private long now;
     private final ClaimCursor cursor = new ClaimCursor(() -> now);
-    private final HikariDataSource pool = Cli.pool(DATABASE.url(), 1);
+    private final HikariDataSource pool = TestDatabase.pool(DATABASE.url(), 1);
     private final JdbcTransactions transactions = JdbcTransactions.forDispatcher(pool, null);
 
     @BeforeEach

@@ -27,7 +27,7 @@ class EmailInsertsTest {
 
     @Test
     void a_batch_is_stored_like_single_emails_and_in_order() {
-        Sql database = Sql.sampleDatabase();
+        Sql database = Sql.outboxDatabase();
         Instant later = Instant.parse("2100-01-01T00:00:00.123456Z");
         EmailAddress ann = new EmailAddress("o'ann@mail.example");
         List<NewMail> mails = List.of(

@@ -3,7 +3,6 @@ package dev.bookpost.tests.database;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
@@ -17,6 +16,7 @@ import dev.bookpost.persistence.Database;
 import dev.bookpost.persistence.outbox.JooqMailDesk;
 import dev.bookpost.persistence.outbox.JooqOutboxRepository;
 import dev.bookpost.persistence.outbox.JooqOutboxStore;
+import dev.bookpost.tests.TestDatabase;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -54,7 +54,7 @@ class QueryPlansTest {
     private static final MailRules RULES = new MailRules(Duration.ofMinutes(1), 3, Duration.ofMinutes(1));
 
     private final Sql database = Sql.sampleDatabase();
-    private final HikariDataSource pool = Cli.pool(database.url(), 1);
+    private final HikariDataSource pool = TestDatabase.pool(database.url(), 1);
     private final OutboxTransactions transactions = new Database(pool).outboxTransactions();
 
     @BeforeEach

@@ -19,6 +19,10 @@ public record Sql(String url) {
         return new Sql(TestDatabase.createEmpty("scratch" + DATABASES.incrementAndGet()));
     }
 
+    public static Sql outboxDatabase() {
+        return new Sql(TestDatabase.createOutbox("scratch" + DATABASES.incrementAndGet()));
+    }
+
     public static Sql sampleDatabase() {
         return new Sql(TestDatabase.create("scratch" + DATABASES.incrementAndGet()));
     }

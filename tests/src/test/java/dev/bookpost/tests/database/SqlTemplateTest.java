@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.persistence.jdbc.JdbcTransactions;
 import dev.bookpost.persistence.jdbc.SqlTemplate;
+import dev.bookpost.tests.TestDatabase;
 import java.util.List;
 import org.jooq.Field;
 import org.jooq.SQLDialect;
@@ -23,13 +23,13 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class SqlTemplateTest {
 
-    private static final Sql DATABASE = Sql.sampleDatabase();
+    private static final Sql DATABASE = Sql.outboxDatabase();
     private static final Field<String> TEXT = DSL.param("text", String.class);
     private static final Field<String> JOINED =
             DSL.inline("it's :text? ").concat(TEXT).as("joined");
     private static final SqlTemplate ECHO = new SqlTemplate(SqlTemplate.SQL.select(JOINED));
 
-    private final HikariDataSource pool = Cli.pool(DATABASE.url(), 1);
+    private final HikariDataSource pool = TestDatabase.pool(DATABASE.url(), 1);
     private final JdbcTransactions transactions = new JdbcTransactions(pool);
 
     @AfterEach

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.persistence.jdbc.JdbcTransactions;
+import dev.bookpost.tests.TestDatabase;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -34,7 +34,7 @@ class TransactionsTest {
             end $$
             """;
 
-    private final HikariDataSource pool = Cli.pool(DATABASE.url(), 1);
+    private final HikariDataSource pool = TestDatabase.pool(DATABASE.url(), 1);
     private final JdbcTransactions transactions = new JdbcTransactions(pool);
 
     @BeforeEach

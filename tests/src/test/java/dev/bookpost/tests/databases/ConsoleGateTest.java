@@ -258,7 +258,7 @@ class ConsoleGateTest extends StoreFixture {
         try (MockProvider provider = new MockProvider();
                 HttpClient client = HttpClient.newHttpClient()) {
             outbox = MailOutbox.builderFor(database.store)
-                    .smtp(MailServer.unencrypted("127.0.0.1", provider.relay().port()))
+                    .smtp(MailServer.unencrypted("127.0.0.1", provider.port()))
                     .build();
             server.createContext(
                     "/outbox",

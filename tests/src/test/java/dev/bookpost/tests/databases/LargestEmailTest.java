@@ -33,7 +33,7 @@ class LargestEmailTest {
     private final MockProvider server = new MockProvider();
 
     private String smtp() {
-        return "smtp://127.0.0.1:" + server.relay().port() + "?security=none";
+        return "smtp://127.0.0.1:" + server.port() + "?security=none";
     }
 
     private String run(int limit, String database, String provider) throws IOException, InterruptedException {

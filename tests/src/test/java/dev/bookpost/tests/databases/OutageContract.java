@@ -50,7 +50,7 @@ abstract class OutageContract extends WaitContract {
     }
 
     static String urlOf(MockProvider server) {
-        return "smtp://127.0.0.1:" + server.relay().port() + "?security=none";
+        return "smtp://127.0.0.1:" + server.port() + "?security=none";
     }
 
     /** Returns a builder for the transport under test. */

@@ -64,7 +64,7 @@ class ReservationExampleTest {
                 "-jar",
                 Shell.PROJECT + "/library/examples/reservations/target/reservations-example-1.jar");
         builder.environment().put("DATABASE_URL", url);
-        builder.environment().put("SMTP_PORT", String.valueOf(provider.relay().port()));
+        builder.environment().put("SMTP_PORT", String.valueOf(provider.port()));
         Process process = builder.redirectErrorStream(true).redirectOutput(log).start();
         try {
             try (Writer input = process.outputWriter(UTF_8)) {

@@ -46,7 +46,7 @@ class AlertsTest extends OutboxFixture {
 
     @SuppressWarnings("deprecation") // It must keep working.
     private AlertOperatorUseCase withDeprecatedConstructor(AlertChannel channel) {
-        return new AlertOperatorUseCase(since -> read(), database.alerts(), channel, () -> now);
+        return new AlertOperatorUseCase(since -> read(), newStore().alerts(), channel, () -> now);
     }
 
     private OutboxStore store() {
@@ -68,7 +68,7 @@ class AlertsTest extends OutboxFixture {
     }
 
     private void report(RelayState state) {
-        database.outboxTransactions().call(outbox -> outbox.report(dispatcher, state, null));
+        newStore().call(outbox -> outbox.report(dispatcher, state, null));
     }
 
     private void checkFor(Duration time) {

@@ -30,8 +30,7 @@ class DuplicatesTest extends OutboxFixture {
         enqueue(email);
         db.execute("update email_outbox set " + state);
 
-        int withdrawn = database.transactions(() -> {})
-                .call(tx -> tx.outbox().withdrawWaiting(email.kind(), email.reference()));
+        int withdrawn = outbox().withdrawWaiting(email.kind(), email.reference());
 
         assertThat(withdrawn).isEqualTo(expected);
     }
@@ -53,9 +52,9 @@ class DuplicatesTest extends OutboxFixture {
 
     /** Sends one email as a description and as a finished message, and returns their Message-ID headers. */
     private List<String> sendWithBothInterfaces(EmailComposer describing) {
-        Mail mail = database.transactions(() -> {}).call(tx -> tx.outbox().draft(email("ann@mail.example", null)));
+        Mail mail = outbox().draft(email("ann@mail.example", null));
         for (Composer composer : List.<Composer>of(describing, queued -> describing.compose(queued))) {
-            try (SmtpMailGateway gateway = new SmtpMailGateway(provider.relay(), SENDER, composer, MINUTE)) {
+            try (SmtpMailGateway gateway = new SmtpMailGateway(relay(), SENDER, composer, MINUTE)) {
                 gateway.send(mail);
             }
         }

@@ -32,8 +32,7 @@ class LargeEmailsTest extends OutboxFixture {
     }
 
     private ClaimEmailsUseCase claim() {
-        return new ClaimEmailsUseCase(
-                database.outboxTransactions(), new FakeGateway(), rules, new DispatchObserver() {});
+        return new ClaimEmailsUseCase(newStore(), new FakeGateway(), rules, new DispatchObserver() {});
     }
 
     @Test
@@ -79,8 +78,7 @@ class LargeEmailsTest extends OutboxFixture {
                 return next.next();
             }
         };
-        return database.outboxTransactions()
-                .call(outbox -> outbox.within(limits).lockDue(limit));
+        return newStore().call(outbox -> outbox.within(limits).lockDue(limit));
     }
 
     @ParameterizedTest

@@ -3,7 +3,6 @@ package dev.bookpost.tests.delivery;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
-import dev.bookpost.smtp.outbox.Relay;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -80,8 +79,13 @@ public final class MockProvider implements AutoCloseable {
         script = (asked, argument) -> asked.equals(stage) ? reply : null;
     }
 
-    public Relay relay() {
-        return new Relay("127.0.0.1", server.getLocalPort(), Relay.Security.NONE, null, null);
+    public int port() {
+        return server.getLocalPort();
+    }
+
+    /** Returns the host and port, as in a URL. */
+    public String address() {
+        return "127.0.0.1:" + port();
     }
 
     public List<String> recipients() {

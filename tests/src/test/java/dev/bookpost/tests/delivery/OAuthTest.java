@@ -34,7 +34,7 @@ class OAuthTest extends OutboxFixture {
     }
 
     private void startWith(OAuthTokens tokens) {
-        Relay account = new Relay("127.0.0.1", provider.relay().port(), Relay.Security.NONE, SENDER.value(), null);
+        Relay account = new Relay("127.0.0.1", provider.port(), Relay.Security.NONE, SENDER.value(), null);
         start(gateway(account, SmtpOptions.DEFAULT.withOAuth(tokens)));
     }
 
@@ -105,7 +105,7 @@ class OAuthTest extends OutboxFixture {
             if (status == 0) {
                 endpoint.stop();
             }
-            RelayCheck.Result result = new SmtpRelayCheck(provider.relay(), SENDER, MINUTE, options).run(SENDER);
+            RelayCheck.Result result = new SmtpRelayCheck(relay(), SENDER, MINUTE, options).run(SENDER);
             assertThat(result.finding()).hasToString(finding);
             assertThat(result.reply().text()).contains("OAuth token");
         }
@@ -124,8 +124,7 @@ class OAuthTest extends OutboxFixture {
         try (MockEndpoint endpoint = new MockEndpoint(number -> body.formatted(error, code))) {
             endpoint.status = 401;
             OAuthTokens tokens = OAuthTokens.refreshToken(endpoint.url(), "id", "hunter2", "refresh");
-            RelayCheck check =
-                    new SmtpRelayCheck(provider.relay(), SENDER, MINUTE, SmtpOptions.DEFAULT.withOAuth(tokens));
+            RelayCheck check = new SmtpRelayCheck(relay(), SENDER, MINUTE, SmtpOptions.DEFAULT.withOAuth(tokens));
             assertThat(check.run(SENDER).reply().text()).contains(error, cause).doesNotContain("hunter2");
         }
     }

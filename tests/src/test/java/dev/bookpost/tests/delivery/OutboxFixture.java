@@ -13,7 +13,11 @@ import dev.bookpost.domain.outbox.MailFlow;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.NewMail;
-import dev.bookpost.persistence.Database;
+import dev.bookpost.domain.outbox.Outbox;
+import dev.bookpost.domain.outbox.PayloadCipher;
+import dev.bookpost.persistence.outbox.AesPayloadCipher;
+import dev.bookpost.persistence.outbox.JooqOutbox;
+import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import dev.bookpost.smtp.outbox.EmailComposer;
 import dev.bookpost.smtp.outbox.Relay;
 import dev.bookpost.smtp.outbox.SmtpMailGateway;
@@ -26,6 +30,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Locale;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.jooq.DSLContext;
 import org.jooq.SQLDialect;
@@ -48,13 +53,12 @@ abstract class OutboxFixture {
             .to(mail.recipient())
             .withSubject("100%0A off")
             .withPlainText(mail.contents());
-    private static final String DATABASE_URL = TestDatabase.create("delivery");
+    private static final String DATABASE_URL = TestDatabase.createOutbox("delivery");
 
     record Link(String token) {}
 
     final HikariDataSource pool = TestDatabase.pool(DATABASE_URL);
     final DSLContext db = DSL.using(pool, SQLDialect.POSTGRES);
-    final Database database = new Database(pool);
     MockProvider provider;
     MailRules rules;
     DispatcherSettings settings;
@@ -82,6 +86,15 @@ abstract class OutboxFixture {
         pool.close();
     }
 
+    /** Returns a store that remembers nothing, as in a new process. */
+    JooqOutboxStore newStore() {
+        return new JooqOutboxStore(pool, null);
+    }
+
+    Relay relay() {
+        return new Relay("127.0.0.1", provider.port(), Relay.Security.NONE, null, null);
+    }
+
     SmtpMailGateway gateway(Relay relay, SmtpOptions options) {
         return closeLater(new SmtpMailGateway(relay, SENDER, COMPOSER, settings.sendDeadline(), options));
     }
@@ -92,19 +105,18 @@ abstract class OutboxFixture {
     }
 
     Dispatcher start() {
-        return start(gateway(provider.relay(), SmtpOptions.DEFAULT));
+        return start(gateway(relay(), SmtpOptions.DEFAULT));
     }
 
     Dispatcher start(MailGateway gateway) {
-        Dispatcher dispatcher =
-                new Dispatcher(database.outboxTransactions(), gateway, rules, settings, new DispatchObserver() {});
+        Dispatcher dispatcher = new Dispatcher(newStore(), gateway, rules, settings, new DispatchObserver() {});
         running.push(dispatcher);
         dispatcher.start();
         return dispatcher;
     }
 
     DispatcherClock startWithClock(MailGateway gateway) {
-        DispatcherClock clock = new DispatcherClock(database.outboxTransactions(), gateway, rules, settings);
+        DispatcherClock clock = new DispatcherClock(newStore(), gateway, rules, settings);
         running.push(clock.dispatcher());
         clock.dispatcher().start();
         return clock;
@@ -134,7 +146,16 @@ abstract class OutboxFixture {
     }
 
     void enqueue(NewMail email) {
-        database.transactions(() -> {}).run(tx -> tx.outbox().add(email));
+        enqueue(email, new AesPayloadCipher(null));
+    }
+
+    void enqueue(NewMail email, PayloadCipher cipher) {
+        db.transaction(tx -> new JooqOutbox(tx.dsl(), new AtomicBoolean(), cipher).add(email));
+    }
+
+    /** Returns the side of the outbox that an application uses. Each statement commits by itself. */
+    Outbox outbox() {
+        return new JooqOutbox(db, new AtomicBoolean());
     }
 
     void enqueue(int emails, String domain) {
@@ -159,7 +180,7 @@ abstract class OutboxFixture {
     }
 
     MailDesk.Overview overview() {
-        return database.transactions(() -> {}).call(tx -> tx.mailDesk().overview(Instant.EPOCH));
+        return newStore().manage(desk -> desk.overview(Instant.EPOCH));
     }
 
     void awaitFlow(MailFlow flow) {

@@ -188,7 +188,7 @@ class ProviderLimitsTest extends OutboxFixture {
             """)
     void the_test_email_names_the_right_setting(String stage, String reply, RelayCheck.Finding finding) {
         provider.answer(stage, reply);
-        RelayCheck check = new SmtpRelayCheck(provider.relay(), SENDER, MINUTE);
+        RelayCheck check = new SmtpRelayCheck(relay(), SENDER, MINUTE);
         assertThat(check.run(new EmailAddress("ann@mail.example")).finding()).isEqualTo(finding);
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.RelayCheck;
 import dev.bookpost.domain.text.Texts;
+import dev.bookpost.smtp.outbox.Relay;
 import dev.bookpost.smtp.outbox.SmtpRelayCheck;
 import java.time.Duration;
 import java.util.Locale;
@@ -37,7 +38,9 @@ class RelayDeniedTest {
         try (MockProvider provider = new MockProvider()) {
             provider.answer(stage, reply);
             RelayCheck check = new SmtpRelayCheck(
-                    provider.relay(), new EmailAddress("studio@hangang.example"), Duration.ofMinutes(1));
+                    new Relay("127.0.0.1", provider.port(), Relay.Security.NONE, null, null),
+                    new EmailAddress("studio@hangang.example"),
+                    Duration.ofMinutes(1));
             RelayCheck.Result result = check.run(new EmailAddress("ann@mail.example"));
             String advice = new Texts(Locale.ENGLISH).get("relay." + result.finding(), "the server");
             assertThat(advice.contains("BOOKPOST_SMTP_USER")).as(advice).isEqualTo(isDenied);

@@ -40,7 +40,7 @@ class SenderIdentityTest extends OutboxFixture {
                 null,
                 List.of(key(folder, rsa), key(folder, ed25519)));
         enqueue(1, "mail.example");
-        start(gateway(provider.relay(), options));
+        start(gateway(relay(), options));
         awaitSentOnce(1);
 
         MockProvider.Accepted accepted = provider.accepted.getFirst();

@@ -48,7 +48,7 @@ class SlowRepliesTest extends OutboxFixture {
         hold("DOT");
         enqueue(1, "slow.example");
         AtomicLong smtpClock = new AtomicLong();
-        MailGateway smtp = closeLater(ClockedGateway.of(provider.relay(), SENDER, COMPOSER, options, smtpClock::get));
+        MailGateway smtp = closeLater(ClockedGateway.of(relay(), SENDER, COMPOSER, options, smtpClock::get));
         DispatcherClock clock = startWithClock(countingWaitChecks(smtp));
         assertThat(waiting.await(1, TimeUnit.MINUTES)).isTrue();
         smtpClock.addAndGet(ClockedGateway.DEADLINE.toNanos());
@@ -123,7 +123,7 @@ class SlowRepliesTest extends OutboxFixture {
         hold("RCPT");
         enqueue(100, "slow.example");
         enqueue(10, "fast.example");
-        DispatcherClock clock = startWithClock(gateway(provider.relay(), SmtpOptions.DEFAULT));
+        DispatcherClock clock = startWithClock(gateway(relay(), SmtpOptions.DEFAULT));
         Eventually.until(() -> provider.open.size() >= settings.senders());
         clock.advance(Duration.ofSeconds(3)); // the four held sends become slow
         Eventually.until(() -> provider.accepted.size() == 10);

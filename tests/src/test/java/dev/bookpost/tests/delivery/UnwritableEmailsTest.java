@@ -115,7 +115,7 @@ class UnwritableEmailsTest extends OutboxFixture {
     void while_the_history_is_unavailable_leases_are_renewed_and_the_dispatcher_still_reports() {
         refuse("insert on email_history", "internal_error");
         enqueue(1, "mail.example");
-        DispatcherClock clock = startWithClock(gateway(provider.relay(), SmtpOptions.DEFAULT));
+        DispatcherClock clock = startWithClock(gateway(relay(), SmtpOptions.DEFAULT));
         Eventually.until(clock.dispatcher()::hasUnwrittenResults);
 
         assertLeaseIsRenewed(clock);

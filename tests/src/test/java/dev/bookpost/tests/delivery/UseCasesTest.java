@@ -26,10 +26,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class UseCasesTest extends OutboxFixture {
 
     private final DispatchObserver observer = new DispatchObserver() {};
-    private final SettleEmailsUseCase settle = new SettleEmailsUseCase(database.outboxTransactions(), observer);
+    private final SettleEmailsUseCase settle = new SettleEmailsUseCase(newStore(), observer);
 
     private List<ClaimedEmail> claim(int limit) {
-        return new ClaimEmailsUseCase(database.outboxTransactions(), new FakeGateway(), rules, observer)
+        return new ClaimEmailsUseCase(newStore(), new FakeGateway(), rules, observer)
                 .claimDue(limit)
                 .leased();
     }
@@ -79,7 +79,7 @@ class UseCasesTest extends OutboxFixture {
     @ValueSource(strings = "another key")
     void an_encrypted_email_waits_uncounted_for_a_process_with_its_key(String wrongKey) {
         PayloadCipher cipher = new AesPayloadCipher("the key");
-        database.transactions(() -> {}, cipher).run(tx -> tx.outbox().add(email("ann@mail.example", null)));
+        enqueue(email("ann@mail.example", null), cipher);
         assertThat(db.fetchValue("select payload::text from email_outbox").toString())
                 .doesNotContain("s3cret");
         FakeGateway gateway = new FakeGateway();
@@ -97,8 +97,7 @@ class UseCasesTest extends OutboxFixture {
     @Test
     void a_late_commit_is_found_while_a_backlog_is_being_claimed() {
         enqueue(500, "backlog.example");
-        ClaimEmailsUseCase claim =
-                new ClaimEmailsUseCase(database.outboxTransactions(), new FakeGateway(), rules, observer);
+        ClaimEmailsUseCase claim = new ClaimEmailsUseCase(newStore(), new FakeGateway(), rules, observer);
         claim.claimDue(1);
         enqueue(1, "late.example");
         db.execute("update email_outbox set next_attempt_at = '2000-01-01' where recipient = '1@late.example'");

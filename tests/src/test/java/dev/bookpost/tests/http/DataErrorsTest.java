@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bookpost.domain.Page;
+import dev.bookpost.persistence.Database;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Program;
 import dev.bookpost.tests.TestDatabase;
@@ -21,7 +22,7 @@ class DataErrorsTest {
     void a_data_error_that_no_request_can_cause_keeps_its_cause() {
         Page.Request negativeLimit = new Page.Request(null, -5);
 
-        assertThatThrownBy(() -> TestDatabase.DATABASE
+        assertThatThrownBy(() -> new Database(TestDatabase.shared())
                         .transactions(() -> {})
                         .call(tx -> tx.mailDesk().suppressions(negativeLimit)))
                 .isInstanceOf(DataException.class)

@@ -94,7 +94,7 @@ class AllowListTest extends HostApplication {
         };
         return builder()
                 .retryDelay(Duration.ofSeconds(1))
-                .fallbackUrl("smtp://127.0.0.1:" + fallback.relay().port() + "?security=none");
+                .fallbackUrl("smtp://127.0.0.1:" + fallback.port() + "?security=none");
     }
 
     private void assertOnlyAllowedWereSent(MockProvider fallback, List<String> seen) {

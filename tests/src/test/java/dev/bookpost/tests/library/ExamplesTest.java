@@ -134,7 +134,7 @@ class ExamplesTest {
                 "--roles=dispatcher",
                 "--db-url=" + url,
                 "--smtp-host=127.0.0.1",
-                "--smtp-port=" + provider.relay().port(),
+                "--smtp-port=" + provider.port(),
                 "--smtp-security=none",
                 "--mail-from=hello@shop.example");
         check(
@@ -214,7 +214,7 @@ class ExamplesTest {
                 "-XX:MetaspaceSize=256m");
         builder.command().addAll(List.of(arguments));
         builder.environment().put("DATABASE_URL", url);
-        builder.environment().put("SMTP_PORT", String.valueOf(provider.relay().port()));
+        builder.environment().put("SMTP_PORT", String.valueOf(provider.port()));
         return builder.directory(EXAMPLES.toFile());
     }
 

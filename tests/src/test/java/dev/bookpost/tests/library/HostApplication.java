@@ -75,7 +75,7 @@ abstract class HostApplication {
     MailOutboxBuilder builder() {
         return MailOutbox.builder(pool)
                 .skipMigrations()
-                .smtp(MailServer.unencrypted("127.0.0.1", provider.relay().port()))
+                .smtp(MailServer.unencrypted("127.0.0.1", provider.port()))
                 .from("hello@shop.example");
     }
 

@@ -13,6 +13,7 @@ import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.OutboxStoreException;
 import dev.bookpost.smtp.outbox.ClockedGateway;
 import dev.bookpost.smtp.outbox.MessageComposer;
+import dev.bookpost.smtp.outbox.Relay;
 import dev.bookpost.smtp.outbox.SmtpMailGateway;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.tests.Eventually;
@@ -97,7 +98,11 @@ class HostFailuresTest extends HostApplication {
         };
         EmailAddress sender = new EmailAddress("hello@shop.example");
         try (SmtpMailGateway gateway = ClockedGateway.of(
-                provider.relay(), sender, new MessageComposer(sender, null), SmtpOptions.DEFAULT, clock::get)) {
+                new Relay("127.0.0.1", provider.port(), Relay.Security.NONE, null, null),
+                sender,
+                new MessageComposer(sender, null),
+                SmtpOptions.DEFAULT,
+                clock::get)) {
             assertThat(CompletableFuture.supplyAsync(() -> gateway.send(Emails.simple(), mayKeepWaiting)))
                     .succeedsWithin(Eventually.LONGEST)
                     .isNotInstanceOf(SendOutcome.Delivered.class);

@@ -105,7 +105,7 @@ class Latin1DatabaseTest {
 
     private static MailOutboxBuilder builder(MockProvider provider) {
         return MailOutbox.builder(POOL)
-                .smtp(MailServer.unencrypted("127.0.0.1", provider.relay().port()))
+                .smtp(MailServer.unencrypted("127.0.0.1", provider.port()))
                 .from("hello@shop.example");
     }
 }

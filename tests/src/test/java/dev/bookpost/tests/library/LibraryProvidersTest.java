@@ -183,7 +183,7 @@ class LibraryProvidersTest extends SpringHost {
     @ValueSource(strings = {"ses", "resend", "postmark"})
     void events_match_an_email_that_was_sent_over_smtp(String name) {
         StandIn api = closeLater(StandIn.of(name));
-        outbox = through("smtp://127.0.0.1:" + provider.relay().port() + "?security=none&" + api.eventParameters())
+        outbox = through("smtp://127.0.0.1:" + provider.port() + "?security=none&" + api.eventParameters())
                 .build();
         UUID id = commit(welcome(ANN));
         assertThat(outbox.sendDue()).isOne();
@@ -243,8 +243,7 @@ class LibraryProvidersTest extends SpringHost {
         usesMailProperties = false;
         JavaMailSender sender = start(
                 "bookpost.outbox.url=" + postmark.url(),
-                "bookpost.outbox.fallback-url=smtp://127.0.0.1:"
-                        + provider.relay().port() + "?security=none");
+                "bookpost.outbox.fallback-url=smtp://127.0.0.1:" + provider.port() + "?security=none");
         sender.send(message(ANN));
         Eventually.until(() -> postmark.acceptances().containsKey(ANN));
 

@@ -31,7 +31,7 @@ class OutOfMemoryHostTest extends HostApplication {
 
     @Test
     void sending_over_smtp_resumes() throws IOException {
-        assertResumes("smtp://127.0.0.1:" + provider.relay().port() + "?security=none");
+        assertResumes("smtp://127.0.0.1:" + provider.port() + "?security=none");
     }
 
     @Test

@@ -156,7 +156,7 @@ class SameInBothHostsTest {
                 MockEndpoint webhook = new MockEndpoint(number -> "ok")) {
             provider.script = (stage, recipient) ->
                     stage.equals("RCPT") && recipient.startsWith("gone") ? "550 5.1.1 No such user" : null;
-            Host host = starter.start(schema, provider.relay().port(), webhook.url());
+            Host host = starter.start(schema, provider.port(), webhook.url());
             try {
                 Eventually.until(() -> database.count(schema + ".email_history") == 4 && !webhook.requests.isEmpty());
                 return new Observed(

@@ -91,12 +91,7 @@ class SmallHeapTest {
                 provider.uploads.clear();
                 return null;
             };
-            serve(
-                    database,
-                    folder,
-                    "--smtp-host=127.0.0.1",
-                    "--smtp-port=" + provider.relay().port(),
-                    "--smtp-security=none");
+            serve(database, folder, "--smtp-host=127.0.0.1", "--smtp-port=" + provider.port(), "--smtp-security=none");
         }
         assertThat(database.count("email_history where state = 'SENT' and attempt_count = 0"))
                 .as(Files.readString(log))

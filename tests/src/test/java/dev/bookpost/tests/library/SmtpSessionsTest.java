@@ -41,8 +41,7 @@ class SmtpSessionsTest extends SpringHost {
                 "220-mail.example ESMTP " + server + "\r\n220 Welcome",
                 "bookpost.outbox.messages-per-connection=" + limit,
                 "spring.mail.host=" + (usesUrl ? "" : "127.0.0.1"),
-                "bookpost.outbox.url="
-                        + (usesUrl ? "smtp://127.0.0.1:" + provider.relay().port() + "?security=none" : ""));
+                "bookpost.outbox.url=" + (usesUrl ? "smtp://127.0.0.1:" + provider.port() + "?security=none" : ""));
         IntStream.range(0, 25).forEach(number -> commit(welcome(ANN)));
 
         assertThat(sending.sendDue()).isEqualTo(25);

@@ -75,7 +75,7 @@ abstract class SpringHost extends HostApplication {
         Map<String, Object> defaults = new HashMap<>(Map.of("bookpost.outbox.mail-sender", "true"));
         if (usesMailProperties) {
             defaults.put("spring.mail.host", "127.0.0.1");
-            defaults.put("spring.mail.port", provider.relay().port());
+            defaults.put("spring.mail.port", provider.port());
         }
         application.setDefaultProperties(defaults);
         application.addInitializers((GenericApplicationContext starting) -> {

@@ -304,10 +304,7 @@ class SpringOperationsTest extends SpringHost {
         try (LogRecorder log = new LogRecorder(JdbcMailOutbox.class.getName())) {
             start();
 
-            assertThat(log.messages())
-                    .singleElement()
-                    .asString()
-                    .contains("queued", "127.0.0.1:" + provider.relay().port());
+            assertThat(log.messages()).singleElement().asString().contains("queued", "127.0.0.1:" + provider.port());
         }
     }
 }

@@ -49,7 +49,7 @@ class SpringSendersTest extends SpringHost {
     private static JavaMailSenderImpl sender(MockProvider server, String... properties) {
         JavaMailSenderImpl sender = new JavaMailSenderImpl();
         sender.setHost("127.0.0.1");
-        sender.setPort(server.relay().port());
+        sender.setPort(server.port());
         Stream.of(properties)
                 .map(property -> property.split("=", 2))
                 .forEach(pair -> sender.getJavaMailProperties().put(pair[0], pair[1]));
@@ -224,8 +224,7 @@ class SpringSendersTest extends SpringHost {
                         pool,
                         beans,
                         "bookpost.outbox.dispatch=false",
-                        "bookpost.outbox.url=smtp://127.0.0.1:"
-                                + provider.relay().port() + "?security=none");
+                        "bookpost.outbox.url=smtp://127.0.0.1:" + provider.port() + "?security=none");
             } finally {
                 usesMailProperties = true;
             }
@@ -246,13 +245,13 @@ class SpringSendersTest extends SpringHost {
                 if (!(bean instanceof JavaMailSenderImpl sender)) {
                     return bean;
                 }
-                sender.setPort(provider.relay().port());
+                sender.setPort(provider.port());
                 return decorate(bean, calls);
             }
         };
         JavaMailSenderImpl own = new JavaMailSenderImpl();
         own.setHost("127.0.0.1");
-        String url = "smtp://127.0.0.1:" + provider.relay().port() + "?security=none";
+        String url = "smtp://127.0.0.1:" + provider.port() + "?security=none";
         start(
                 pool,
                 bean("own", own).andThen(beans -> beans.registerBean(BeanPostProcessor.class, () -> wrapper)),
@@ -299,7 +298,7 @@ class SpringSendersTest extends SpringHost {
     @Test
     void settings_that_change_after_the_start_are_not_silently_ignored() {
         JavaMailSenderImpl sender = (JavaMailSenderImpl) start();
-        sender.setPort(closeLater(new MockProvider()).relay().port());
+        sender.setPort(closeLater(new MockProvider()).port());
 
         assertThatThrownBy(() -> sender.send(message(ANN)))
                 .isInstanceOf(MailSendException.class)

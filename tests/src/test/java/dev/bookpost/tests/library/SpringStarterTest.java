@@ -47,7 +47,7 @@ class SpringStarterTest extends HostApplication {
                 "spring.mail.host",
                 "127.0.0.1",
                 "spring.mail.port",
-                provider.relay().port(),
+                provider.port(),
                 "bookpost.outbox.mail-sender",
                 "true",
                 "bookpost.outbox.poll-interval",

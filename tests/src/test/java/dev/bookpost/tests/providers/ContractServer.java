@@ -138,7 +138,7 @@ abstract class ContractServer {
 
         @Override
         MailGateway open(Composer composer, Duration deadline) {
-            ProviderUrl url = ProviderUrl.parse("smtp://resend:key@" + server.relay() + "?security=none");
+            ProviderUrl url = ProviderUrl.parse("smtp://resend:key@" + server.address() + "?security=none");
             return SmtpProviders.gateway(
                     url,
                     Emails.SENDER,

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A running dispatcher with two providers. */
 class FailoverTest {
-    private static final HikariDataSource POOL = TestDatabase.pool(TestDatabase.create("failover"));
+    private static final HikariDataSource POOL = TestDatabase.pool(TestDatabase.createOutbox("failover"));
     private static final DSLContext DB = DSL.using(POOL, SQLDialect.POSTGRES);
     private static final Duration MOMENT = Duration.ofMillis(30);
     private static final Reply REPLY = new Reply(400, "No");

@@ -39,7 +39,7 @@ class PostfixGatewayTest extends GatewayContract {
             super(pipelines);
             postfix = new Postfix(
                     folder,
-                    "smtpd_proxy_filter = " + server.relay(),
+                    "smtpd_proxy_filter = " + server.address(),
                     "smtpd_sasl_auth_enable = yes",
                     "smtpd_reject_unlisted_sender = no");
             options = SmtpOptions.DEFAULT.withTls(TrustedCertificates.read(folder.resolve("certificate.pem")));

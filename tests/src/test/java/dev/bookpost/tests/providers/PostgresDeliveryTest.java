@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 
 class PostgresDeliveryTest extends DeliveryContract {
-    private static final HikariDataSource POOL = TestDatabase.pool(TestDatabase.create("deliveries"));
+    private static final HikariDataSource POOL = TestDatabase.pool(TestDatabase.createOutbox("deliveries"));
     private static final DSLContext DB = DSL.using(POOL, SQLDialect.POSTGRES);
 
     private final LibraryStore store = new JooqOutboxStore(POOL, null);

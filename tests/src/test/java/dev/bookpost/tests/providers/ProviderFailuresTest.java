@@ -244,7 +244,7 @@ class ProviderFailuresTest {
             }
             return null;
         };
-        sendWithKills("SMTP", "smtp://127.0.0.1:" + smtp.relay().port() + "?security=none", () -> acceptances);
+        sendWithKills("SMTP", "smtp://127.0.0.1:" + smtp.port() + "?security=none", () -> acceptances);
         assertThat(db.fetch("select recipient from bookpost.email where not uncertain")
                         .getValues(0, String.class))
                 .allMatch(recipient -> acceptances.get(recipient) == 1);

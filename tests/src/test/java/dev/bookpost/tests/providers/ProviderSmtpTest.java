@@ -40,7 +40,7 @@ class ProviderSmtpTest {
     }
 
     private ProviderUrl url(String parameters) {
-        return ProviderUrl.parse("smtp://" + server.relay() + "?security=none&" + parameters);
+        return ProviderUrl.parse("smtp://" + server.address() + "?security=none&" + parameters);
     }
 
     private SendReceipt send(String parameters, Mail email) {
@@ -89,7 +89,7 @@ class ProviderSmtpTest {
 
     @Test
     void a_provider_is_recognised_without_a_url() {
-        Relay relay = new Relay("127.0.0.1", server.relay().port(), Relay.Security.NONE, "resend", "key");
+        Relay relay = new Relay("127.0.0.1", server.port(), Relay.Security.NONE, "resend", "key");
         try (SmtpMailGateway gateway = new SmtpMailGateway(relay, Emails.SENDER, Emails.COMPOSER, AMPLE)) {
             gateway.send(mail);
         }
@@ -106,7 +106,7 @@ class ProviderSmtpTest {
             return null;
         };
         try (SmtpMailGateway gateway = ClockedGateway.of(
-                server.relay(),
+                new Relay("127.0.0.1", server.port(), Relay.Security.NONE, null, null),
                 Emails.SENDER,
                 Emails.COMPOSER,
                 SmtpOptions.DEFAULT,

@@ -120,7 +120,7 @@ class StartupTest {
             List<String> arguments = new ArrayList<>(List.of(
                     "serve",
                     "--smtp-host=127.0.0.1",
-                    "--smtp-port=" + provider.relay().port(),
+                    "--smtp-port=" + provider.port(),
                     "--public-url=http://localhost",
                     "--db-migrate-url=" + database.url().replace("?", "_missing?")));
             arguments.addAll(List.of(options));

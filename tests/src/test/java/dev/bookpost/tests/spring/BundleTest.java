@@ -225,7 +225,7 @@ class BundleTest {
         builder.command().addAll(List.of(arguments));
         try (MockProvider server = new MockProvider()) {
             builder.environment().put("DATABASE_URL", Sql.emptyDatabase().url());
-            builder.environment().put("SMTP_PORT", String.valueOf(server.relay().port()));
+            builder.environment().put("SMTP_PORT", String.valueOf(server.port()));
             Process application = builder.redirectErrorStream(true)
                     .redirectOutput(log.toFile())
                     .start();

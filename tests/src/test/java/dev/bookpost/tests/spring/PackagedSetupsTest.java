@@ -95,7 +95,7 @@ class PackagedSetupsTest {
     }
 
     private void assertQueues(List<String> setup) throws IOException, InterruptedException {
-        String url = "bookpost.outbox.url=smtp://127.0.0.1:" + server.relay().port() + "?security=none";
+        String url = "bookpost.outbox.url=smtp://127.0.0.1:" + server.port() + "?security=none";
 
         String log = run(true, setup, QUEUE, url, "job.send");
 
@@ -175,7 +175,7 @@ class PackagedSetupsTest {
                         "bookpost.outbox.async-after-commit=true",
                         "bookpost.outbox.shutdown-wait=2m",
                         "spring.mail.host=127.0.0.1",
-                        "spring.mail.port=" + server.relay().port(),
+                        "spring.mail.port=" + server.port(),
                         "spring.aop.proxy-target-class=false",
                         "spring.main.sources=" + AsyncSignUps.class.getName(),
                         "job.sign-ups=true"));
@@ -188,7 +188,7 @@ class PackagedSetupsTest {
     void the_ses_sender_of_spring_cloud_aws_is_replaced() throws IOException, InterruptedException {
         resolve(OLDEST, "jdbc ses");
         List<String> setup = List.of(
-                "spring.cloud.aws.endpoint=http://127.0.0.1:" + server.relay().port(),
+                "spring.cloud.aws.endpoint=http://127.0.0.1:" + server.port(),
                 "spring.cloud.aws.region.static=us-east-1",
                 "spring.cloud.aws.credentials.access-key=test",
                 "spring.cloud.aws.credentials.secret-key=test");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.ResourceRepository;
 import dev.bookpost.domain.studio.StudioRepositories;
+import dev.bookpost.persistence.Database;
 import dev.bookpost.tests.TestDatabase;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -17,7 +18,7 @@ class StudioRepositoriesTest {
 
     @Test
     void callers_and_stores_that_look_repositories_up_by_class_get_the_same_ones() {
-        TestDatabase.DATABASE.transactions(() -> {}).run(tx -> {
+        new Database(TestDatabase.shared()).transactions(() -> {}).run(tx -> {
             // A decorator written for 0.3 implements only ResourceRepository.
             var decorator = (ResourceRepository) Proxy.newProxyInstance(
                     getClass().getClassLoader(),

@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailServer;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.database.Sql;
 import dev.bookpost.tests.delivery.MockProvider;
 import java.io.ByteArrayInputStream;
@@ -34,12 +34,12 @@ class LibraryUpgradeTest {
     private final MockProvider provider = new MockProvider();
 
     @AutoClose
-    private final HikariDataSource pool = Cli.pool(database.url(), 4);
+    private final HikariDataSource pool = TestDatabase.pool(database.url(), 4);
 
     @Test
     void emails_queued_by_the_library_of_version_0_3_are_sent() throws IOException, SQLException {
         try (MailOutbox outbox = MailOutbox.builder(pool)
-                .smtp(MailServer.unencrypted("127.0.0.1", provider.relay().port()))
+                .smtp(MailServer.unencrypted("127.0.0.1", provider.port()))
                 .from("hello@shop.example")
                 .lease(Duration.ofSeconds(18)) // abandoned emails are taken over a sixth of this after the start
                 .retryDelay(Duration.ofSeconds(1)) // a slow machine can miss the deadline, a third of the lease

@@ -157,7 +157,7 @@ public abstract class ReleasedLibraryContract {
         pool.setJdbcUrl(url);
         pool.setMaximumPoolSize(4);
         return MailOutbox.builder(pool)
-                .smtp(MailServer.unencrypted("127.0.0.1", provider.relay().port()))
+                .smtp(MailServer.unencrypted("127.0.0.1", provider.port()))
                 .from(settings.path("from").asText())
                 .secretKey(settings.path("secretKey").asText())
                 .retention(Duration.parse(settings.path("retention").asText()));
