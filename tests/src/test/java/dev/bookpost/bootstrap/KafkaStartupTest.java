@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.bookpost.application.outbox.internal.Running;
+import dev.bookpost.kafka.internal.LocalKafka;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.Program;
@@ -52,7 +53,7 @@ class KafkaStartupTest {
 
     @BeforeEach
     void chooseAddress() throws IOException {
-        address = KafkaServer.freeAddress();
+        address = LocalKafka.freeAddress();
     }
 
     @AfterEach

@@ -2,10 +2,10 @@ package dev.bookpost.tests.databases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.bootstrap.KafkaServer;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.outbox.KafkaTransport;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.TestKafka;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,7 +24,7 @@ abstract class KafkaContract extends StoreFixture {
 
     @Test
     void emails_can_pass_through_kafka(@TempDir Path folder) throws IOException {
-        try (KafkaServer broker = KafkaServer.start(folder)) {
+        try (TestKafka broker = TestKafka.start(folder)) {
             Map<String, String> client = Map.of("bootstrap.servers", broker.address(), "group.id", "shop");
             List<UUID> ids = List.of(commit(welcome(ANN)), commit(welcome(ANN).text("x".repeat(50_000))));
 
@@ -74,7 +74,7 @@ abstract class KafkaContract extends StoreFixture {
     @Test
     void sending_resumes_after_an_error_in_each_kafka_client(@TempDir Path folder) throws IOException {
         FailsOnce.THREADS.addAll(List.of("kafka-admin-client-thread", "kafka-producer-network-thread", "outbox"));
-        try (KafkaServer broker = KafkaServer.start(folder)) {
+        try (TestKafka broker = TestKafka.start(folder)) {
             Map<String, String> client = Map.of(
                     "bootstrap.servers", broker.address(),
                     "group.id", "shop",

@@ -1,9 +1,9 @@
 package dev.bookpost.tests.databases;
 
-import dev.bookpost.bootstrap.KafkaServer;
 import dev.bookpost.outbox.KafkaTransport;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.tests.TestDatabase;
+import dev.bookpost.tests.TestKafka;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -18,11 +18,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("databases")
 class KafkaOutageTest extends OutageContract {
 
-    private KafkaServer broker;
+    private TestKafka broker;
 
     @BeforeAll
     void startBroker(@TempDir Path folder) throws IOException {
-        broker = KafkaServer.start(folder);
+        broker = TestKafka.start(folder);
     }
 
     @AfterAll

@@ -3,7 +3,6 @@ package dev.bookpost.tests.library;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.bookpost.bootstrap.KafkaServer;
 import dev.bookpost.domain.outbox.CaptureMode;
 import dev.bookpost.domain.outbox.CapturedEmail;
 import dev.bookpost.domain.outbox.MailState;
@@ -14,6 +13,7 @@ import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.OutboxMetrics;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.TestKafka;
 import dev.bookpost.tests.delivery.MockProvider;
 import dev.bookpost.tests.http.LogRecorder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -128,7 +128,7 @@ class AllowListTest extends HostApplication {
             boolean isOnPublisher, @TempDir Path folder) throws IOException, SQLException {
         queueProductionEmails();
         List<String> seen = new CopyOnWriteArrayList<>();
-        try (KafkaServer broker = KafkaServer.start(folder);
+        try (TestKafka broker = TestKafka.start(folder);
                 MockProvider fallback = new MockProvider()) {
             Map<String, String> client = Map.of("bootstrap.servers", broker.address(), "group.id", "shop");
             MailOutboxBuilder publisher =

@@ -9,13 +9,13 @@ import com.icegreen.greenmail.store.FolderException;
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.GreenMailUtil;
 import com.icegreen.greenmail.util.ServerSetupTest;
-import dev.bookpost.bootstrap.KafkaServer;
 import dev.bookpost.domain.outbox.CaptureMode;
 import dev.bookpost.domain.outbox.CapturedEmail;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.TestKafka;
 import dev.bookpost.tests.delivery.MockEndpoint;
 import dev.bookpost.tests.delivery.MockProvider;
 import dev.bookpost.tests.delivery.Reports;
@@ -242,7 +242,7 @@ class SpringSendingTest extends SpringHost {
     @Tag("full")
     @Tag("servers")
     void emails_pass_through_kafka(@TempDir Path folder) throws IOException {
-        KafkaServer broker = closeLater(KafkaServer.start(folder));
+        TestKafka broker = closeLater(TestKafka.start(folder));
         startWith(
                 "kafka.bootstrap-servers=" + broker.address(), "kafka.mode=publish", "kafka.properties.client.id=shop");
         UUID id = commit(welcome(ANN).from("hello@shop.example"));
