@@ -7,7 +7,7 @@ import java.nio.file.Path;
 
 /** A real Kafka broker, for tests that do not have the service's {@code KafkaServer}. */
 public record TestKafka(Process process, String address) implements AutoCloseable {
-    private static final Path LIBRARIES = Shell.PROJECT.resolve("bootstrap/target/lib-kafka");
+    private static final Path LIBRARIES = Shell.PROJECT.resolve("tests/outbox/target/lib-kafka");
 
     public static TestKafka start(Path folder) throws IOException {
         String address = "127.0.0.1:" + Ports.next();

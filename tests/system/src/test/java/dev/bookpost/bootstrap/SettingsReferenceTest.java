@@ -74,7 +74,7 @@ class SettingsReferenceTest {
 
         String page = withTable(withTable(Files.readString(PAGE), OUTBOX, outbox), SERVICE, service);
         assertThat(PAGE)
-                .as("To update the page: cp tests/target/settings.md docs/")
+                .as("To update the page: cp tests/system/target/settings.md docs/")
                 .hasSameTextualContentAs(Files.writeString(Path.of("target/settings.md"), page));
     }
 

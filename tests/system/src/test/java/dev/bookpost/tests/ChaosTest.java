@@ -39,7 +39,7 @@ class ChaosTest {
     void no_mail_is_lost_and_none_comes_from_nothing(@TempDir Path folder) throws Exception {
         String roles = roles();
         long seed = Long.getLong("chaos.seed", DEFAULT_SEED);
-        System.out.printf("chaos (%s): seed %d, service logs in tests/target%n", roles, seed);
+        System.out.printf("chaos (%s): seed %d, service logs in tests/system/target%n", roles, seed);
         try (ChaosDatabase database = ChaosDatabase.start();
                 ChaosRelay relay = new ChaosRelay(seed);
                 KafkaServer kafka = roles.contains("publisher") ? KafkaServer.start(folder) : null;

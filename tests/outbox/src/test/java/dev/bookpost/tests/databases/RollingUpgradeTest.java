@@ -3,7 +3,6 @@ package dev.bookpost.tests.databases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.bookpost.bench.internal.IdleEmails;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.http.LogRecorder;

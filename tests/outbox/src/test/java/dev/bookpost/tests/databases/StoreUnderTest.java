@@ -1,7 +1,6 @@
 package dev.bookpost.tests.databases;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.bookpost.bench.internal.IdleEmails;
 import dev.bookpost.db.schema.internal.PrefixedMigrations;
 import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.MailState;

@@ -1,6 +1,5 @@
 package dev.bookpost.tests.databases;
 
-import dev.bookpost.bench.internal.LocalMysql;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.database.DatabaseServer;
 import java.nio.file.Path;

@@ -144,7 +144,8 @@ class PackagedSetupsTest {
             throws IOException, InterruptedException, SQLException {
         resolve(boot, profiles);
         FileSystemUtils.copyRecursively(
-                Shell.PROJECT.resolve("tests/src/test/resources/databases/shop"), folder.resolve("db/migration"));
+                Shell.PROJECT.resolve("tests/outbox/src/test/resources/databases/shop"),
+                folder.resolve("db/migration"));
         try (Connection connection = DriverManager.getConnection(h2(), "sa", "");
                 Statement statement = connection.createStatement()) {
             statement.execute("create user app password 'secret'");

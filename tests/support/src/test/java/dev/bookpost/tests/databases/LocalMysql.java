@@ -1,4 +1,4 @@
-package dev.bookpost.bench.internal;
+package dev.bookpost.tests.databases;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

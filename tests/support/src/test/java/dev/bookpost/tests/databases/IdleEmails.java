@@ -1,4 +1,4 @@
-package dev.bookpost.bench.internal;
+package dev.bookpost.tests.databases;
 
 import dev.bookpost.domain.outbox.MailState;
 import javax.sql.DataSource;
