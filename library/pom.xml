@@ -117,8 +117,7 @@
       </build>
     </profile>
     <profile>
-      <id>examples</id>
-      <activation><property><name>!skipExamples</name></property></activation>
+      <id>all</id>
       <modules>
         <module>examples/jdbc</module>
         <module>examples/reservations</module>

@@ -23,6 +23,7 @@ selects_collector "${JAVA_OPTS:-}" || java_options+=(-XX:+UseSerialGC)
 short_run=(-XX:TieredStopAtLevel=1)
 
 # maven DIRECTORY ARGUMENT...
+# A caller can set modules_at_once.
 maven() {
   # The linters load a lot of code, and the quick compiler's default code cache is small.
   local options='-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=400m -XX:MetaspaceSize=512m'
@@ -31,7 +32,7 @@ maven() {
   # Maven's own libraries use features that newer JDKs warn about.
   [ "$java_version" -lt 24 ] || options+=' --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow'
   (cd "$1" && env -u BOOKPOST_YES -u BOOKPOST_JDK_URL -u BOOKPOST_JDK_DIR MAVEN_OPTS="$options ${MAVEN_OPTS:-}" \
-    mvn --batch-mode --threads 2 --no-transfer-progress -Dstyle.color=never "${@:2}")
+    mvn --batch-mode --threads "${modules_at_once:-2}" --no-transfer-progress -Dstyle.color=never "${@:2}")
 }
 
 # Runs find with the given expression over the project's own files, leaving out build output and data directories.
@@ -62,11 +63,11 @@ show_progress() {
 }
 
 # compile DIRECTORY PHASE ARGUMENT...
-# Builds a copy of the sources: the checkout may be read-only, and verify must not find classes that skipped the linters.
+# Builds a copy of the sources, because the checkout may be read-only or in use by tests.
 compile() {
   say 'Building. The first build downloads libraries and takes a few minutes.'
   copy_sources "$1"
-  if ! maven "$1" "$2" --also-make -Dmaven.test.skip=true -DskipLint -DskipExamples "${@:3}" 2>&1 | tee "$1.log" | show_progress; then
+  if ! maven "$1" "$2" --also-make -Dmaven.test.skip=true "${@:3}" 2>&1 | tee "$1.log" | show_progress; then
     grep -m 10 '^\[ERROR\]' "$1.log" >&2 || tail -n 10 "$1.log" >&2
     fail "The build failed. The full log is in $1.log"
   fi
@@ -136,5 +137,6 @@ build_if_outdated() {
     fi
     exec 9>&-
   fi
+  # shellcheck disable=SC2034 # The caller uses it.
   app=$(cat "$runs/built")
 }

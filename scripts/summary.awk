@@ -1,4 +1,4 @@
-# Ends a run of verify with each failure's cause and log, and the totals. It exits with 1 if the run failed.
+# Ends a run of test or verify with each failure's cause and log, and the totals. It exits with 1 if the run failed.
 # Input: the paths of Surefire's text reports, and then Maven's log.
 # Variables: status is Maven's exit status, sources is its directory, and needs_tests is 1 if the run selected particular tests.
 
@@ -91,7 +91,7 @@ END {
     }
     if (modules_skipped) print "Modules that were not built or tested, because they depend on a failed one: " modules_skipped
   } else if (needs_tests && run == skipped) {
-    print "No test matched. Check the spelling. A test with the tag full also needs --part NAME."
+    print "No test matched. Check the spelling. A test with the tag slow needs ./bookpost verify, and one with the tag full also --part NAME."
     status = 1
   }
   if (failed) status = 1

@@ -1,14 +1,27 @@
-# Part of the launcher: the verify command.
+# Part of the launcher: the test and verify commands.
 
 # The parts of verify --full. "standard" is plain verify, and each other part runs the tests that have its name as a tag.
 all_parts=(standard simulation chaos crashes providers duplicates servers databases mysql load backlogs limits members studio spring setups packages)
 logs=$work/logs
 
+# The test command. It is plain "mvn test", with a summary.
+quick_tests() {
+  local goal=test options=(--fail-at-end "$@") option
+  for option in "$@"; do
+    [[ $option != -Dtest=* ]] || check_test_names "${option#*=}"
+  done
+  require_build_tools
+  mkdir -p "$logs"
+  test_checkout test
+}
+
 verify() {
-  local goal=verify parts=() options=(--fail-at-end) seed='' chaos_only=false is_full=false
+  local goal=verify parts=() options=(--fail-at-end) seed='' chaos_only=false is_full=false has_linters=true
   while [ $# -gt 0 ]; do
     case $1 in
-      --quick) goal="test" options+=('-DexcludedGroups=slow,full' -DskipExamples) ;;
+      --quick) goal="test" ;;
+      --slow) options+=(-Pno-quick-tests) ;;
+      -DskipLint | -DskipLint=*) has_linters=false options+=("$1") ;;
       --full) parts=("${all_parts[@]}") ;;
       --part)
         [[ ${2:-} =~ ^[a-z]+$ && " ${all_parts[*]} " = *" $2 "* ]] || fail "--part needs one of: ${all_parts[*]}."
@@ -43,6 +56,9 @@ verify() {
   if [ "$goal" = test ] && [ ${#parts[@]} -gt 0 ] && ! $is_full; then
     fail '--quick leaves out the tests that --part asks for. Choose one.'
   fi
+  if [[ " ${options[*]} " = *' -Pno-quick-tests '* && ($goal = test || ${#parts[@]} -gt 0) ]]; then
+    fail '--slow cannot be combined with --quick, --part or --full.'
+  fi
   require_test_tools
   mkdir -p "$logs"
 
@@ -53,8 +69,11 @@ verify() {
     long_options+=("-Dchaos.seed=$seed")
     say "To repeat this run's chaos, add --seed $seed"
   fi
-  if $is_full && [[ $goal = test || " ${options[*]}" = *' -Dtest='* ]]; then
-    verify_checkout full -DexcludedGroups= "${long_options[@]}" # One build finds the selected tests in any part.
+  if $is_full && [ "$goal" = test ]; then
+    verify_checkout full "${long_options[@]}"
+    check_packages
+  elif $is_full && [[ " ${options[*]}" = *' -Dtest='* ]]; then
+    modules_at_once=1 verify_checkout full -DexcludedGroups= "${long_options[@]}" # One build finds the selected tests in any part.
     check_packages
   elif $chaos_only; then
     verify_checkout chaos "${long_options[@]}"
@@ -77,14 +96,13 @@ check_test_names() {
   done
 }
 
-# The functions below read the local variables of verify.
+# The functions below read the local variables of verify or quick_tests.
 
 # Checks all requested parts at the start, so that a missing tool does not end a run after an hour.
 require_test_tools() {
   local part
   require_build_tools
-  require curl jq ps openssl
-  [ "$goal" = test ] || require chromedriver psql
+  [ "$goal" = test ] || require curl jq ps openssl chromedriver psql
   [ "$goal" = test ] || has_test_server mariadb "${options[@]}" || require mariadbd
   for part in "${parts[@]:-}"; do
     case $part in
@@ -104,6 +122,31 @@ require_test_tools() {
 
 # verify_checkout LOG_NAME MAVEN_OPTION...
 verify_checkout() {
+  local status=0
+  [ "$goal" = test ] || set -- "$@" -Pall
+  if ! $has_linters; then
+    test_checkout "$@"
+    return
+  fi
+  delete_unlinted_classes || return
+  touch "$work/linting"
+  test_checkout "$@" -Plint || status=1
+  # An IDE may have compiled a file that was edited meanwhile.
+  [ -n "$(find_sources -name '*.java' -newer "$work/linting" -print)" ] || touch "$work/linted"
+  return "$status"
+}
+
+# Error Prone runs inside the compiler, so it never sees a class that another build, such as ./bookpost test, left up to date.
+delete_unlinted_classes() {
+  local newer=()
+  [ -w "$root" ] || return 0 # The build gets a fresh copy.
+  [ ! -f "$work/linted" ] || newer=(-newer "$work/linted")
+  find "$root" -path "$root/target" -prune -o \( -path '*/target/classes/*' -o -path '*/target/test-classes/*' \) \
+    -name '*.class' ${newer[@]+"${newer[@]}"} -exec rm {} +
+}
+
+# test_checkout LOG_NAME MAVEN_OPTION...
+test_checkout() {
   local sources=$root
   : >"$logs/$1.summary"
   if [ ! -w "$root" ]; then
@@ -137,17 +180,19 @@ verify_parts() {
 
 # Each part builds its own copy of the sources, so that it keeps its logs and can run beside another.
 verify_part() {
-  local sources=$work/parts/$1 excluded=mysql status=0
+  local sources=$work/parts/$1 excluded=mysql status=0 part_options=("${long_options[@]}")
   case $1 in
     standard)
       verify_checkout standard
       return
       ;;
     mysql) excluded='' ;; # MySQL runs contracts that, on the other databases, are in other parts.
+    simulation) part_options+=(-Dtest.jit.options=) ;; # It runs long enough to gain from the optimizing compiler.
     packages) check_packages || status=1 ;;
   esac
   copy_sources "$sources" || return
-  run_tests "$sources" "$logs/$1.log" -DskipLint "-Dgroups=$1" "-DexcludedGroups=$excluded" "${long_options[@]}" || status=1
+  modules_at_once=1 run_tests "$sources" "$logs/$1.log" -Pall "-Dgroups=$1" "-DexcludedGroups=$excluded" "${part_options[@]}" ||
+    status=1
   return "$status"
 }
 

@@ -8,7 +8,7 @@
   <description>Browsers, chaos, the packaged jars, upgrades, architecture and compatibility</description>
 
   <properties>
-    <tests.jvms>3</tests.jvms> <!-- This module runs alone. -->
+    <tests.jvms>1</tests.jvms> <!-- The quick tests spend most of their time on importing the classes, once in each JVM. -->
   </properties>
 
   <dependencies>
@@ -28,8 +28,8 @@
 
   <profiles>
     <profile>
-      <id>examples</id>
-      <activation><property><name>!skipExamples</name></property></activation>
+      <id>all</id>
+      <properties><tests.jvms>3</tests.jvms></properties> <!-- This module runs alone. -->
       <dependencies>
         <dependency>
           <groupId>dev.bookpost</groupId><artifactId>bookpost-examples</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>

@@ -35,6 +35,7 @@ class LauncherTest {
                     + "mv readlink rm sed sha256sum shasum sort tail tar tee touch";
 
     private static final String ONE_TEST_PASSES = "echo '[INFO] Tests run: 1, Failures: 0, Errors: 0, Skipped: 0'";
+    private static final String RECORD_ARGUMENTS = "printf '%s\\n' \"$@\" >\"$HOME/arguments\"; " + ONE_TEST_PASSES;
 
     @TempDir
     private Path home;
@@ -260,6 +261,54 @@ class LauncherTest {
                 .containsPattern("chaos +FAILED .*\nload +passed")
                 .contains("Why the part chaos failed")
                 .endsWith("verify --part chaos -Da=b\\ c\n");
+    }
+
+    @Test
+    void the_test_command_needs_only_a_jdk_and_maven_and_adds_no_profile() throws Exception {
+        jdk("jdks/current", 21);
+        script("bin/mvn", RECORD_ARGUMENTS);
+
+        assertThat(launch(0, "test", "-pl", "domain")).endsWith("\n1 passed, 0 failed, 0 skipped\n");
+        assertThat(mavenArguments()).contains("test", "-pl", "domain").noneMatch(argument -> argument.startsWith("-P"));
+        assertThat(launch(1, "test", "-Dtest=MisspelledTest")).contains("no test class MisspelledTest.");
+
+        script("bin/mvn", "exit 1");
+        assertThat(launch(1, "test")).contains("FAILED");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "verify, verify -Pall -Plint",
+        "verify --quick, test -Plint",
+        "verify --slow, verify -Pall -Plint -Pno-quick-tests",
+        "verify -DskipLint, verify -Pall",
+        "verify --part load, verify -Pall"
+    })
+    void verify_selects_the_phase_and_profiles(String command, String expected) throws Exception {
+        mavenForVerify(RECORD_ARGUMENTS);
+
+        launch(0, command.split(" "));
+
+        assertThat(mavenArguments())
+                .filteredOn(argument -> argument.matches("test|verify|-P.*"))
+                .containsExactly(expected.split(" "));
+    }
+
+    @Test
+    void verify_compiles_again_what_was_compiled_without_the_linters() throws Exception {
+        mavenForVerify(ONE_TEST_PASSES);
+        String classes = "mkdir -p 'my checkout/db/target/classes' && cd 'my checkout/db/target/classes' && ";
+        shell(classes + "touch BeforeAnyVerify.class");
+        launch(0, "verify");
+        shell(classes + "touch -t 200001010000 Linted.class && touch -t 200101010000 ../../../target/linted && touch Later.class");
+
+        launch(0, "verify");
+
+        assertThat(shell(classes + "ls")).isEqualToIgnoringWhitespace("Linted.class");
+    }
+
+    private List<String> mavenArguments() throws IOException {
+        return Files.readAllLines(home.resolve("arguments"));
     }
 
     private void mavenForVerify(String body) throws IOException {
