@@ -79,6 +79,7 @@ is_outdated() {
   [ -n "$(find_sources \( -path '*/src/main*' -o -name pom.xml \) -newer "$runs/built" -print)" ]
 }
 
+# build COMMAND
 # Each build gets its own directory, because a running process needs its jars until it exits.
 build() {
   local run old
@@ -88,7 +89,7 @@ build() {
   compile "$run/build" package -pl bootstrap
   mv "$run"/build/bootstrap/target/{lib,lib-kafka,bootstrap-*.jar} "$run"
   rm -rf "$run/build"
-  if [ "${CI:-}" != true ]; then
+  if [ "$1" != demo ] && [ "${CI:-}" != true ]; then # A minute is too long to make a demo start a second sooner.
     say '  Preparing for faster startup (about a minute)'
     train "$run"
   fi
@@ -124,6 +125,7 @@ train() (
     dev.bookpost.bootstrap.Main outbox stats --data-dir "$data" >/dev/null 2>&1 || true
 )
 
+# build_if_outdated COMMAND
 # Sets app to the directory of an up-to-date build.
 build_if_outdated() {
   require_jdk
@@ -133,7 +135,7 @@ build_if_outdated() {
     exec 9>"$runs/lock"
     ! has flock || flock 9 # Concurrent starts share one build. macOS has no flock, so there each makes its own.
     if is_outdated; then
-      build 9>&-
+      build "$1" 9>&-
     fi
     exec 9>&-
   fi

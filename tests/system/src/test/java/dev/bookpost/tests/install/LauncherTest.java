@@ -149,6 +149,22 @@ class LauncherTest {
         assertThat(launch(1, "demo")).contains("[2/9] domain", "No space left", "The build failed");
     }
 
+    @ParameterizedTest
+    @CsvSource({"demo, false", "serve, true"})
+    void the_demo_does_not_wait_for_the_class_archives(String command, boolean isPrepared) throws Exception {
+        jdk("jdks/current", 21);
+        environment.put("CI", "");
+        script("bin/sleep", "true");
+        script(
+                "bin/mvn",
+                "mkdir -p bootstrap/target/lib bootstrap/target/lib-kafka; touch bootstrap/target/bootstrap-1.jar");
+
+        String output = launch(0, command);
+
+        assertThat(output).contains("Main|" + command + "|");
+        assertThat(output.contains("Preparing for faster startup")).isEqualTo(isPrepared);
+    }
+
     @Test
     void every_command_of_the_program_is_passed_on() throws Exception {
         jdk("jdks/current", 21);
@@ -300,7 +316,9 @@ class LauncherTest {
         String classes = "mkdir -p 'my checkout/db/target/classes' && cd 'my checkout/db/target/classes' && ";
         shell(classes + "touch BeforeAnyVerify.class");
         launch(0, "verify");
-        shell(classes + "touch -t 200001010000 Linted.class && touch -t 200101010000 ../../../target/linted && touch Later.class");
+        shell(
+                classes
+                        + "touch -t 200001010000 Linted.class && touch -t 200101010000 ../../../target/linted && touch Later.class");
 
         launch(0, "verify");
 
