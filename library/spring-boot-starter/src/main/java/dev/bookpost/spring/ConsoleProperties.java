@@ -6,11 +6,26 @@ import java.time.ZoneId;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.core.env.Environment;
 
-/** The {@code bookpost.outbox.console} properties. An empty password or role counts as absent. */
+/**
+ * The {@code bookpost.outbox.console} properties. An empty password or role counts as absent.
+ *
+ * @param path Path of the console, below the context path.
+ * @param user User name for the console's password.
+ * @param password Password for the console, of at least 16 characters. It is checked with HTTP Basic, before Spring
+ *     Security.
+ * @param role Spring Security role whose users may open the console, instead of a password.
+ * @param authority Spring Security authority whose users may open the console. Unlike a role, it gets no prefix.
+ * @param readOnly Whether the console refuses every change.
+ * @param showContents Whether the console shows the body of unfinished emails, and captured emails with their subjects.
+ *     These can hold codes and reset links.
+ * @param timeZone Time zone in which the console shows times. Defaults to the JVM's.
+ */
+@ConfigurationProperties(ConsoleProperties.PREFIX)
 @NullMarked
 record ConsoleProperties(
         @DefaultValue("/outbox") String path,
@@ -22,7 +37,7 @@ record ConsoleProperties(
         boolean showContents,
         @Nullable ZoneId timeZone) {
 
-    private static final String PREFIX = "bookpost.outbox.console";
+    static final String PREFIX = "bookpost.outbox.console";
     private static final int MIN_PASSWORD_LENGTH = 16;
 
     static ConsoleProperties of(Environment environment) {

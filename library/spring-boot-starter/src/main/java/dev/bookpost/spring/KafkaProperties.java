@@ -14,7 +14,20 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 
-/** The {@code bookpost.outbox.kafka} properties. Setting the brokers turns the Kafka transport on. */
+/**
+ * The {@code bookpost.outbox.kafka} properties. Setting the brokers turns the Kafka transport on.
+ *
+ * @param bootstrapServers Kafka brokers. Setting them passes emails through Kafka, which needs kafka-clients.
+ * @param topic Kafka topic for emails. It is created if it is missing.
+ * @param group Kafka consumer group.
+ * @param mode Whether this process publishes, consumes or does both.
+ * @param properties Further settings for the Kafka clients, such as TLS and SASL.
+ * @param partitions Number of partitions of a new topic.
+ * @param replication Replication factor of a new topic. Defaults to the broker's.
+ * @param retention Retention of a new topic. Defaults to the broker's.
+ * @param republishAfter When to check whether the record of an unsent email was lost and must be republished.
+ * @param inFlight Maximum records that a publisher waits for at once. Defaults to the number of connections.
+ */
 @NullMarked
 record KafkaProperties(
         @DefaultValue List<String> bootstrapServers,

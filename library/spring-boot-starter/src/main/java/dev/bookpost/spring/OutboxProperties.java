@@ -10,12 +10,47 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
-/** The {@code bookpost.outbox} properties. An absent one keeps the default of the builder. */
+/**
+ * The {@code bookpost.outbox} properties. An absent one keeps the default of the builder.
+ *
+ * @param schema Schema for the outbox's tables.
+ * @param connections Number of emails that are sent at once.
+ * @param maxPerSecond Rate limit for this process. By default, the outbox adapts to the server's replies.
+ * @param maxAttempts Number of failed attempts after which an email is dead.
+ * @param retryDelay Delay after a failed attempt.
+ * @param lease Time after which another process takes over from one that crashed.
+ * @param pollInterval How often to look for due emails.
+ * @param retention How long history, deduplication keys and dead emails are kept.
+ * @param from Default sender. It is also the envelope sender of all emails, unless mail.smtp.from is set.
+ * @param fromName Display name of the default sender.
+ * @param url URL of the email provider (ses, resend, postmark, smtp or smtps), instead of spring.mail.host. It is a
+ *     secret.
+ * @param fallbackUrl URL of a provider to use while the primary one is down. It is a secret.
+ * @param allowedRecipients Addresses and domains that may receive emails, such as ann@example.com,*@shop.example. All
+ *     other emails are captured.
+ * @param secretKey Random text of at least 32 characters that encrypts the contents of queued emails.
+ * @param alertWebhookUrl Slack-compatible webhook that is told when sending stops or emails die.
+ * @param migrate Whether to create and upgrade the tables at startup.
+ * @param dispatch Whether this process sends emails. If false, it only enqueues them.
+ * @param mailSender Whether the application's JavaMailSender enqueues its messages instead of sending them.
+ * @param mailSenderBean Name of the JavaMailSender bean that the outbox uses, if there are several.
+ * @param asyncAfterCommit Whether the void @Async methods of beans that send email start after their caller's commit,
+ *     and not after a rollback.
+ * @param asyncBeans Names of the beans that async-after-commit applies to, instead of those that the starter finds.
+ * @param dataSource Name of the DataSource bean that holds the outbox, if there are several.
+ * @param expireAfter How long an email sent through JavaMailSender may wait, unless it has an X-Bookpost-Expires-In
+ *     header. By default, it never expires.
+ * @param spareConnections Maximum number of extra database connections for threads that already hold one. With 0, they
+ *     use the application's pool.
+ * @param shutdownWait How long shutdown waits for due emails to be sent.
+ */
+@ConfigurationProperties("bookpost.outbox")
 @NullMarked
 record OutboxProperties(
         @Nullable String schema,

@@ -18,13 +18,41 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.NestedConfigurationProperty;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.core.env.Environment;
 import org.springframework.util.Assert;
 import org.springframework.util.StringUtils;
 
-/** The {@code bookpost.outbox} properties for signing, logins, timeouts, bounces and Kafka. */
+/**
+ * The {@code bookpost.outbox} properties for signing, logins, timeouts, bounces and Kafka.
+ *
+ * @param replyTo Reply-To of emails that have none. If there is a default sender, it applies only to emails from it.
+ * @param envelopeFrom Envelope sender, which receives bounces. It takes precedence over mail.smtp.from.
+ * @param trustedCertificates Path of a PEM file with the certificates to trust for SMTP and IMAP.
+ * @param sendDeadline Timeout for sending one email, up to the end of the message. Defaults to a third of the lease.
+ * @param finalReplyTimeout Wait for the reply to a complete message, at most 10m. With 0, the send deadline includes
+ *     this wait.
+ * @param pipelining Whether to send an email's SMTP commands together, if the mail server offers it.
+ * @param combineRecipients Whether the copies of a message share an SMTP transaction. A bounce of such a message
+ *     suppresses no address.
+ * @param keepSubjects Whether to keep the first 200 characters of each subject, and show them to everyone who may open
+ *     the console.
+ * @param maxPerRecipient Most emails to one address in 24 hours, up to 10,000. Further ones become dead. There is no
+ *     limit by default.
+ * @param unlimitedRecipients Addresses and *@domains that have no limit per recipient and cause no flood alert.
+ * @param messagesPerConnection How many messages to send on an SMTP connection before opening a new one. By default, 10
+ *     for Exim, and otherwise unlimited.
+ * @param batch Maximum number of emails claimed at once.
+ * @param backoff How the delay changes from one attempt to the next.
+ * @param retryFor How long refused emails are retried, such as 3d. Without it, they get max-attempts attempts.
+ * @param countAllFailures Whether every failure counts as one attempt, including outages, rate limits and permanent
+ *     rejections.
+ * @param holdUncertain Kinds of email that are marked dead, not retried, when they may have been delivered.
+ */
+@ConfigurationProperties("bookpost.outbox")
 @NullMarked
 record SendingProperties(
         @Nullable String replyTo,
@@ -46,7 +74,7 @@ record SendingProperties(
         @DefaultValue Dkim dkim,
         @DefaultValue OAuth oauth,
         @DefaultValue BounceMailbox bounceMailbox,
-        @DefaultValue KafkaProperties kafka) {
+        @DefaultValue @NestedConfigurationProperty KafkaProperties kafka) {
 
     static SendingProperties of(Environment environment) {
         return Binder.get(environment).bindOrCreate("bookpost.outbox", SendingProperties.class);
@@ -85,7 +113,13 @@ record SendingProperties(
         return tokens;
     }
 
-    /** The selectors and the key files correspond by position. */
+    /**
+     * The selectors and the key files correspond by position.
+     *
+     * @param domain DKIM signing domain. Defaults to the default sender's.
+     * @param selector DKIM selectors, one for each key.
+     * @param key Paths of PEM files with DKIM private keys (RSA or Ed25519).
+     */
     record Dkim(
             @Nullable String domain,
             @DefaultValue List<String> selector,
@@ -107,7 +141,15 @@ record SendingProperties(
         }
     }
 
-    /** An empty token URL turns OAuth off, so that a profile can unset it. */
+    /**
+     * An empty token URL turns OAuth off, so that a profile can unset it.
+     *
+     * @param tokenUrl OAuth token endpoint. Setting it turns on XOAUTH2 for spring.mail.username.
+     * @param clientId OAuth client id.
+     * @param clientSecret OAuth client secret.
+     * @param refreshToken OAuth refresh token, for Google. Without it, client credentials are used.
+     * @param scope OAuth scope for client credentials.
+     */
     record OAuth(
             @Nullable String tokenUrl,
             @DefaultValue("") String clientId,
@@ -143,7 +185,17 @@ record SendingProperties(
         }
     }
 
-    /** An empty host turns it off. */
+    /**
+     * An empty host turns it off.
+     *
+     * @param host IMAP server of the mailbox that receives bounces.
+     * @param port IMAP port. Defaults to 993 for TLS and 143 otherwise.
+     * @param security IMAP encryption.
+     * @param username IMAP user name.
+     * @param password IMAP password. Without it, the OAuth properties are used.
+     * @param folder IMAP folder to read.
+     * @param pollInterval How often to read the bounce mailbox.
+     */
     record BounceMailbox(
             @Nullable String host,
             @Nullable Integer port,

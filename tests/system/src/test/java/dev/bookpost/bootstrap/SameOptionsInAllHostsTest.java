@@ -28,7 +28,7 @@ import picocli.CommandLine.Model.CommandSpec;
 class SameOptionsInAllHostsTest {
 
     static final Path METADATA = Shell.PROJECT.resolve(
-            "library/spring-boot-starter/src/main/resources/META-INF/spring-configuration-metadata.json");
+            "library/spring-boot-starter/target/classes/META-INF/spring-configuration-metadata.json");
 
     /** The service's flag, the builder's method, the starter's property, and a value if it ends up in the runtime's options. */
     static final List<List<String>> OPTIONS =

@@ -217,7 +217,7 @@ class SpringOperationsTest extends SpringHost {
     void the_metadata_for_ides_and_the_manual_name_every_property() throws IOException, ClassNotFoundException {
         JsonNode metadata = new JsonMapper()
                 .readTree(Files.readString(Shell.PROJECT.resolve(
-                        "library/spring-boot-starter/src/main/resources/META-INF/spring-configuration-metadata.json")));
+                        "library/spring-boot-starter/target/classes/META-INF/spring-configuration-metadata.json")));
         List<String> bound = Stream.of(
                         propertiesOf(Class.forName("dev.bookpost.spring.OutboxProperties")),
                         propertiesOf(Class.forName("dev.bookpost.spring.SendingProperties")),
