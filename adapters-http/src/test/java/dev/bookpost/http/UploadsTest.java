@@ -11,10 +11,12 @@ import io.javalin.Javalin;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 class UploadsTest {
     private static final String FORM = "application/x-www-form-urlencoded";
     private static final Javalin SERVER = Javalin.create(config -> {

@@ -8,8 +8,10 @@ import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
 import dev.bookpost.persistence.Database;
 import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.database.Sql;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class EmailSelectionTest {
 
     @Test

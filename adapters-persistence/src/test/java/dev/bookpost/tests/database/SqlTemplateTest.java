@@ -17,10 +17,8 @@ import org.jooq.conf.Settings;
 import org.jooq.exception.DataException;
 import org.jooq.impl.DSL;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
 class SqlTemplateTest {
 
     private static final Sql DATABASE = Sql.outboxDatabase();

@@ -12,9 +12,11 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A studio's own words and look, from the page where operators write them to the mail that a member gets. */
+@Tag("slow")
 class BrandPagesTest {
 
     private static final String PAGE = "/studio/mails?mail=booking-cancelled.MEMBER&lang=ko";

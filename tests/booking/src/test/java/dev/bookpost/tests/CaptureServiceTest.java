@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.bookpost.tests.database.Sql;
 import dev.bookpost.tests.database.TestService;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The service captures emails, and says so. */
+@Tag("slow")
 class CaptureServiceTest {
 
     private final Sql database = Sql.emptyDatabase();

@@ -14,9 +14,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.jooq.impl.DSL;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the studio does on its day. */
+@Tag("slow")
 class DayPagesTest {
 
     private static final String OPERATOR_EMAIL = Program.newEmail();

@@ -10,9 +10,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What operators set up on the pages, without any script. */
+@Tag("slow")
 class SettingsPagesTest {
 
     private static final String RESOURCES = "/studio/resources";

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 
 /** The service with Resend as its provider and Amazon SES as the fallback, seen from outside. */
+@Tag("slow")
 class ProviderServiceTest {
     private static final StandIn RESEND = StandIn.of("resend");
     private static final StandIn SES = StandIn.of("ses");

@@ -42,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class BookingLifecycleTest {
     @AutoClose
     private static final TestStudio STUDIO = new TestStudio("lifecycle");

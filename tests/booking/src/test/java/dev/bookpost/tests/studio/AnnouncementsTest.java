@@ -9,12 +9,14 @@ import dev.bookpost.tests.booking.TestStudio.Person;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** When a change is announced, to whom, and what its email and the call list say. */
+@Tag("slow")
 class AnnouncementsTest extends UntoldFixture {
     @ParameterizedTest
     @CsvSource(

@@ -11,12 +11,14 @@ import dev.bookpost.tests.booking.TestStudio.Person;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Staff see whom an email cannot reach before a change, and whom it did not reach afterwards. */
+@Tag("slow")
 class CallsTest extends StudioFixture {
     private final UUID group = STUDIO.resource(
             "'capacity': 2, 'lengths': [60], 'hours': {'tue': '16:00-17:00'}, 'teacher': '" + UUID.randomUUID() + "'");

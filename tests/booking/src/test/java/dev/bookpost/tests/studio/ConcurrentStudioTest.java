@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Members act in parallel from seeded scripts. Each counts what succeeded, which predicts their emails exactly.
  */
+@Tag("slow")
 class ConcurrentStudioTest extends StudioFixture {
     private static final int MEMBERS = 8;
     private static final int VISITS = 2;

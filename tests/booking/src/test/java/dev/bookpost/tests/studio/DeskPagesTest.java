@@ -12,9 +12,11 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The class list, Day, Week and the resource form. */
+@Tag("slow")
 class DeskPagesTest extends StudioFixture {
     private static final int CLASS = 33;
     private static final String DAY = "/studio/day?day=2027-03-02";

@@ -11,12 +11,14 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An imported pass is never more generous than its row, and an export keeps every balance. */
+@Tag("slow")
 class ImportLimitsTest extends StudioFixture {
     private final String email = TestStudio.newEmail();
 

@@ -11,12 +11,14 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an import does to members who exist already, through the API and on the page. */
+@Tag("slow")
 class ImportTest extends StudioFixture {
     /** Keeps the names of one test apart from those of the others. */
     private final String family = "F" + UUID.randomUUID().toString().substring(0, 8);

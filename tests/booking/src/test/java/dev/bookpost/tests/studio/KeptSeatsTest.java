@@ -7,11 +7,13 @@ import dev.bookpost.tests.booking.TestStudio.Person;
 import java.time.Instant;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** However a class's hours change, its members keep their seats and their places in line, or staff are warned. */
+@Tag("slow")
 class KeptSeatsTest extends StudioFixture {
     private static final int NOON = 36;
     private static final String WARNING = "no guaranteed seat";

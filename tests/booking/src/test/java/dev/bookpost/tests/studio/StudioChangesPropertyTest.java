@@ -44,6 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Random timetable changes, cancelled dates, waitlists and expiring passes. A cancelled date never becomes bookable by
  * itself, the studio's changes cost nobody a seat or a usable visit, and everyone affected is emailed or listed for a call.
  */
+@Tag("slow")
 class StudioChangesPropertyTest {
     private static final LocalDate MONDAY = LocalDate.ofInstant(TestStudio.NOW, ZoneOffset.UTC);
     private static final Duration HOUR = Duration.ofHours(1);

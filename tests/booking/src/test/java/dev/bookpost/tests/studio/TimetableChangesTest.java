@@ -8,12 +8,14 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What happens to a class's seats and cancelled dates between a change of its hours and the decision of staff. */
+@Tag("slow")
 class TimetableChangesTest extends StudioFixture {
     private static final int TUESDAY = 40;
     private static final int WEDNESDAY = 64;

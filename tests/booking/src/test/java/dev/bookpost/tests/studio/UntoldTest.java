@@ -7,12 +7,14 @@ import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.booking.TestStudio;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members hear of every change before their session, also if staff decide nothing or the email is stuck. */
+@Tag("slow")
 class UntoldTest extends UntoldFixture {
     @ParameterizedTest
     @CsvSource(

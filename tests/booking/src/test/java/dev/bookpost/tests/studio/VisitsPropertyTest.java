@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A member loses a visit only by attending, not showing up, or a late change of their own under the terms they booked.
  * Random steps run against the service and against a ledger that knows only that rule, and the balances must agree.
  */
+@Tag("slow")
 class VisitsPropertyTest {
     private static final int VISITS = 1_000;
     private static final Duration TICK = Duration.ofMinutes(30);

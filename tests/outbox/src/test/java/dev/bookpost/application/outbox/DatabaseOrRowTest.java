@@ -30,11 +30,13 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Whose fault a failed write is, on a simulated clock. SENDING stands for the claim, and SENT for the result. */
+@Tag("slow")
 class DatabaseOrRowTest {
 
     private static final String BAD = "bad@mail.example";

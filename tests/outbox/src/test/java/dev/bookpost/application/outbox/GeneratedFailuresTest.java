@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the three promises against generated failures. {@code -Dsimulation.seed=N} repeats one run. */
+@Tag("slow")
 class GeneratedFailuresTest {
 
     @Test

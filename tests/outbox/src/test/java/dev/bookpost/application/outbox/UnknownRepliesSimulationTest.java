@@ -22,12 +22,14 @@ import java.util.function.IntPredicate;
 import java.util.function.IntToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sends backlogs with the default rules on a simulated clock, to servers whose one refusal is on no list. */
+@Tag("slow")
 class UnknownRepliesSimulationTest {
 
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);

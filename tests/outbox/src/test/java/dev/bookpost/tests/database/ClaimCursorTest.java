@@ -22,11 +22,9 @@ import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Claims from a real database, on a simulated clock. */
-@Tag("slow")
 class ClaimCursorTest {
 
     private static final Sql DATABASE = Sql.outboxDatabase();

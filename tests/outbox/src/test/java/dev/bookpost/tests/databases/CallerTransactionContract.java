@@ -36,6 +36,7 @@ import org.jooq.impl.DSL;
 import org.jooq.tools.jdbc.JDBCUtils;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -60,6 +61,7 @@ import org.springframework.util.Assert;
 import org.springframework.util.function.ThrowingConsumer;
 
 /** Whatever the outbox does inside an application's transaction, the application's row exists exactly if its commit returned. */
+@Tag("slow")
 abstract class CallerTransactionContract extends StoreFixture {
 
     private static final List<Class<?>> TYPES = PublicMethods.types();

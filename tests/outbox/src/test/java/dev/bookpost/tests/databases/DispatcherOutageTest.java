@@ -18,10 +18,12 @@ import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
+@Tag("slow")
 class DispatcherOutageTest {
 
     private final Logger logger = (Logger) LoggerFactory.getLogger(Dispatcher.class);

@@ -72,6 +72,7 @@ class H2Test {
     }
 
     @Nested
+    @Tag("slow")
     class Outages extends OutageContract {
         @Override
         String createDatabase() {
@@ -87,6 +88,7 @@ class H2Test {
     }
 
     @Nested
+    @Tag("slow")
     class Console extends ConsoleContract {
         @Override
         String createDatabase() {

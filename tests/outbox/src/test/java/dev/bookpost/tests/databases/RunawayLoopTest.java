@@ -25,11 +25,13 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A bug sends one email every three seconds for ten minutes of a simulated clock. Two processes take turns, and restart. */
+@Tag("slow")
 class RunawayLoopTest extends StoreFixture {
     private static final Duration STEP = Duration.ofSeconds(3);
 

@@ -20,6 +20,7 @@ import org.springframework.mail.javamail.MimeMailMessage;
 import org.springframework.mail.javamail.MimeMessageHelper;
 
 /** The mail server gets the same messages with and without the starter. Each recipient's address names its seed. */
+@Tag("slow")
 class GeneratedMessagesTest extends SpringHost {
 
     @Test

@@ -38,11 +38,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.web.util.DisconnectedClientHelper;
 
 /** The application runs out of memory, blocks or loses its database, and the outbox carries on or says so. */
+@Tag("slow")
 class HostFailuresTest extends HostApplication {
 
     /** Logging it fails too, as it does while there is no memory. */

@@ -40,6 +40,7 @@ import org.eclipse.jetty.ee10.servlet.FilterHolder;
 import org.eclipse.jetty.ee10.servlet.ServletContextHandler;
 import org.eclipse.jetty.server.Server;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,6 +50,7 @@ import org.springframework.mail.javamail.JavaMailSender;
 import org.springframework.web.context.support.AnnotationConfigWebApplicationContext;
 
 /** Provider URLs and webhooks in the library and the starter. */
+@Tag("slow")
 class LibraryProvidersTest extends SpringHost {
     private final List<OutboxEvent.Type> events = new CopyOnWriteArrayList<>();
 

@@ -14,12 +14,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.mail.javamail.JavaMailSender;
 
 /** Runs the blocks of properties in the production checklist, alone and with the options that need a decision. */
+@Tag("slow")
 class ProductionChecklistTest extends SpringHost {
     private static final String FULL = "full@mail.example";
     private static final String ORDERS = "orders@shop.example";

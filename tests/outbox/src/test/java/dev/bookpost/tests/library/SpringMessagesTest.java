@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.eclipse.angus.mail.smtp.SMTPMessage;
 import org.jooq.impl.DSL;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.core.io.ByteArrayResource;
 import org.springframework.mail.SimpleMailMessage;
@@ -21,6 +22,7 @@ import org.springframework.mail.javamail.MimeMailMessage;
 import org.springframework.mail.javamail.MimeMessageHelper;
 
 /** What the application wrote is what the mail server gets. */
+@Tag("slow")
 class SpringMessagesTest extends SpringHost {
 
     private int storedContents() {

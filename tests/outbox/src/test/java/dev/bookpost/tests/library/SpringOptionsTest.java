@@ -8,6 +8,7 @@ import dev.bookpost.outbox.MailOutbox;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.mail.MailParseException;
@@ -15,6 +16,7 @@ import org.springframework.mail.javamail.JavaMailSender;
 import org.springframework.mail.javamail.MimeMailMessage;
 
 /** Headers give an email that goes through {@code JavaMailSender} the options of an {@code OutgoingEmail}. */
+@Tag("slow")
 class SpringOptionsTest extends SpringHost {
 
     private static final String BOB = "bob@mail.example";

@@ -25,6 +25,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jooq.impl.DSL;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,6 +45,7 @@ import org.springframework.mail.javamail.MimeMailMessage;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** The outbox takes the place of the application's own sender, with its settings, or says at startup why it cannot. */
+@Tag("slow")
 class SpringSendersTest extends SpringHost {
 
     private static JavaMailSenderImpl sender(MockProvider server, String... properties) {

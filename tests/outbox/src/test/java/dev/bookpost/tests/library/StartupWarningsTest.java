@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,6 +19,7 @@ import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.mail.javamail.JavaMailSender;
 
 /** The starter claims only what it has checked, and says where it differs from sending directly. */
+@Tag("slow")
 class StartupWarningsTest extends SpringHost {
 
     private static final String QUEUED = "'mailSender' are queued";

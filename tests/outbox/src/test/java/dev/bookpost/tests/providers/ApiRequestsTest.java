@@ -26,12 +26,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is particular to the requests of each API. */
+@Tag("slow")
 class ApiRequestsTest {
 
     private static final String HEAD = "From: hello@shop.example\nSubject: Hi\nMIME-Version: 1.0\n";

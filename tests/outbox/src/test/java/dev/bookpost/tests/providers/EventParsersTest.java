@@ -33,12 +33,14 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Verifying and reading the providers' webhooks. */
+@Tag("slow")
 class EventParsersTest {
 
     private static final Instant NOW = Instant.parse("2026-12-15T00:12:00Z");

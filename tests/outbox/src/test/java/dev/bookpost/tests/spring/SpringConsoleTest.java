@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.UUID;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
 
 /** The console's properties. {@link PackagedConsoleTest} runs it in Tomcat, with Spring Security. */
+@Tag("slow")
 class SpringConsoleTest {
 
     private static final String PREFIX = "bookpost.outbox.console.";

@@ -18,8 +18,10 @@ import java.net.http.HttpResponse;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class RoutesAndMetricsTest {
 
     private static final Pattern LABEL = Pattern.compile("(\\w+)=\"");

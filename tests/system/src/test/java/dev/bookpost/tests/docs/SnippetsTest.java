@@ -12,6 +12,7 @@ import javax.tools.DiagnosticCollector;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Compiles the Java in the docs. A block that starts with {@code package} is a whole file, one that starts with an annotation
  * is a member of a class, and any other is the body of a method.
  */
+@Tag("slow")
 class SnippetsTest {
 
     private static final String IMPORTS = """

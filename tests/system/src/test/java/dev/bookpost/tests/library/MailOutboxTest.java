@@ -43,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.simplejavamail.api.email.Email;
 import org.simplejavamail.converter.EmailConverter;
 
+@Tag("slow")
 class MailOutboxTest extends HostApplication {
 
     @Test

@@ -18,9 +18,11 @@ import java.lang.reflect.Proxy;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Both hosts run on a store that they are given. */
+@Tag("slow")
 class OtherStoreTest extends HostApplication {
 
     private final Set<String> called = ConcurrentHashMap.newKeySet();

@@ -14,8 +14,10 @@ import dev.bookpost.tests.database.Sql;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class BookingTermsUpgradeTest {
     private static final String UPCOMING =
             "booking where status = 'CONFIRMED' and starts_at > now() + interval '2 days'";

@@ -15,11 +15,13 @@ import dev.bookpost.tests.providers.TunnelProxy;
 import java.time.Duration;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A failure is uncertain only once the request may have reached the provider. */
+@Tag("slow")
 class ConnectionFailuresTest {
 
     private static final Duration AMPLE = Duration.ofSeconds(20);
