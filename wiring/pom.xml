@@ -6,6 +6,10 @@
   <artifactId>wiring</artifactId>
   <name>Bookpost wiring</name>
 
+  <properties>
+    <test.jit.options/> <!-- The simulation runs long enough to gain from the optimizing compiler. -->
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.bookpost</groupId><artifactId>application</artifactId></dependency>
     <dependency><groupId>dev.bookpost</groupId><artifactId>adapters-smtp</artifactId></dependency>
