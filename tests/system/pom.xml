@@ -7,10 +7,6 @@
   <name>Bookpost system tests</name>
   <description>Browsers, chaos, the packaged jars, upgrades, architecture and compatibility</description>
 
-  <properties>
-    <tests.jvms>1</tests.jvms> <!-- The quick tests spend most of their time on importing the classes, once in each JVM. -->
-  </properties>
-
   <dependencies>
     <!-- It comes first: before it is packaged, the library has classes with the same names as those of adapters-persistence. -->
     <dependency><groupId>dev.bookpost</groupId><artifactId>bootstrap</artifactId><scope>test</scope></dependency>

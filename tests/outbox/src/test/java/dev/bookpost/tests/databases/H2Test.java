@@ -64,6 +64,7 @@ class H2Test {
     }
 
     @Nested
+    @Tag("slow")
     class CombinedRecipients extends CombinedRecipientsContract {
         @Override
         String createDatabase() {
@@ -129,6 +130,7 @@ class H2Test {
     }
 
     @Nested
+    @Tag("slow")
     class Migrations extends MigrationContract {
         @Override
         String createDatabase() {
@@ -163,6 +165,7 @@ class H2Test {
     }
 
     @Nested
+    @Tag("slow")
     class InPostgresMode extends LibraryContract {
         @Override
         String createDatabase() {

@@ -4,6 +4,7 @@ import dev.bookpost.db.schema.internal.MigrationFolder;
 import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.database.Sql;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 
 /** The contracts hold on PostgreSQL, so they describe the library and not one store. */
 class PostgresStoreTest {
@@ -78,6 +79,7 @@ class PostgresStoreTest {
     }
 
     @Nested
+    @Tag("slow")
     class Outages extends OutageContract {
         @Override
         String createDatabase() {

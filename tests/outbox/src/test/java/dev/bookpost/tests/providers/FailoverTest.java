@@ -31,12 +31,14 @@ import org.jooq.impl.DSL;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A running dispatcher with two providers. */
+@Tag("slow")
 class FailoverTest {
     private static final HikariDataSource POOL = TestDatabase.pool(TestDatabase.createOutbox("failover"));
     private static final DSLContext DB = DSL.using(POOL, SQLDialect.POSTGRES);
