@@ -91,7 +91,7 @@ END {
     }
     if (modules_skipped) print "Modules that were not built or tested, because they depend on a failed one: " modules_skipped
   } else if (needs_tests && run == skipped) {
-    print "No test matched. Check the spelling. A test with the tag slow needs ./bookpost verify, and one with the tag full also --part NAME."
+    print "No test matched. A test with the tag slow needs ./bookpost verify, and one with the tag full also --part NAME. Otherwise, check the spelling."
     status = 1
   }
   if (failed) status = 1

@@ -6,13 +6,18 @@ logs=$work/logs
 
 # The test command. It is plain "mvn test", with a summary.
 quick_tests() {
-  local goal=test options=(--fail-at-end "$@") option
+  local goal=test options=(--fail-at-end "$@") option selection='' name
   for option in "$@"; do
-    [[ $option != -Dtest=* ]] || check_test_names "${option#*=}"
+    [[ $option != -Dtest=* ]] || selection=${option#*=}
   done
+  check_test_names "$selection"
   require_build_tools
   mkdir -p "$logs"
   test_checkout test
+  for name in $(class_names "$selection"); do # Maven leaves out a slow class silently, even if it is named.
+    grep -q "Tests run: [1-9].* in .*[.]$name\$" "$logs/test.log" ||
+      fail "$name did not run. If it is tagged slow, use: ./bookpost verify -DskipLint -Dtest=$name"
+  done
 }
 
 verify() {
@@ -84,15 +89,21 @@ verify() {
   fi
 }
 
-# Maven ignores a misspelled class in a list. Patterns are left to it.
-check_test_names() {
+# Prints the classes that a value of -Dtest names. Patterns are left to Maven.
+class_names() {
   local name names
   IFS=', ' read -r -a names <<<"$1"
   for name in "${names[@]:-}"; do
     name=${name%%[#$]*}
-    if [[ $name =~ ^[A-Za-z0-9_]+$ ]] && [ -z "$(find_sources -name "$name.java" -print)" ]; then
-      fail "There is no test class $name."
-    fi
+    [[ ! $name =~ ^[A-Za-z0-9_]+$ ]] || echo "$name"
+  done
+}
+
+# Maven ignores a misspelled class in a list.
+check_test_names() {
+  local name
+  for name in $(class_names "$1"); do
+    [ -n "$(find_sources -name "$name.java" -print)" ] || fail "There is no test class $name."
   done
 }
 

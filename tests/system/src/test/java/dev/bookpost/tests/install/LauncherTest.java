@@ -294,6 +294,16 @@ class LauncherTest {
         assertThat(launch(1, "test")).contains("FAILED");
     }
 
+    @Test
+    void the_test_command_fails_if_a_named_class_did_not_run() throws Exception {
+        jdk("jdks/current", 21);
+        shell("touch 'my checkout'/docs/{QuickTest,SlowTest}.java");
+        script("bin/mvn", "echo '[INFO] Tests run: 1, Time elapsed: 1 s -- in a.QuickTest'; " + ONE_TEST_PASSES);
+
+        launch(0, "test", "-Dtest=QuickTest#adds,Other*");
+        assertThat(launch(1, "test", "-Dtest=QuickTest,SlowTest")).contains("SlowTest did not run");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "verify, verify -Pall -Plint",
