@@ -10,7 +10,6 @@ import dev.bookpost.tests.spring.job.AsyncSignUps;
 import dev.bookpost.tests.spring.job.Job;
 import java.io.File;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -65,9 +64,11 @@ class PackagedSetupsTest {
         try (Stream<Path> found = Files.list(target.resolve("dependency"))) {
             jars = found.toList();
         }
-        FileSystemUtils.copyRecursively(
-                Path.of(URI.create(Job.class.getResource("").toString())),
-                folder.resolve(Job.class.getPackageName().replace('.', '/')));
+        String job = Job.class.getPackageName().replace('.', '/');
+        for (String module : List.of("system", "outbox")) { // The outbox's tests use AsyncSignUps too, so it is there.
+            Path classes = Shell.PROJECT.resolve("tests/" + module + "/target/test-classes");
+            FileSystemUtils.copyRecursively(classes.resolve(job), folder.resolve(job));
+        }
     }
 
     private String run(boolean withStarter, List<String> setup, String... more)
