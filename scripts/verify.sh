@@ -6,7 +6,7 @@ logs=$work/logs
 
 # The test command. It is plain "mvn test", with a summary.
 quick_tests() {
-  local goal=test options=(--fail-at-end "$@") option selection='' name
+  local goal=test options=(--fail-at-end "$@") option selection='' run_logs=()
   for option in "$@"; do
     [[ $option != -Dtest=* ]] || selection=${option#*=}
   done
@@ -14,14 +14,12 @@ quick_tests() {
   require_build_tools
   mkdir -p "$logs"
   test_checkout test
-  for name in $(class_names "$selection"); do # Maven leaves out a slow class silently, even if it is named.
-    grep -q "Tests run: [1-9].* in .*[.]$name\$" "$logs/test.log" ||
-      fail "$name did not run. If it is tagged slow, use: ./bookpost verify -DskipLint -Dtest=$name"
-  done
+  check_named_classes_ran
 }
 
 verify() {
   local goal=verify parts=() options=(--fail-at-end) seed='' chaos_only=false is_full=false has_linters=true
+  local selection='' run_logs=()
   while [ $# -gt 0 ]; do
     case $1 in
       --quick) goal="test" ;;
@@ -50,8 +48,8 @@ verify() {
       --way) fail '--way is no longer needed: the chaos test covers both direct and Kafka delivery.' ;;
       --rates | --mails) fail "verify $1 was replaced by ./bookpost bench." ;;
       -Dtest=*)
-        check_test_names "${1#*=}"
-        options+=("$1")
+        selection=${1#*=} options+=("$1")
+        check_test_names "$selection"
         ;;
       *) options+=("$1") ;;
     esac
@@ -81,12 +79,13 @@ verify() {
     modules_at_once=1 verify_checkout full -DexcludedGroups= "${long_options[@]}" # One build finds the selected tests in any part.
     check_packages
   elif $chaos_only; then
-    verify_checkout chaos "${long_options[@]}"
+    modules_at_once=1 verify_checkout chaos "${long_options[@]}"
   elif [ ${#parts[@]} -eq 0 ]; then
     verify_checkout standard
   else
     verify_parts
   fi
+  check_named_classes_ran
 }
 
 # Prints the classes that a value of -Dtest names. Patterns are left to Maven.
@@ -108,6 +107,15 @@ check_test_names() {
 }
 
 # The functions below read the local variables of verify or quick_tests.
+
+# Maven silently leaves out a class whose tag is excluded, even if it is named.
+check_named_classes_ran() {
+  local name
+  for name in $(class_names "$selection"); do
+    grep -Eq "Tests run: [1-9].* in .*[.]$name([\$].*)?\$" "${run_logs[@]}" ||
+      fail "$name did not run. Use ./bookpost verify -Dtest=$name if it is tagged slow, and add --part NAME if it is tagged full."
+  done
+}
 
 # Checks all requested parts at the start, so that a missing tool does not end a run after an hour.
 require_test_tools() {
@@ -227,6 +235,7 @@ run_tests() {
   local status=0 needs_tests=0
   set -- "$@" -Dsurefire.failIfNoSpecifiedTests=false "${options[@]}"
   [[ " $*" != *' -Dtest='* && " $*" != *' -Dgroups='* ]] || needs_tests=1
+  run_logs+=("$2")
   echo "Building and testing. Maven's log is in $2"
   find "$1" -path "$1/target" -prune -o -path '*/target/surefire-reports/*' -type f -exec rm {} +
   maven "$1" "$goal" -Dmaven.test.redirectTestOutputToFile "${@:3}" 2>&1 | tee "$2" | show_test_progress || status=1

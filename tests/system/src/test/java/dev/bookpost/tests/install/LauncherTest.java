@@ -294,14 +294,15 @@ class LauncherTest {
         assertThat(launch(1, "test")).contains("FAILED");
     }
 
-    @Test
-    void the_test_command_fails_if_a_named_class_did_not_run() throws Exception {
-        jdk("jdks/current", 21);
+    @ParameterizedTest
+    @ValueSource(strings = {"test", "verify", "verify --quick", "verify --part load --part members"})
+    void a_command_fails_if_a_named_class_did_not_run(String command) throws Exception {
         shell("touch 'my checkout'/docs/{QuickTest,SlowTest}.java");
-        script("bin/mvn", "echo '[INFO] Tests run: 1, Time elapsed: 1 s -- in a.QuickTest'; " + ONE_TEST_PASSES);
+        mavenForVerify("echo '[INFO] Tests run: 1, Time elapsed: 1 s -- in a.QuickTest'; " + ONE_TEST_PASSES);
 
-        launch(0, "test", "-Dtest=QuickTest#adds,Other*");
-        assertThat(launch(1, "test", "-Dtest=QuickTest,SlowTest")).contains("SlowTest did not run");
+        launch(0, (command + " -Dtest=QuickTest#adds,Other*").split(" "));
+        assertThat(launch(1, (command + " -Dtest=QuickTest,SlowTest").split(" ")))
+                .contains("SlowTest did not run");
     }
 
     @ParameterizedTest
