@@ -37,7 +37,6 @@ public record KafkaServer(Process process, String address) implements AutoClosea
 
     @Override
     public void close() throws IOException {
-        process.getOutputStream().close();
-        process.onExit().join();
+        LocalKafka.stop(process);
     }
 }

@@ -35,7 +35,7 @@ public final class LocalKafka {
     private LocalKafka() {}
 
     /**
-     * Returns before the broker listens. Closing the standard input of the process stops it.
+     * Returns before the broker listens. {@link #stop} stops it.
      *
      * @param libraries a directory with those of the broker's jars that are not on our class path
      */
@@ -61,6 +61,12 @@ public final class LocalKafka {
                 .redirectErrorStream(true)
                 .redirectOutput(data.resolve("broker.log").toFile())
                 .start();
+    }
+
+    /** Stops a broker that {@link #start} started, and waits until it has exited. */
+    public static void stop(Process broker) throws IOException {
+        broker.getOutputStream().close();
+        broker.onExit().join();
     }
 
     public static String freeAddress() throws IOException {

@@ -10,12 +10,7 @@ import org.junit.jupiter.api.Test;
 /** The tests of this module show that the outbox works without the booking service. Other tests go in tests/booking. */
 class NoBookingCodeTest {
     private static final String BOOKING_CODE = String.join(
-            "|",
-            "dev.bookpost..*[.](booking|member|studio)[.].*",
-            "dev.bookpost.(domain|application)[.](?!outbox[.])[a-z]+[.].*", // every feature but the outbox
-            "dev.bookpost..*[.]generated[.].*[.](Booking|Member|Resource|Studio).*",
-            "dev.bookpost.persistence.Database",
-            "dev.bookpost.db.Migrations");
+            "|", BookingCode.CLASS_NAMES, "dev.bookpost.persistence.Database", "dev.bookpost.db.Migrations");
 
     @Test
     void no_test_uses_the_booking_code_or_its_tables() {

@@ -16,7 +16,6 @@ public record TestKafka(Process process, String address) implements AutoCloseabl
 
     @Override
     public void close() throws IOException {
-        process.getOutputStream().close();
-        process.onExit().join();
+        LocalKafka.stop(process);
     }
 }

@@ -3,6 +3,7 @@ package dev.bookpost.tests.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
+import dev.bookpost.tests.BookingCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,11 +17,8 @@ class DependenciesTest {
     private static final Predicate<String> OUTBOX =
             Pattern.compile("\\.outbox\\.").asPredicate();
 
-    /** Every feature but the outbox, so that a new one needs no entry here. */
-    private static final Predicate<String> BOOKING = Pattern.compile("\\.(booking|member|studio)\\."
-                    + "|^dev\\.bookpost\\.(domain|application)\\.(?!outbox\\.)[a-z]+\\."
-                    + "|\\.generated\\..*\\.(Booking|Member|Resource|Studio)")
-            .asPredicate();
+    private static final Predicate<String> BOOKING =
+            Pattern.compile(BookingCode.CLASS_NAMES).asMatchPredicate();
 
     @Test
     void outbox_code_does_not_reach_booking_code_even_indirectly() {
