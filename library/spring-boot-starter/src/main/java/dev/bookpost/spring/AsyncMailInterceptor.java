@@ -1,58 +1,75 @@
 package dev.bookpost.spring;
 
 import java.lang.reflect.Method;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * Sees the calls to one bean's {@code @Async} methods while they are still on the caller's thread. If that has a writable
- * transaction, the call waits for the commit, or else is logged once, because a rollback would not stop its email.
+ * transaction, the call either waits for the commit, or is marked so that an email from it causes a warning.
  */
 @NullMarked
-final class AsyncMailInterceptor implements MethodInterceptor {
+record AsyncMailInterceptor(String bean, BooleanSupplier waitsForCommit) implements MethodInterceptor {
 
-    private static final Logger log = LoggerFactory.getLogger(NonAtomicSends.class);
+    /**
+     * The call with which work has left a transaction.
+     *
+     * @param method such as {@code mailService.welcome}
+     * @param caller the transaction's thread, on which some executors run the method
+     */
+    record Origin(String method, Thread caller, boolean waitedForCommit) {}
 
-    private final String bean;
-    private final boolean waitsForCommit;
-    private final Set<Method> reported = ConcurrentHashMap.newKeySet();
+    private static final String ORIGIN = Origin.class.getName();
+    private static final ThreadLocal<@Nullable Origin> CURRENT = new ThreadLocal<>();
 
-    AsyncMailInterceptor(String bean, boolean waitsForCommit) {
-        this.bean = bean;
-        this.waitsForCommit = waitsForCommit;
+    /** Returns the origin of the {@code @Async} method that this thread is running, if a transaction has started it. */
+    static Optional<Origin> currentOrigin() {
+        return Optional.ofNullable(CURRENT.get());
     }
 
     @Override
     public @Nullable Object invoke(MethodInvocation call) throws Throwable {
-        if (!TransactionalOutbox.isTransactionOpen()
-                || TransactionSynchronizationManager.isCurrentTransactionReadOnly()
-                || TransactionStates.haveAllEnded()) {
+        ProxyMethodInvocation marked = (ProxyMethodInvocation) call;
+        if (!isInWritableTransaction()) {
+            marked.setUserAttribute(ORIGIN, CURRENT.get()); // one @Async method may call another
             return call.proceed();
         }
-        Method method = call.getMethod();
-        String name = bean + "." + method.getName();
-        // A caller that waits for a Future would never reach its commit.
-        boolean canWait = method.getReturnType() == void.class
+        String name = bean + "." + call.getMethod().getName();
+        boolean waits = waitsForCommit.getAsBoolean() && returnsNothing(call.getMethod());
+        marked.setUserAttribute(ORIGIN, new Origin(name, Thread.currentThread(), waits));
+        if (!waits) {
+            return call.proceed();
+        }
+        TransactionSynchronizationManager.registerSynchronization(new DeferredCall(name, call));
+        return null;
+    }
+
+    /** Intercepts the same call on the executor's thread. */
+    static @Nullable Object runWithOrigin(MethodInvocation call) throws Throwable {
+        Origin outer = CURRENT.get();
+        CURRENT.set((Origin) ((ProxyMethodInvocation) call).getUserAttribute(ORIGIN));
+        try {
+            return call.proceed();
+        } finally {
+            CURRENT.set(outer);
+        }
+    }
+
+    private static boolean isInWritableTransaction() {
+        return TransactionalOutbox.isTransactionOpen()
+                && !TransactionSynchronizationManager.isCurrentTransactionReadOnly()
+                && !TransactionStates.haveAllEnded();
+    }
+
+    /** A caller that waits for a Future would never reach its commit. */
+    private static boolean returnsNothing(Method method) {
+        return method.getReturnType() == void.class
                 || method.getReturnType().getName().equals("kotlin.Unit");
-        if (waitsForCommit && canWait) {
-            TransactionSynchronizationManager.registerSynchronization(new DeferredCall(name, call));
-            return null;
-        }
-        if (reported.add(method)) {
-            log.warn(
-                    "A transaction has called the @Async method {}. An email that it sends from another thread is not atomic with that"
-                            + " transaction, and is sent even after a rollback. {} Or make a void method wait for the commit,"
-                            + " with bookpost.outbox.async-after-commit=true. See docs/transactions.md.",
-                    name,
-                    NonAtomicSends.ADVICE);
-        }
-        return call.proceed();
     }
 }

@@ -3,15 +3,16 @@ package dev.bookpost.spring;
 import static java.util.Objects.requireNonNullElse;
 
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.Advisor;
+import org.springframework.aop.framework.Advised;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -20,8 +21,8 @@ import org.springframework.mail.javamail.JavaMailSender;
 import org.springframework.scheduling.annotation.AsyncAnnotationAdvisor;
 
 /**
- * Finds the beans whose {@code @Async} methods can send email, and puts {@link AsyncMailInterceptor} in front of those methods. It
- * has no order, so that it runs after the post-processor that creates their proxies.
+ * Puts {@link AsyncMailInterceptor} around {@code @Async} methods, and decides which beans {@code async-after-commit} applies
+ * to. It has no order, so that it runs after the post-processor that creates their proxies.
  */
 @NullMarked
 final class AsyncMailPostProcessor implements BeanPostProcessor, SmartInitializingSingleton {
@@ -31,8 +32,8 @@ final class AsyncMailPostProcessor implements BeanPostProcessor, SmartInitializi
     private final ConfigurableListableBeanFactory beans;
     private final OutboxProperties properties;
     private final BeanUsage usage;
-    private final Map<String, AsyncMailInterceptor> interceptors = new ConcurrentHashMap<>();
-    private final Set<String> unrelated = ConcurrentHashMap.newKeySet();
+    private final Set<String> asyncBeans = ConcurrentHashMap.newKeySet();
+    private final Set<String> waitingBeans = new ConcurrentSkipListSet<>();
     private volatile boolean hasStarted;
 
     AsyncMailPostProcessor(ConfigurableListableBeanFactory beans, OutboxProperties properties) {
@@ -45,28 +46,31 @@ final class AsyncMailPostProcessor implements BeanPostProcessor, SmartInitializi
     public Object postProcessAfterInitialization(Object bean, String name) {
         Wrappers.proxiesOf(bean).filter(proxy -> !proxy.isFrozen()).forEach(proxy -> {
             for (Advisor advisor : proxy.getAdvisors()) {
-                if (advisor instanceof AsyncAnnotationAdvisor async && sendsEmail(name)) {
-                    // All @Async beans share that advisor, so it must not be changed.
-                    proxy.addAdvisor(
-                            proxy.indexOf(async),
-                            new DefaultPointcutAdvisor(
-                                    async.getPointcut(), interceptors.computeIfAbsent(name, this::interceptorFor)));
+                if (advisor instanceof AsyncAnnotationAdvisor async) {
+                    intercept(proxy, async, name);
                 }
             }
         });
         return bean;
     }
 
-    /** Remembers the answer, because a prototype bean is created many times. */
-    private boolean sendsEmail(String name) {
-        if (unrelated.contains(name)) {
-            return false;
+    /** All {@code @Async} beans share Spring's advisor, so it must not be changed. */
+    private void intercept(Advised proxy, AsyncAnnotationAdvisor async, String name) {
+        MethodInterceptor before = new AsyncMailInterceptor(name, () -> waitingBeans.contains(name));
+        MethodInterceptor after = AsyncMailInterceptor::runWithOrigin;
+        proxy.addAdvisor(proxy.indexOf(async), new DefaultPointcutAdvisor(async.getPointcut(), before));
+        proxy.addAdvisor(proxy.indexOf(async) + 1, new DefaultPointcutAdvisor(async.getPointcut(), after));
+        if (asyncBeans.add(name) && mustWait(name)) { // a prototype bean is created many times
+            waitingBeans.add(name);
+            if (hasStarted) { // a lazy bean
+                announce(List.of(name));
+            }
         }
-        boolean sends = interceptors.containsKey(name) || isListed(name) || usage.reaches(name, this::enqueues);
-        if (!sends) {
-            unrelated.add(name);
-        }
-        return sends;
+    }
+
+    private boolean mustWait(String name) {
+        return properties.asyncAfterCommit()
+                && (properties.asyncBeans().isEmpty() ? usage.reaches(name, this::enqueues) : isListed(name));
     }
 
     private boolean enqueues(String name) {
@@ -83,31 +87,14 @@ final class AsyncMailPostProcessor implements BeanPostProcessor, SmartInitializi
                 .anyMatch(properties.asyncBeans()::contains);
     }
 
-    private boolean waitsForCommit(String name) {
-        return properties.asyncAfterCommit() && (properties.asyncBeans().isEmpty() || isListed(name));
-    }
-
-    private AsyncMailInterceptor interceptorFor(String name) {
-        if (hasStarted && waitsForCommit(name)) { // a lazy bean
-            announce(List.of(name));
-        }
-        return new AsyncMailInterceptor(name, waitsForCommit(name));
-    }
-
     @Override
     public void afterSingletonsInstantiated() {
         // A bean may reach the sender through one that did not exist yet.
-        for (String name : List.copyOf(unrelated)) {
-            unrelated.remove(name);
-            Optional.ofNullable(beans.getSingleton(name)).ifPresent(bean -> postProcessAfterInitialization(bean, name));
-        }
+        asyncBeans.stream().filter(this::mustWait).forEach(waitingBeans::add);
         hasStarted = true;
         if (properties.asyncAfterCommit()) {
             properties.asyncBeans().forEach(this::checkListedBean);
-            announce(interceptors.keySet().stream()
-                    .filter(this::waitsForCommit)
-                    .sorted()
-                    .toList());
+            announce(List.copyOf(waitingBeans));
         } else if (!properties.asyncBeans().isEmpty()) {
             log.warn("bookpost.outbox.async-beans has no effect without bookpost.outbox.async-after-commit=true");
         }
@@ -120,7 +107,7 @@ final class AsyncMailPostProcessor implements BeanPostProcessor, SmartInitializi
                     "List bean names, such as mailService.");
         }
         if (beans.containsSingleton(name)
-                && !interceptors.containsKey(name)
+                && !asyncBeans.contains(name)
                 && !beans.containsBean("scopedTarget." + name)) {
             log.warn(
                     "bookpost.outbox.async-beans lists '{}', but that bean has no @Async proxy, so its calls do not wait for a commit",
@@ -128,15 +115,22 @@ final class AsyncMailPostProcessor implements BeanPostProcessor, SmartInitializi
         }
     }
 
-    private static void announce(List<String> names) {
+    private void announce(List<String> names) {
+        boolean wereSearched = properties.asyncBeans().isEmpty();
+        String effect = "The void @Async methods of " + names + " start after their caller's commit. Their calls are"
+                + " dropped on a rollback. This is not atomic: a crash just after the commit loses the email.";
         if (names.isEmpty()) {
+            if (wereSearched && !asyncBeans.isEmpty()) {
+                log.warn("bookpost.outbox.async-after-commit has found no @Async bean that sends email yet."
+                        + " List them in bookpost.outbox.async-beans");
+            }
+        } else if (wereSearched) {
             log.warn(
-                    "bookpost.outbox.async-after-commit has found no @Async bean that sends email yet. You can list them in bookpost.outbox.async-beans");
+                    "{} These beans were chosen because they depend on the mail sender, even if they do other work, such as"
+                            + " auditing. List those that only send email in bookpost.outbox.async-beans.",
+                    effect);
         } else {
-            log.info(
-                    "The void @Async methods of {} start after their caller's commit, and not after a rollback."
-                            + " This is not atomic: a crash just after the commit loses the email",
-                    names);
+            log.info("{}", effect);
         }
     }
 }

@@ -3,7 +3,6 @@ package dev.bookpost.spring;
 import static java.util.Objects.requireNonNullElse;
 
 import java.util.ArrayDeque;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -39,8 +38,8 @@ record BeanUsage(ConfigurableListableBeanFactory beans) {
         return Stream.of(beans.getDependentBeans(bean))
                         .anyMatch(name -> !typeOf(name).getName().startsWith("org.springframework.boot."))
                 || Stream.of(beans.getBeanDefinitionNames())
-                        .flatMap(this::candidatesForFields)
-                        .anyMatch(bean::equals);
+                        .flatMap(this::unresolvedFieldTypes)
+                        .anyMatch(type -> beans.isTypeMatch(bean, type));
     }
 
     /** Spring counts the configuration class that declares a bean as a dependency too. */
@@ -50,17 +49,20 @@ record BeanUsage(ConfigurableListableBeanFactory beans) {
                 : null;
         return Stream.concat(
                 Stream.of(beans.getDependenciesForBean(bean)).filter(name -> !name.equals(declarer)),
-                candidatesForFields(bean));
+                unresolvedFieldTypes(bean).flatMap(type -> Stream.of(beans.getBeanNamesForType(type, true, false))));
     }
 
-    /** Spring records no dependency for an {@code ObjectProvider}, a {@code @Lazy} one, or a bean that does not exist yet. */
-    private Stream<String> candidatesForFields(String bean) {
-        List<String> injected = List.of(beans.getDependenciesForBean(bean));
+    /**
+     * Returns the types of the fields for which Spring has recorded no dependency, as for an {@code ObjectProvider}, a
+     * {@code @Lazy} one, or a bean that does not exist yet. Looking up a type reads all beans, so the others are left out.
+     */
+    private Stream<Class<?>> unresolvedFieldTypes(String bean) {
+        List<Class<?>> injected = Stream.of(beans.getDependenciesForBean(bean))
+                .<Class<?>>map(this::typeOf)
+                .toList();
         return fieldTypes(typeOf(bean)).stream()
                 .filter(type -> MailSender.class.isAssignableFrom(type) || !isFramework(type))
-                .map(type -> List.of(beans.getBeanNamesForType(type, true, false)))
-                .filter(candidates -> Collections.disjoint(candidates, injected))
-                .flatMap(List::stream);
+                .filter(type -> injected.stream().noneMatch(type::isAssignableFrom));
     }
 
     private static List<Class<?>> fieldTypes(Class<?> bean) {

@@ -3,7 +3,6 @@ package dev.bookpost.spring;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.RejectedExecutionException;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
@@ -68,18 +67,26 @@ final class DeferredCall implements TransactionSynchronization {
         TransactionSynchronizationManager.bindResource(
                 this, name); // tells OutboxConnections that a connection is still held
         try {
-            call.proceed();
-        } catch (RejectedExecutionException e) {
-            log.error(
-                    "The transaction has committed, but the executor rejected the @Async method {}, so its email is lost."
-                            + " Raise the executor's queue capacity, or remove @Async",
-                    name,
-                    e);
+            submitOrRun();
         } catch (Throwable e) {
-            log.error("The transaction has committed, but the @Async method {} could not be started", name, e);
+            log.error("The transaction has committed, but the @Async method {} failed", name, e);
         } finally {
             TransactionSynchronizationManager.unbindResource(this);
             resources.forEach(TransactionSynchronizationManager::bindResource);
+        }
+    }
+
+    /**
+     * All calls of a transaction reach the executor at once, which can overflow its queue. A rejected call runs on this
+     * thread. Waiting for room could deadlock, because this may be the executor's only thread.
+     */
+    private void submitOrRun() throws Throwable {
+        try {
+            call.proceed();
+        } catch (RuntimeException rejected) { // not the method's own: Spring gives those to its exception handler
+            log.debug(
+                    "The executor rejected the @Async method {}, which runs on the committing thread", name, rejected);
+            call.proceed(); // continues after Spring's async interceptor, as the executor's task would have
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.bookpost.spring;
 
+import dev.bookpost.spring.AsyncMailInterceptor.Origin;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
@@ -7,23 +8,52 @@ import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs each place in the application that sends an email outside a writable transaction, once. */
+/** Warns once about each place in the application whose emails are not atomic, with advice that fits that place. */
 @NullMarked
 final class NonAtomicSends {
 
-    static final String ADVICE =
-            "To make it atomic, send it from the @Transactional method: remove any @Async, and catch the"
-                    + " mail method's exceptions, or a template error will roll back your changes.";
-
     private static final Logger log = LoggerFactory.getLogger(NonAtomicSends.class);
-    private static final int MAX_CALL_SITES = 1_000;
+    private static final int MAX_PLACES = 1_000;
     private static final Pattern FRAMEWORK =
             Pattern.compile("(dev\\.bookpost\\.spring|org\\.springframework|java|jdk)\\..*|.*\\$\\$SpringCGLIB.*");
 
-    private final Set<String> callSites = ConcurrentHashMap.newKeySet();
+    private final Set<String> places = ConcurrentHashMap.newKeySet();
 
-    void note() {
-        if (!log.isWarnEnabled() || callSites.size() >= MAX_CALL_SITES) {
+    /** The email has joined its thread's transaction. In an {@code @Async} method, that is not the caller's. */
+    void onSendInTransaction() {
+        AsyncMailInterceptor.currentOrigin()
+                .filter(origin -> !origin.caller().equals(Thread.currentThread()))
+                .ifPresent(this::warnAboutAsync);
+    }
+
+    /** The thread has no writable transaction, so the email is committed by itself. */
+    void onSendWithoutTransaction() {
+        AsyncMailInterceptor.currentOrigin()
+                .ifPresentOrElse(
+                        this::warnAboutAsync,
+                        () -> warnAboutCallSite(
+                                "no writable transaction is open",
+                                "If it belongs to a change, send it from the @Transactional method that makes the change."));
+    }
+
+    /** The thread's transaction manages no connection, as with JTA, so moving the call would not help. */
+    void onSendInOtherTransaction() {
+        warnAboutCallSite(
+                "its transaction manager does not manage the outbox's connection", "A rollback does not cancel it.");
+    }
+
+    private void warnAboutAsync(Origin origin) {
+        if (!origin.waitedForCommit() && places.add(origin.method())) {
+            log.warn(
+                    "The @Async method {} sends an email that is not atomic with its caller's transaction, and is sent even"
+                            + " after a rollback. To make it atomic, remove its @Async and catch its exceptions, or a template"
+                            + " error will roll back your changes. See docs/transactions.md.",
+                    origin.method());
+        }
+    }
+
+    private void warnAboutCallSite(String reason, String advice) {
+        if (!log.isWarnEnabled() || places.size() >= MAX_PLACES) {
             return;
         }
         String callSite = StackWalker.getInstance()
@@ -32,13 +62,13 @@ final class NonAtomicSends {
                         .findFirst()
                         .map(frame -> frame.toStackTraceElement().toString()))
                 .orElse("an unknown place");
-        if (callSites.add(callSite)) {
+        if (places.add(callSite)) {
             log.warn(
-                    "The email sent from {} is not atomic with your database changes, because no writable transaction is open."
-                            + " It is stored and retried, but a crash just before this call loses it. Unless the call waits for your commit,"
-                            + " a rollback does not cancel it either. {} See docs/transactions.md.",
+                    "The email sent from {} is not atomic with your database changes, because {}. It is stored and retried,"
+                            + " but a crash just before this call loses it. {} See docs/transactions.md.",
                     callSite,
-                    ADVICE);
+                    reason,
+                    advice);
         }
     }
 }

@@ -87,9 +87,10 @@ public class TransactionalOutbox {
      */
     public UUID enqueue(OutgoingEmail email) {
         if (isTransactionOpen() && hasEnded()) {
-            nonAtomicSends.note();
+            nonAtomicSends.onSendWithoutTransaction();
             return enqueueInNewTransaction(List.of(email)).getFirst();
         }
+        nonAtomicSends.onSendInTransaction();
         return inCurrentTransaction(connection -> store(requireDispatchedDatabase(connection), email));
     }
 
@@ -178,10 +179,15 @@ public class TransactionalOutbox {
         }
         boolean hasConnection = threadConnection.isManaged() || threadConnection.isAnotherManaged();
         if (hasConnection && isTransactionOpen() && !isReadOnly() && !hasEnded() && !isCommitted()) {
+            nonAtomicSends.onSendInTransaction();
             inCurrentTransaction(connection -> storeAll(requireDispatchedDatabase(connection), emails));
             return;
         }
-        nonAtomicSends.note();
+        if (!hasConnection && isTransactionOpen()) {
+            nonAtomicSends.onSendInOtherTransaction();
+        } else {
+            nonAtomicSends.onSendWithoutTransaction();
+        }
         if (hasConnection) {
             enqueueInNewTransaction(emails);
         } else {
@@ -216,8 +222,17 @@ public class TransactionalOutbox {
             connection.commit();
             return ids;
         } finally {
+            reset(connection, autoCommit);
+        }
+    }
+
+    /** An error here would hide why the work failed, or make the caller repeat an email that is committed. */
+    private static void reset(Connection connection, boolean autoCommit) {
+        try {
             connection.rollback(); // does nothing after the commit
             connection.setAutoCommit(autoCommit);
+        } catch (SQLException broken) {
+            log.debug("Could not reset the connection after enqueueing", broken);
         }
     }
 

@@ -3,8 +3,11 @@ package dev.bookpost.tests.library;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Level;
+import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.tests.http.LogRecorder;
 import dev.bookpost.tests.spring.job.AsyncSignUps;
+import dev.bookpost.tests.spring.job.Invitations;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -13,8 +16,8 @@ import java.util.stream.Stream;
 import kotlin.Unit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.aop.framework.Advised;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.core.task.TaskExecutor;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
@@ -82,10 +85,11 @@ class AsyncAfterCommitTest extends SpringHost {
 
         outbox.sendDue();
         assertThat(provider.recipients()).containsExactlyInAnyOrderElementsOf(AsyncSignUps.committedRecipients());
-        assertThat(log.messages())
-                .anyMatch(line -> line.contains(AsyncSignUps.MAILERS + " start after") && line.contains("not atomic"));
-        assertThat(warnings()).isEmpty();
-        assertThat(((Advised) context.getBean("audit")).getAdvisors()).hasSize(1);
+        assertThat(log.events)
+                .filteredOn(event -> event.getLevel() == Level.WARN)
+                .singleElement()
+                .satisfies(event -> assertThat(event.getFormattedMessage())
+                        .contains(AsyncSignUps.MAILERS + " start after", "not atomic", "dropped", "async-beans"));
     }
 
     @Test
@@ -95,10 +99,42 @@ class AsyncAfterCommitTest extends SpringHost {
         AsyncSignUps.signUpWithEach(context);
 
         assertThat(outbox.stats().due()).isEqualTo(20L * AsyncSignUps.MAILERS.size());
-        assertThat(warnings())
+        assertThat(warnings().stream().sorted())
                 .zipSatisfy(
                         AsyncSignUps.MAILERS,
-                        (line, name) -> assertThat(line).contains(name + ".welcome", "catch", "async-after-commit"));
+                        (line, name) -> assertThat(line).contains(name + ".welcome", "catch", "remove its @Async"));
+        assertThat(log.messages())
+                .filteredOn(line -> line.contains("not atomic"))
+                .isEqualTo(warnings());
+    }
+
+    @Test
+    void no_edit_is_advised_where_it_would_not_help() {
+        AsyncSignUps.Mailer mailer = startWith(started::add);
+        mailer.welcome(ANN); // there is no transaction to join
+        transaction.executeWithoutResult(status -> mailer.welcome("template-error")); // it sends no email
+        started.forEach(Runnable::run);
+        context.getBean(JavaMailSender.class).send(message(ANN));
+
+        assertThat(log.messages())
+                .anyMatch(line -> line.contains("not atomic"))
+                .noneMatch(line -> line.contains("@Async"));
+
+        AsyncSignUps.Mailer atomic = startWith(Runnable::run);
+        transaction.executeWithoutResult(status -> atomic.welcome(ANN));
+
+        assertThat(log.messages()).noneMatch(line -> line.contains("not atomic"));
+    }
+
+    @Test
+    void an_application_without_async_methods_hears_nothing_about_them() {
+        log = closeLater(new LogRecorder("dev.bookpost.spring"));
+
+        start(ON, "bookpost.outbox.dispatch=false").send(message(ANN));
+
+        assertThat(log.messages())
+                .anyMatch(line -> line.contains("not atomic"))
+                .noneMatch(line -> line.contains("@Async"));
     }
 
     @Test
@@ -116,6 +152,7 @@ class AsyncAfterCommitTest extends SpringHost {
             assertThat(mailer.welcomeAndReport(ANN)).isNotDone();
             assertThat(started).hasSize(3);
         });
+        started.forEach(Runnable::run);
         assertThat(warnings()).singleElement().asString().contains("welcomeAndReport");
     }
 
@@ -132,6 +169,7 @@ class AsyncAfterCommitTest extends SpringHost {
         });
 
         assertThat(started).hasSize(3);
+        assertThat(log.events).noneMatch(event -> event.getLevel() == Level.WARN);
         assertThatThrownBy(() -> startWith(null, ON, "bookpost.outbox.async-beans=typo"))
                 .hasMessageContaining("'typo'");
     }
@@ -156,16 +194,39 @@ class AsyncAfterCommitTest extends SpringHost {
     }
 
     @Test
-    void a_full_executor_is_reported() {
+    void a_call_that_the_executor_rejects_runs_on_the_committing_thread() {
         AsyncSignUps.Mailer mailer = startWith(
                 task -> {
                     throw new RejectedExecutionException("Full");
                 },
                 ON);
 
-        transaction.executeWithoutResult(status -> mailer.welcome(ANN));
+        transaction.executeWithoutResult(status -> {
+            mailer.welcome("template-error");
+            mailer.welcome(ANN);
+        });
 
-        assertThat(log.messages()).anyMatch(line -> line.contains("provided.welcome, so its email is lost"));
+        assertThat(outbox.sendDue()).isOne();
+        assertThat(log.messages()).anyMatch(line -> line.contains("provided.welcome failed"));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void fifty_invitations_in_one_transaction_give_fifty_emails_and_a_rollback_none(Invitations.Setup setup) {
+        HikariDataSource own = pool(DATABASE_URL, setup == Invitations.Setup.FULL_POOL ? 1 : 5);
+        start(
+                own,
+                beans -> {
+                    beans.registerBean(DataSourceTransactionManager.class, () -> new DataSourceTransactionManager(own));
+                    beans.registerBean(Invitations.class);
+                },
+                ON,
+                "bookpost.outbox.async-beans=inviter",
+                "bookpost.outbox.dispatch=false",
+                "job.invitations=" + setup);
+
+        outbox.sendDue();
+        assertThat(provider.recipients()).containsExactlyInAnyOrderElementsOf(Invitations.committedRecipients());
     }
 
     @Test
