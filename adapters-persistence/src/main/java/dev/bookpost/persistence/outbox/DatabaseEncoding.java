@@ -2,6 +2,7 @@ package dev.bookpost.persistence.outbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.bookpost.persistence.jdbc.internal.SessionProbe;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -29,7 +30,7 @@ final class DatabaseEncoding {
     /** Runs the write. In a UTF-8 database that is all, and in any other it gets a savepoint. */
     <T> T write(Connection connection, Write<T> write) throws SQLException {
         String encoding = name(connection);
-        if (encoding.equals("UTF8") || connection.getAutoCommit()) {
+        if (encoding.equals("UTF8") || !new SessionProbe(connection).isInTransaction()) {
             return write.run();
         }
         execute(connection, "savepoint bookpost_encoding");

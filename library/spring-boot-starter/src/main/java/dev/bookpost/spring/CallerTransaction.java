@@ -1,13 +1,13 @@
 package dev.bookpost.spring;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.bookpost.persistence.jdbc.internal.OwnConnections.Work;
 import dev.bookpost.persistence.jdbc.internal.SessionProbe;
 import jakarta.persistence.EntityTransaction;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Savepoint;
-import java.util.Optional;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
@@ -28,6 +28,7 @@ import org.springframework.util.ClassUtils;
 record CallerTransaction(DataSource dataSource) {
 
     private static final String ALREADY_ABORTED = "25P02";
+    private static final String ROLLED_BACK = "40";
     private static final boolean HAS_JPA = Stream.of(
                     "org.springframework.orm.jpa.EntityManagerHolder", "jakarta.persistence.EntityManager")
             .allMatch(name -> ClassUtils.isPresent(name, CallerTransaction.class.getClassLoader()));
@@ -37,20 +38,20 @@ record CallerTransaction(DataSource dataSource) {
         if (connection.getAutoCommit()) { // Hibernate has committed already
             return work.run(connection);
         }
-        Savepoint savepoint = runOrMarkRollbackOnly(connection, CallerTransaction::setSavepoint)
-                .orElse(null);
-        if (savepoint == null) {
-            return runOrMarkRollbackOnly(connection, work);
+        Savepoint savepoint;
+        try {
+            savepoint = requireNonNull(connection.setSavepoint("bookpost_email"));
+        } catch (SQLException | RuntimeException refused) {
+            return withoutSavepoint(connection, work, refused);
         }
         try {
             T result = work.run(connection);
-            release(connection, savepoint);
-            return result;
+            return releaseOrRollBack(connection, savepoint) ? result : work.run(connection);
         } catch (SQLException | RuntimeException | Error failure) {
             try {
                 connection.rollback(savepoint);
-                release(connection, savepoint);
-            } catch (SQLException lost) {
+                releaseOrRollBack(connection, savepoint);
+            } catch (SQLException | RuntimeException lost) {
                 failure.addSuppressed(lost);
                 markRollbackOnly();
             }
@@ -58,22 +59,43 @@ record CallerTransaction(DataSource dataSource) {
         }
     }
 
-    private static Optional<Savepoint> setSavepoint(Connection connection) throws SQLException {
+    /**
+     * Some drivers for sharding have no savepoints, and MariaDB refuses one after a transaction has read an Aria table.
+     * The work can still succeed, unless the refusal has ended the transaction.
+     */
+    private <T> T withoutSavepoint(Connection connection, Work<T> work, Exception refusal) throws SQLException {
+        if (refusal instanceof SQLException error && ALREADY_ABORTED.equals(error.getSQLState())) {
+            throw error; // the application may still recover from its own error
+        }
         try {
-            return Optional.ofNullable(connection.setSavepoint("bookpost_email"));
-        } catch (SQLFeatureNotSupportedException e) { // as with some drivers for sharding
-            return Optional.empty();
+            if (refusal instanceof SQLException error
+                    && String.valueOf(error.getSQLState()).startsWith(ROLLED_BACK)) {
+                throw error;
+            }
+            return work.run(connection);
+        } catch (SQLException | RuntimeException | Error failure) {
+            markRollbackOnly(); // nothing else can undo the part that was written
+            throw failure;
         }
     }
 
-    /** PostgreSQL nests savepoints of the same name. The other databases replace them, which saves a round trip. */
-    private static void release(Connection connection, Savepoint savepoint) throws SQLException {
-        if (new SessionProbe(connection).isPostgres()) {
-            connection.releaseSavepoint(savepoint);
+    /**
+     * Returns false if it had to roll back to the savepoint instead, because a failed release aborts the transaction. Only
+     * PostgreSQL needs the release: it nests savepoints of the same name, which the other databases replace.
+     */
+    private static boolean releaseOrRollBack(Connection connection, Savepoint savepoint) throws SQLException {
+        try {
+            if (new SessionProbe(connection).isPostgres()) {
+                connection.releaseSavepoint(savepoint);
+            }
+            return true;
+        } catch (SQLException | RuntimeException refused) {
+            connection.rollback(savepoint);
+            return false;
         }
     }
 
-    /** Runs work that no savepoint protects. If it fails, the transaction may be lost, so its commit will throw. */
+    /** Runs a query that no savepoint protects. If it fails, the transaction may be lost, so its commit will throw. */
     <T> T runOrMarkRollbackOnly(Connection connection, Work<T> work) throws SQLException {
         try {
             return work.run(connection);

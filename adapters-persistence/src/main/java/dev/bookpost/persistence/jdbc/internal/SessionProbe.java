@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 public record SessionProbe(Connection connection) {
 
     private static final String TRANSACTION_IN_PROGRESS = "25001";
+    private static final String NO_TRANSACTION = "25P01";
 
     public boolean isPostgres() throws SQLException {
         return product().equals("PostgreSQL");
@@ -51,6 +52,34 @@ public record SessionProbe(Connection connection) {
             return true;
         } catch (SQLException busy) {
             return false;
+        }
+    }
+
+    /**
+     * Whether writes wait for a commit. Auto-commit alone does not tell: several drivers, such as PostgreSQL's since
+     * 42.7.13, leave it on during an XA transaction.
+     */
+    public boolean isInTransaction() throws SQLException {
+        if (connection.getAutoCommit()) {
+            connection.createStatement().close(); // some JTA pools join the transaction only at the first statement
+        }
+        return !connection.getAutoCommit()
+                || switch (product()) {
+                    case "PostgreSQL" -> isPostgresTransactionOpen();
+                    case "MySQL", "MariaDB" -> isMysqlTransactionOpen();
+                    default -> false;
+                };
+    }
+
+    private boolean isPostgresTransactionOpen() throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("savepoint bookpost_probe; release savepoint bookpost_probe");
+            return true;
+        } catch (SQLException e) {
+            if (NO_TRANSACTION.equals(e.getSQLState())) {
+                return false;
+            }
+            throw e;
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import com.atomikos.datasource.xa.XID;
 import com.atomikos.icatch.jta.UserTransactionManager;
 import com.atomikos.jdbc.AtomikosDataSourceBean;
 import dev.bookpost.domain.outbox.MailState;
@@ -17,6 +18,9 @@ import dev.bookpost.spring.TransactionalOutbox;
 import dev.bookpost.testkit.FakeGateway;
 import dev.bookpost.tests.databases.FailingDatabase.Failure;
 import dev.bookpost.tests.databases.FailingDatabase.Injection;
+import dev.bookpost.tests.databases.FailingDatabase.Refusal;
+import dev.bookpost.tests.databases.FailingDatabase.SavepointCall;
+import dev.bookpost.tests.databases.FailingDatabase.SavepointFailure;
 import dev.bookpost.tests.databases.TransactionHost.Kind;
 import java.lang.reflect.Method;
 import java.sql.Connection;
@@ -29,6 +33,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
+import javax.sql.XAConnection;
+import javax.sql.XADataSource;
+import javax.transaction.xa.XAResource;
+import javax.transaction.xa.Xid;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.hibernate.Session;
 import org.hibernate.SessionFactory;
@@ -42,6 +50,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.BeanUtils;
+import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.boot.jdbc.DatabaseDriver;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -178,7 +188,7 @@ abstract class CallerTransactionContract extends StoreFixture {
             assertThat(isOrderCommitted()).as(description).isEqualTo(commitError == null);
             boolean mayRollBack = thrown instanceof SQLException
                     || (thrown != null && failure == Failure.DEADLOCK)
-                    || "setSavepoint".equals(injection.failedStatement);
+                    || (isPostgres() && "setSavepoint".equals(injection.failedStatement));
             if (!mayRollBack) {
                 assertThat(commitError).as(description).isNull();
             }
@@ -247,6 +257,84 @@ abstract class CallerTransactionContract extends StoreFixture {
 
         assertThat(isOrderCommitted()).isTrue();
         assertThat(database.emailsTo(ANN)).isOne();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"JDBC", "JPA"})
+    void a_savepoint_call_that_fails_never_undoes_the_order_silently_or_fails_a_send_needlessly(Kind kind) {
+        for (SavepointCall call : SavepointCall.values()) {
+            for (Refusal refusal : Refusal.values()) {
+                SavepointFailure failure = new SavepointFailure(call, refusal);
+                boolean abortsOnPostgres = call == SavepointCall.SET && refusal == Refusal.BY_DATABASE;
+                boolean endsTransaction = isPostgres()
+                        ? abortsOnPostgres || (refusal == Refusal.WITH_ROLLBACK && call != SavepointCall.ROLL_BACK)
+                        : refusal == Refusal.WITH_ROLLBACK && call == SavepointCall.SET;
+
+                assertThat(sendTwoDuring(failure, kind, 0)).as("%s", failure).isEqualTo(!endsTransaction);
+                for (int statement = 1; statement <= 5; statement++) {
+                    sendTwoDuring(failure, kind, statement);
+                }
+            }
+        }
+    }
+
+    /** Also fails the statement with that number, unless it is 0. Returns whether the emails were committed. */
+    private boolean sendTwoDuring(SavepointFailure failure, Kind kind, int failingStatement) {
+        long before = database.emailsTo(ANN);
+        AtomicReference<Throwable> thrown = new AtomicReference<>();
+        JavaMailSender sender = contexts.get(kind).getBean(JavaMailSender.class);
+
+        Throwable commitError = catchThrowable(() -> inTransaction(kind, status -> {
+            insertOrder(kind);
+            failure.open();
+            thrown.set(new Injection(Failure.ERROR, failingStatement)
+                    .during(() -> sender.send(PublicMethods.message(), PublicMethods.message())));
+            failure.close();
+        }));
+
+        boolean isSent = thrown.get() == null && commitError == null;
+        String description = failure + ", statement " + failingStatement;
+        assertThat(isOrderCommitted()).as(description).isEqualTo(commitError == null);
+        assertThat(database.emailsTo(ANN) - before).as(description).isEqualTo(isSent ? 2 : 0);
+        return isSent;
+    }
+
+    private boolean isPostgres() {
+        return database.url.startsWith("jdbc:postgresql");
+    }
+
+    @Test
+    void a_connection_that_breaks_during_a_send_outside_a_transaction_shows_the_cause() {
+        Injection breaking = new Injection(Failure.DISCONNECT, 1);
+
+        assertThat(breaking.during(() -> send(Kind.JDBC))).rootCause().hasMessage("The server has gone away");
+    }
+
+    /** Several drivers leave auto-commit on during an XA transaction. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void enqueue_joins_an_xa_transaction_whatever_auto_commit_says(boolean commits) throws Exception {
+        XADataSource driver = BeanUtils.instantiateClass(
+                Class.forName(DatabaseDriver.fromJdbcUrl(database.url).getXaDataSourceClassName()), XADataSource.class);
+        new BeanWrapperImpl(driver).setPropertyValue("url", database.url);
+        XAConnection xa = driver.getXAConnection();
+        Xid id = new XID(UUID.randomUUID().toString(), "branch", "shop");
+        try (Connection connection = xa.getConnection()) {
+            assertThatThrownBy(() -> outbox.enqueue(connection, welcome(ANN))).hasMessageContaining("auto-commit mode");
+
+            xa.getXAResource().start(id, XAResource.TMNOFLAGS);
+            outbox.enqueue(connection, welcome(ANN));
+            xa.getXAResource().end(id, XAResource.TMSUCCESS);
+            if (commits) {
+                xa.getXAResource().commit(id, true);
+            } else {
+                xa.getXAResource().rollback(id);
+            }
+        } finally {
+            xa.close();
+        }
+
+        assertThat(database.emailsTo(ANN)).isEqualTo(commits ? 1 : 0);
     }
 
     /** Runs the work from both kinds of callback, as when a listener calls a {@code @Transactional} mail service. */
@@ -369,7 +457,7 @@ abstract class CallerTransactionContract extends StoreFixture {
             connection.commit();
         }
 
-        assertThat(isOrderCommitted()).isEqualTo(!database.url.startsWith("jdbc:postgresql"));
+        assertThat(isOrderCommitted()).isEqualTo(!isPostgres());
     }
 
     /** The recipes in docs/transactions.md. */

@@ -2,6 +2,7 @@ package dev.bookpost.tests.databases;
 
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -20,7 +21,9 @@ public final class FailingDatabase extends DriverManagerDataSource {
         /** A real error from the database, which on PostgreSQL aborts the transaction. */
         ERROR,
         /** Rolls the whole transaction back, as MySQL does. Only statements on the outbox's tables can deadlock. */
-        DEADLOCK
+        DEADLOCK,
+        /** Closes the connection, so that the rollback fails too. */
+        DISCONNECT
     }
 
     /** Fails one statement of this thread, or of a thread that works for it. */
@@ -54,12 +57,65 @@ public final class FailingDatabase extends DriverManagerDataSource {
                     connection.rollback();
                     throw new SQLTransactionRollbackException("Deadlock", "40001", 1213);
                 }
+                if (failure == Failure.DISCONNECT) {
+                    connection.close();
+                    throw new SQLException("The server has gone away", "08006");
+                }
                 Jdbc.query(connection, "select injected_failure");
             }
         }
     }
 
+    /** The JDBC calls that concern a savepoint. */
+    enum SavepointCall {
+        SET("setSavepoint"),
+        ROLL_BACK("rollback"),
+        RELEASE("releaseSavepoint");
+
+        private final String method;
+
+        SavepointCall(String method) {
+            this.method = method;
+        }
+    }
+
+    /** How a savepoint call fails. */
+    enum Refusal {
+        /** The driver or a proxy throws, and the transaction is untouched. */
+        BY_DRIVER,
+        /** A real error from the database, which on PostgreSQL aborts the transaction. */
+        BY_DATABASE,
+        /** The whole transaction is rolled back, as after a conflict in a Galera cluster. */
+        WITH_ROLLBACK
+    }
+
+    /** Fails every such call while it is open. */
+    record SavepointFailure(SavepointCall call, Refusal refusal) {
+        void open() {
+            savepointFailure = this;
+        }
+
+        private void before(Method method, Connection connection) throws SQLException {
+            if (!method.getName().equals(call.method) || method.getParameterCount() == 0) {
+                return;
+            }
+            switch (refusal) {
+                case BY_DRIVER -> throw new SQLException("No savepoints here", "HY000");
+                case BY_DATABASE -> Jdbc.query(connection, "select injected_failure");
+                case WITH_ROLLBACK -> {
+                    connection.rollback();
+                    throw new SQLTransactionRollbackException("Deadlock", "40001", 1213);
+                }
+            }
+        }
+
+        void close() {
+            savepointFailure = null;
+        }
+    }
+
     private static volatile Injection current;
+    private static volatile SavepointFailure savepointFailure;
 
     @Override
     public void setLoginTimeout(int seconds) {}
@@ -75,6 +131,10 @@ public final class FailingDatabase extends DriverManagerDataSource {
                 FailingDatabase.class.getClassLoader(), new Class<?>[] {type}, (self, method, arguments) -> {
                     String name = method.getName();
                     String sql = arguments != null && arguments[0] instanceof String given ? given : prepared;
+                    SavepointFailure failure = savepointFailure;
+                    if (failure != null) {
+                        failure.before(method, connection);
+                    }
                     Injection injection = current;
                     if (injection != null && (name.startsWith("execute") || name.endsWith("Savepoint"))) {
                         injection.before(name.endsWith("Savepoint") ? name : String.valueOf(sql), connection);
