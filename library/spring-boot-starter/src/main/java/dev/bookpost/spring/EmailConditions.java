@@ -1,5 +1,8 @@
 package dev.bookpost.spring;
 
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.References;
+import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.outbox.EmailFilter;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -24,6 +27,20 @@ record EmailConditions(
         filter = kind == null ? filter : filter.kind(kind);
         filter = since == null ? filter : filter.since(time("since", since));
         return before == null ? filter : filter.before(time("before", before));
+    }
+
+    boolean matches(TrackedMail email) {
+        return (recipient == null || isAddress(recipient, email.recipient()))
+                && (reference == null || References.toId(reference).equals(email.reference()))
+                && (kind == null || kind.equals(email.kind()))
+                && (since == null || !email.enqueuedAt().isBefore(time("since", since)))
+                && (before == null || email.enqueuedAt().isBefore(time("before", before)));
+    }
+
+    private static boolean isAddress(String typed, String canonical) {
+        return EmailAddress.parseAnyHost(typed)
+                .filter(address -> address.value().equals(canonical))
+                .isPresent();
     }
 
     /** Returns a new, sorted map of the conditions that were given. */

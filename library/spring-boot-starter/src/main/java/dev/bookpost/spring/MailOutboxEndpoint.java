@@ -31,6 +31,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
@@ -45,7 +46,6 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 final class MailOutboxEndpoint {
 
     private static final int DEFAULT_LIMIT = 50;
-    private static final Set<String> SINGLE_TARGET_ACTIONS = Set.of("requeue", "discard", "lift-suppression");
 
     private final Supplier<JdbcMailOutbox> outbox;
 
@@ -139,66 +139,82 @@ final class MailOutboxEndpoint {
             @org.springframework.lang.Nullable String upTo,
             @org.springframework.lang.Nullable Integer matched,
             @org.springframework.lang.Nullable String before,
-            @org.springframework.lang.Nullable Principal user) {
+            @org.springframework.lang.Nullable SecurityContext security) {
+        // Without a signed-in user, Actuator would fill a Principal parameter from the request's body.
+        Principal user = security == null ? null : security.getPrincipal();
         OutboxActions actions = outbox.get().asOperator(user == null ? "actuator" : user.getName());
-        if (action.equals("discard-queued")) {
-            boolean hasOtherFields = Stream.of(id, address, recipient, reference, kind, reason, all, since, before)
-                    .anyMatch(Objects::nonNull);
-            return rejectingBadInput(
-                    () -> QueueDiscard.run(actions, hasOtherFields ? null : filter, dryRun, upTo, matched));
-        }
+        EmailConditions conditions = new EmailConditions(recipient, reference, kind, since, before);
+        Map<String, @Nullable Object> limits = new TreeMap<>(conditions.byName());
+        limits.put("id", id);
+        limits.put("address", address);
+        limits.put("reason", action.equals("requeue-all") || isReasonCode(reason) ? reason : null);
+        limits.put("filter", filter);
+        limits.put("upTo", upTo);
+        limits.put("matched", matched);
+        limits.values().removeIf(Objects::isNull);
         return rejectingBadInput(() -> {
-            if (!action.equals("requeue-all")) {
-                // A field is refused only if ignoring it would do more than was asked, as with a pause for one kind.
-                require(!Boolean.TRUE.equals(dryRun), "Only requeue-all and discard-queued have a dry run");
-                require(
-                        SINGLE_TARGET_ACTIONS.contains(action)
-                                || Stream.of(recipient, reference, kind, since)
-                                        .allMatch(given -> given == null || given.equals(address)),
-                        "Only requeue-all and discard-queued take filters");
-                return apply(actions, action, id, requireNonNullElse(address, ""));
-            }
-            require(
-                    id == null && address == null,
-                    "requeue-all takes recipient, reference, kind, since, before and reason as filters");
-            EmailConditions conditions = new EmailConditions(recipient, reference, kind, since, before);
-            Map<String, @Nullable String> applied = conditions.byName();
-            if (reason != null) {
-                applied.put("reason", reason);
-            }
-            require(!applied.isEmpty() || Boolean.TRUE.equals(all), "requeue-all needs a filter, or all set to true");
-            // Actuator drops unknown fields, so a default would turn a misspelled dry run into a real one.
-            require(dryRun != null, "requeue-all needs dryRun: true to count the emails, or false to send them");
-
-            BulkResult result = actions.requeueAll(
-                    conditions.filter(),
-                    reason == null ? null : oneOf("reason", Reason.values(), reason),
-                    Boolean.TRUE.equals(dryRun));
-            Map<String, Object> response = new TreeMap<>(
-                    Map.of("matched", result.matched(), "requeued", result.done(), "skipped", result.skipped()));
-            response.put("dryRun", Boolean.TRUE.equals(dryRun));
-            response.put("filter", applied);
-            return response;
+            ActionFields.check(action, limits, Boolean.TRUE.equals(dryRun));
+            return switch (action) {
+                case "discard-queued" -> QueueDiscard.run(actions, filter, dryRun, upTo, matched);
+                case "requeue-all" -> {
+                    require(
+                            !limits.isEmpty() || Boolean.TRUE.equals(all),
+                            "requeue-all needs a filter, or all set to true");
+                    yield requeueAll(actions, conditions, reason, dryRun);
+                }
+                case "requeue" -> describe(actions.tryRequeue(matching(uuid(id), conditions, address, reason)));
+                case "discard" -> describe(actions.tryDiscard(matching(uuid(id), conditions, address, reason)));
+                default -> apply(actions, action, requireNonNullElse(address, ""));
+            };
         });
     }
 
-    private static Map<String, Object> apply(OutboxActions outbox, String action, @Nullable String id, String address) {
+    /** Any other reason is a remark, as in a pause for "maintenance". */
+    private static boolean isReasonCode(@Nullable String reason) {
+        return Stream.of(Reason.values()).anyMatch(code -> code.name().equalsIgnoreCase(reason));
+    }
+
+    /** Returns the id, unless its email fails one of the request's other conditions. */
+    private UUID matching(UUID id, EmailConditions conditions, @Nullable String address, @Nullable String reason) {
+        outbox.get()
+                .status(id)
+                .ifPresent(email -> require(
+                        conditions.matches(email)
+                                && new EmailConditions(address, null, null, null, null).matches(email)
+                                && (!isReasonCode(reason)
+                                        || String.valueOf(email.reason()).equalsIgnoreCase(reason)),
+                        "The email with this id does not meet the other conditions"));
+        return id;
+    }
+
+    private static Map<String, Object> requeueAll(
+            OutboxActions actions, EmailConditions conditions, @Nullable String reason, @Nullable Boolean dryRun) {
+        // Actuator drops unknown fields, so a default would turn a misspelled dry run into a real one.
+        require(dryRun != null, "requeue-all needs dryRun: true to count the emails, or false to send them");
+        Map<String, @Nullable String> applied = conditions.byName();
+        if (reason != null) {
+            applied.put("reason", reason);
+        }
+        BulkResult result = actions.requeueAll(
+                conditions.filter(),
+                reason == null ? null : oneOf("reason", Reason.values(), reason),
+                Boolean.TRUE.equals(dryRun));
+        Map<String, Object> response = new TreeMap<>(
+                Map.of("matched", result.matched(), "requeued", result.done(), "skipped", result.skipped()));
+        response.put("dryRun", Boolean.TRUE.equals(dryRun));
+        response.put("filter", applied);
+        return response;
+    }
+
+    private static Map<String, Object> apply(OutboxActions outbox, String action, String address) {
         switch (action) {
-            case "requeue" -> {
-                return describe(outbox.tryRequeue(uuid(id)));
-            }
-            case "discard" -> {
-                return describe(outbox.tryDiscard(uuid(id)));
-            }
             case "lift-suppression" -> {
                 return Map.of("done", outbox.liftSuppression(address));
             }
             case "erase" -> outbox.erase(address);
             case "pause" -> outbox.pause();
             case "resume" -> outbox.resume();
-            default ->
-                throw new IllegalArgumentException(
-                        "The action must be requeue, requeue-all, discard, discard-queued, pause, resume, lift-suppression or erase");
+            default -> throw new IllegalStateException("ActionFields has accepted the unknown action " + action);
         }
         return describe(ActionResult.DONE);
     }

@@ -2,10 +2,13 @@ package dev.bookpost.tests.library;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.OutboxEvent;
@@ -20,6 +23,7 @@ import dev.bookpost.tests.install.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.security.Principal;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -101,6 +105,10 @@ class SpringOperationsTest extends SpringHost {
 
     /** Calls the operation that has these parameters, as Actuator does. */
     private String call(String operation, Map<String, Object> arguments) {
+        return callAs(KIM, operation, arguments);
+    }
+
+    private String callAs(SecurityContext user, String operation, Map<String, Object> arguments) {
         return String.valueOf(new JmxEndpointDiscoverer(
                         context, new ConversionServiceParameterValueMapper(), List.of(), List.of(), List.of())
                 .getEndpoints().stream()
@@ -108,7 +116,7 @@ class SpringOperationsTest extends SpringHost {
                         .filter(candidate -> candidate.getName().equals(operation))
                         .findAny()
                         .orElseThrow()
-                        .invoke(new InvocationContext(KIM, arguments)));
+                        .invoke(new InvocationContext(user, arguments)));
     }
 
     @Test
@@ -149,7 +157,7 @@ class SpringOperationsTest extends SpringHost {
         assertThatThrownBy(() -> call("act", Map.of("action", "discard", "id", id, "dryRun", true)))
                 .hasMessageContaining("Only requeue-all");
         assertThatThrownBy(() -> call("act", Map.of("action", "pause", "kind", "email")))
-                .hasMessageContaining("Only requeue-all");
+                .hasMessageContaining("pause cannot be limited by kind");
         assertThat(call("act", Map.of("action", "pause", "reason", "x"))).isEqualTo("{done=true}");
         assertThat(call("act", Map.of("action", "resume", "all", true, "dryRun", false)))
                 .isEqualTo("{done=true}");
@@ -162,6 +170,63 @@ class SpringOperationsTest extends SpringHost {
         assertThat(call("read", Map.of("what", id + "." + UUID.randomUUID())))
                 .contains("DISCARDED")
                 .doesNotContain(ANN);
+    }
+
+    @Test
+    void every_action_applies_or_refuses_every_condition() {
+        start("bookpost.outbox.dispatch=false", "management.endpoints.web.exposure.include=mailoutbox");
+        provider.answer("RCPT", "550 5.2.1 Disabled");
+        UUID dead = commit(welcome(ANN));
+        outbox.sendDue();
+        Map<String, Object> unmet = Map.of(
+                "id", UUID.randomUUID().toString(),
+                "address", "bob@mail.example",
+                "recipient", "bob@mail.example",
+                "reference", "order:1",
+                "kind", "invoice",
+                "since", "2999-01-01T00:00:00Z",
+                "before", "2020-01-01T00:00:00Z",
+                "reason", "TOO_OLD",
+                "filter", "kind=invoice",
+                "matched", 0);
+        List<Map<String, Object>> requests = List.of(
+                Map.of("action", "requeue", "id", dead.toString()),
+                Map.of("action", "discard", "id", dead.toString()),
+                Map.of("action", "requeue-all", "all", true, "dryRun", false),
+                Map.of("action", "erase", "address", ANN),
+                Map.of("action", "pause"));
+
+        for (Map<String, Object> request : requests) {
+            unmet.forEach((name, value) -> {
+                Map<String, Object> limited = new HashMap<>(request);
+                limited.put(name, value);
+
+                Throwable refusal = catchThrowable(() -> call("act", limited));
+
+                assertThat(refusal == null || refusal instanceof InvalidEndpointRequestException)
+                        .as("%s", refusal)
+                        .isTrue();
+                assertThat(outbox.status(dead).orElseThrow())
+                        .as("after %s", limited)
+                        .extracting(TrackedMail::state, TrackedMail::recipient)
+                        .containsExactly(MailState.DEAD, ANN);
+                assertThat(outbox.stats().paused()).as("after %s", limited).isFalse();
+            });
+        }
+    }
+
+    @Test
+    void a_remark_about_the_user_is_accepted_but_does_not_name_the_operator() {
+        start("bookpost.outbox.dispatch=false", "management.endpoints.web.exposure.include=mailoutbox");
+
+        for (String action : List.of("pause", "resume")) {
+            assertThat(callAs(SecurityContext.NONE, "act", Map.of("action", action, "user", "eve", "security", "eve")))
+                    .isEqualTo("{done=true}");
+        }
+
+        assertThat(new ConsoleClient(() -> OutboxConsole.builder(outbox)).page("/"))
+                .contains("by actuator")
+                .doesNotContain("by eve");
     }
 
     @Test
