@@ -28,6 +28,18 @@
       </dependencies>
     </profile>
     <profile>
+      <id>simple-java-mail-9</id>
+      <dependencies>
+        <dependency><groupId>org.simplejavamail</groupId><artifactId>simple-java-mail</artifactId><version>9.3.10</version></dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>old-core-module</id>
+      <dependencies>
+        <dependency><groupId>org.simplejavamail</groupId><artifactId>core-module</artifactId><version>8.12.6</version></dependency>
+      </dependencies>
+    </profile>
+    <profile>
       <id>r2dbc</id>
       <dependencies>
         <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-data-r2dbc</artifactId></dependency>

@@ -1,5 +1,6 @@
 package dev.bookpost.smtp.outbox;
 
+import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
@@ -23,6 +24,11 @@ public interface EmailComposer extends Composer {
     /** Returns the message if it was enqueued complete. It is then sent as it is, and {@link #describe} is not called. */
     default Optional<MimeMessage> prebuilt(Mail mail) throws IOException, MessagingException {
         return Optional.empty();
+    }
+
+    /** Returns a configured address, such as the default Reply-To, as it is written in a header. */
+    default String spellingOf(EmailAddress configured) {
+        return configured.value();
     }
 
     @Override

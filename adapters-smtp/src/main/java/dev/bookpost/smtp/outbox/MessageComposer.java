@@ -20,6 +20,7 @@ import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
 import java.util.Date;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
@@ -70,11 +71,24 @@ public final class MessageComposer implements EmailComposer {
 
     private final @Nullable EmailAddress sender;
     private final @Nullable String senderName;
+    private final Map<EmailAddress, String> spellings;
 
     /** Takes the sender for emails that do not name their own. */
     public MessageComposer(@Nullable EmailAddress sender, @Nullable String senderName) {
+        this(sender, senderName, Map.of());
+    }
+
+    /** Also takes how the default sender and Reply-To address were spelled, because an {@link EmailAddress} is in lower case. */
+    public MessageComposer(
+            @Nullable EmailAddress sender, @Nullable String senderName, Map<EmailAddress, String> spellings) {
         this.sender = sender;
         this.senderName = senderName;
+        this.spellings = Map.copyOf(spellings);
+    }
+
+    @Override
+    public String spellingOf(EmailAddress configured) {
+        return spellings.getOrDefault(configured, configured.value());
     }
 
     /** Reads the stored payload of an email. */
@@ -135,12 +149,12 @@ public final class MessageComposer implements EmailComposer {
                             text.replace("\r\n", "\n").replace('\r', '\n').replace("\n", "\r\n"));
         }
         if (content.replyTo() != null) {
-            email.withReplyTo(new Recipient(null, content.replyTo(), null));
+            email.withReplyTo(Recipients.of(null, content.replyTo(), null));
         }
         addHeaders(email, content.headers());
         if (email.getRecipients().stream()
                 .noneMatch(recipient -> Message.RecipientType.TO.equals(recipient.getType()))) {
-            email.to(new Recipient(
+            email.withRecipients(Recipients.of(
                     null, Payloads.envelopeOf(mail).spellingOf(mail.recipient()), Message.RecipientType.TO));
         }
         content.attachments().forEach(file -> addFile(email, file, content.html()));
@@ -151,8 +165,8 @@ public final class MessageComposer implements EmailComposer {
             throws IOException {
         for (MessageContent.Header header : headers) {
             switch (header.name()) {
-                case "To" -> email.to(recipient(header.value(), Message.RecipientType.TO));
-                case "Cc" -> email.cc(recipient(header.value(), Message.RecipientType.CC));
+                case "To" -> email.withRecipients(recipient(header.value(), Message.RecipientType.TO));
+                case "Cc" -> email.withRecipients(recipient(header.value(), Message.RecipientType.CC));
                 default -> {
                     boolean isText = !STRUCTURED_HEADER.matcher(header.name()).matches();
                     email.withHeader(header.name(), isText ? HeaderText.literal(header.value()) : header.value());
@@ -164,7 +178,7 @@ public final class MessageComposer implements EmailComposer {
     private static Recipient recipient(String encoded, Message.RecipientType type) throws IOException {
         try {
             InternetAddress address = new InternetAddress(encoded);
-            return new Recipient(HeaderText.literal(address.getPersonal()), address.getAddress(), type);
+            return Recipients.of(HeaderText.literal(address.getPersonal()), address.getAddress(), type);
         } catch (AddressException e) {
             throw new IOException("The " + type + " header is invalid", e);
         }
@@ -184,11 +198,11 @@ public final class MessageComposer implements EmailComposer {
 
     private Recipient senderOf(Decoded content) throws IOException {
         if (content.from() != null) {
-            return new Recipient(HeaderText.literal(content.fromName()), content.from(), null);
+            return Recipients.of(HeaderText.literal(content.fromName()), content.from(), null);
         }
         if (sender == null) {
             throw new IOException("The email has no sender, and no default sender is configured");
         }
-        return new Recipient(HeaderText.literal(senderName), sender.value(), null);
+        return Recipients.of(HeaderText.literal(senderName), spellingOf(sender), null);
     }
 }

@@ -58,7 +58,8 @@ public final class MessageHeaders {
     }
 
     /** Completes and signs a message whose changes have been saved. Saving it again would undo this. */
-    static MimeMessage complete(MimeMessage message, Mail mail, @Nullable EmailAddress sender, SmtpOptions options)
+    static MimeMessage complete(
+            MimeMessage message, Mail mail, @Nullable EmailAddress sender, SmtpOptions options, Composer composer)
             throws IOException, MessagingException {
         Optional<String> code = trackingCode(mail);
         if (code.isPresent()) {
@@ -66,7 +67,9 @@ public final class MessageHeaders {
         }
         EmailAddress replyTo = options.replyTo();
         if (replyTo != null && message.getHeader("Reply-To") == null && takesReplyTo(message, mail, sender, replyTo)) {
-            message.setHeader("Reply-To", replyTo.value());
+            message.setHeader(
+                    "Reply-To",
+                    composer instanceof EmailComposer emails ? emails.spellingOf(replyTo) : replyTo.value());
         }
         return options.dkimKeys().isEmpty() ? message : new SignedMessage(message, options.dkimKeys());
     }

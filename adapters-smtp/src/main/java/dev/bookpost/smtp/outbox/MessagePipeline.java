@@ -2,6 +2,7 @@ package dev.bookpost.smtp.outbox;
 
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
+import static java.util.Objects.requireNonNullElseGet;
 
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
@@ -10,6 +11,7 @@ import dev.bookpost.domain.outbox.TrackingCode;
 import dev.bookpost.domain.outbox.internal.Causes;
 import dev.bookpost.domain.outbox.internal.EmailNames;
 import dev.bookpost.domain.outbox.internal.Envelope;
+import dev.bookpost.domain.outbox.internal.IncompatibleLibraryError;
 import dev.bookpost.smtp.outbox.internal.Payloads;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
@@ -53,7 +55,10 @@ final class MessagePipeline implements AutoCloseable {
     private final SmtpOptions options;
     private final boolean isRepeatable;
     private final boolean sharesIds;
-    private final Mailer mailer;
+
+    /** Null if Simple Java Mail is incompatible. Complete messages can be sent without it. */
+    private final @Nullable Mailer mailer;
+
     private final StreamProviderLoader fastStreams = new StreamProviderLoader();
 
     /** A {@link CustomMailer} takes no context and returns nothing, but it runs on the caller's thread. */
@@ -75,7 +80,19 @@ final class MessagePipeline implements AutoCloseable {
         this.sender = sender;
         this.options = options;
         this.isRepeatable = isRepeatable;
-        mailer = MailerBuilder.usingSession(Session.getInstance(new MailerProperties()))
+        mailer = newMailerIfCompatible();
+    }
+
+    private @Nullable Mailer newMailerIfCompatible() {
+        try {
+            return newMailer();
+        } catch (IncompatibleClassChangeError e) {
+            return null; // the first email that needs it meets the same error, and reports it
+        }
+    }
+
+    private Mailer newMailer() {
+        return MailerBuilder.usingSession(Session.getInstance(new MailerProperties()))
                 .withCustomMailer(new HandingOverMailer())
                 // Ignores a host application's simplejavamail.properties, which could add a Bcc or turn sending off.
                 .withEmailDefaults(EmailBuilder.startingBlank().buildEmail())
@@ -91,7 +108,7 @@ final class MessagePipeline implements AutoCloseable {
         return fastStreams.call(() -> {
             try {
                 Transfer<T> transfer = new Transfer<>(mail, headers, destination);
-                compose(mail, transfer);
+                composeAndHandOver(mail, transfer);
                 return Optional.ofNullable(transfer.result);
             } catch (IOException | MessagingException | RuntimeException e) {
                 rethrowWrappedError(e);
@@ -105,6 +122,14 @@ final class MessagePipeline implements AutoCloseable {
                 current.remove();
             }
         });
+    }
+
+    private void composeAndHandOver(Mail mail, Transfer<?> transfer) throws IOException, MessagingException {
+        try {
+            compose(mail, transfer);
+        } catch (LinkageError e) {
+            throw transfer.isHandedOver ? e : new IncompatibleLibraryError(e);
+        }
     }
 
     /** An error such as a full heap says nothing about the email, which must not end because a library wrapped it. */
@@ -128,13 +153,15 @@ final class MessagePipeline implements AutoCloseable {
             Email email = described.buildEmail();
             transfer.hasFixedId = email.getId() != null;
             current.set(transfer);
-            mailer.sendMail(email, false);
+            requireNonNullElseGet(mailer, this::newMailer).sendMail(email, false);
         }
     }
 
     @Override
     public void close() {
-        mailer.shutdownConnectionPool();
+        if (mailer != null) {
+            mailer.shutdownConnectionPool();
+        }
     }
 
     /** For every email, the Mailer formats its whole configuration for a debug message, even if that is not logged. */
@@ -157,6 +184,7 @@ final class MessagePipeline implements AutoCloseable {
         private final Destination<T> destination;
         private boolean hasFixedId;
         private boolean hasStoredDate;
+        private boolean isHandedOver;
         private @Nullable EncodedBody body;
         private @Nullable T result;
 
@@ -193,7 +221,8 @@ final class MessagePipeline implements AutoCloseable {
                 message.removeHeader("Date");
             }
             headers.addTo(message);
-            MimeMessage complete = MessageHeaders.complete(message, mail, sender, options);
+            MimeMessage complete = MessageHeaders.complete(message, mail, sender, options, composer);
+            isHandedOver = true;
             result = destination.take(new AddressedMessage(complete, recipient, envelope));
         }
     }

@@ -3,6 +3,7 @@ package dev.bookpost.smtp.outbox;
 import com.fasterxml.jackson.core.util.ByteArrayBuilder;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.internal.IncompatibleLibraryError;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
@@ -42,8 +43,16 @@ public final class MessageWriter {
      * @throws IOException if the email cannot be composed or read; the cause is logged
      */
     public <T> T write(Mail mail, Reader<T> reader) throws IOException {
-        return messages.run(mail, message -> {}, addressed -> reader.read(bytesOf(addressed.message())))
+        return messages.run(mail, message -> {}, addressed -> read(addressed.message(), reader))
                 .orElseThrow(() -> new IOException(MessagePipeline.FAILURE));
+    }
+
+    private static <T> T read(MimeMessage message, Reader<T> reader) throws IOException, MessagingException {
+        try {
+            return reader.read(bytesOf(message));
+        } catch (LinkageError e) {
+            throw new IncompatibleLibraryError(e);
+        }
     }
 
     /** Reads a message. It runs while Jakarta Mail is set up to parse quickly. */

@@ -127,6 +127,11 @@ final class SmtpConnection extends SMTPTransport {
         return stage == Stage.DOT || (stage == Stage.DATA && code == 354);
     }
 
+    /** Whether the server has the whole message, and so may deliver it. */
+    boolean hasEndedMessage() {
+        return stage == Stage.DOT;
+    }
+
     private final class PlainChannel implements CommandGroup.Channel {
 
         @Override

@@ -10,6 +10,7 @@ import dev.bookpost.domain.outbox.SendOutcome.NotStarted;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
 import dev.bookpost.domain.outbox.SendRequest;
+import dev.bookpost.domain.outbox.internal.IncompatibleLibraryError;
 import dev.bookpost.domain.outbox.internal.ThreadLoop;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
@@ -136,11 +137,18 @@ final class SmtpConnectionPool implements AutoCloseable {
             }
         }
         try {
-            SmtpConnection connection = new SmtpConnection(session, account, sender, relay.connect(deadline), nanoTime);
-            SendOutcome outcome = sendOn(connection, message, send);
+            SendOutcome outcome = sendOn(connect(account, deadline), message, send);
             return outcome == null ? sendOnNewConnection(message, send) : outcome; // only once, without pipelining
         } catch (IOException e) {
             return new Unreachable(new Reply(0, "Cannot connect to " + relay + ": " + e.getMessage()));
+        }
+    }
+
+    private SmtpConnection connect(Relay account, long deadline) throws IOException {
+        try {
+            return new SmtpConnection(session, account, sender, relay.connect(deadline), nanoTime);
+        } catch (LinkageError e) {
+            throw new IncompatibleLibraryError(e);
         }
     }
 
@@ -155,7 +163,9 @@ final class SmtpConnectionPool implements AutoCloseable {
         } catch (Error e) {
             busy.remove(connection, send);
             connection.abort(); // or the server would keep waiting for the rest of the message
-            throw e;
+            throw e instanceof LinkageError linkage && !connection.hasEndedMessage()
+                    ? new IncompatibleLibraryError(linkage)
+                    : e;
         }
         SendOutcome outcome = connection.finish(message, failure);
         SendOutcome result = review(connection, send, outcome, failure);

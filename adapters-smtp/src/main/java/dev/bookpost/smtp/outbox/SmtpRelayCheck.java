@@ -10,6 +10,7 @@ import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
 import dev.bookpost.domain.outbox.internal.RelayDenial;
 import dev.bookpost.smtp.outbox.Relay.Security;
+import jakarta.mail.Message;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -62,7 +63,7 @@ public record SmtpRelayCheck(Relay relay, EmailAddress sender, Duration deadline
     private MimeMessage compose(Mail mail) {
         return EmailConverter.emailToMimeMessage(EmailBuilder.startingBlank()
                 .from(sender.value())
-                .to(mail.recipient())
+                .withRecipients(Recipients.of(null, mail.recipient(), Message.RecipientType.TO))
                 .withSubject("Test email from Bookpost")
                 .withPlainText("Your email settings work.\r\n")
                 .buildEmail());

@@ -9,6 +9,7 @@ import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.MessageContent;
+import dev.bookpost.domain.outbox.RejectionCause;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendOutcome.Delivered;
@@ -19,12 +20,14 @@ import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
 import dev.bookpost.domain.outbox.SendReceipt;
 import dev.bookpost.domain.outbox.SendRequest;
 import dev.bookpost.domain.outbox.internal.EmailNames;
+import dev.bookpost.domain.outbox.internal.IncompatibleLibraryError;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
@@ -47,6 +50,7 @@ public final class SendEmailUseCase {
     private final LongSupplier clock;
     private final Pacer pacer;
     private final FailurePolicy policy;
+    private final AtomicBoolean hasLoggedIncompatibility = new AtomicBoolean();
     private volatile OptionalLong stoppedAt = OptionalLong.empty();
 
     public SendEmailUseCase(
@@ -211,6 +215,14 @@ public final class SendEmailUseCase {
                 }
             }
             return receipts;
+        } catch (IncompatibleLibraryError e) {
+            if (!hasLoggedIncompatibility.getAndSet(true)) {
+                log.error("Email {} stays queued. {}", EmailNames.of(mail), e.getMessage(), e);
+            }
+            // As with a missing key, this process cannot send the email, and nothing was attempted.
+            Reply reply = new Reply(0, String.valueOf(e.getMessage()));
+            return Collections.nCopies(
+                    emails.size(), new SendReceipt(Rejected.because(RejectionCause.MISSING_KEY, reply)));
         } catch (Throwable e) { // also an Error: without a result, the email would stay in flight
             log.atError()
                     .addKeyValue("mail", mail.id())

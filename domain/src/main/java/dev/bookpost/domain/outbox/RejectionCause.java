@@ -19,6 +19,6 @@ public enum RejectionCause {
     AUTHENTICATION,
     /** The server is greylisting, or one of its own lookups failed. */
     GREYLISTING,
-    /** This process does not have the key that the payload was encrypted with. */
+    /** This process lacks what the email needs: the key that it was encrypted with, or a compatible mail library. */
     MISSING_KEY
 }

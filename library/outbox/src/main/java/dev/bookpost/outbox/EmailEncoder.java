@@ -103,7 +103,7 @@ record EmailEncoder(Sending sending, @Nullable AesPayloadCipher cipher) {
             return content;
         }
         return new MessageContent(
-                from.value(),
+                sending.spellings().get(from),
                 sending.fromName(),
                 content.replyTo(),
                 content.subject(),

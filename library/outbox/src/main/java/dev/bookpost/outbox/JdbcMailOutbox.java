@@ -33,6 +33,7 @@ import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.References;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.KeptSubjects;
+import dev.bookpost.persistence.jdbc.internal.SessionProbe;
 import dev.bookpost.smtp.outbox.BounceParser;
 import dev.bookpost.smtp.outbox.internal.Subjects;
 import dev.bookpost.smtp.outbox.provider.internal.CaptureReader;
@@ -131,6 +132,9 @@ public abstract class JdbcMailOutbox implements MailOutbox {
             OutboxAdapters adapters = MissingDependencies.explaining(
                     () -> wiring.open(providers, options, observer, recordBounce, running));
             running.add(runtime).start(adapters);
+            if (wiring.sending().composesEmails()) {
+                MailLibraryCheck.start();
+            }
             LoggerFactory.getLogger(JdbcMailOutbox.class)
                     .info(
                             "Emails are queued in the database, and {}",
@@ -144,13 +148,11 @@ public abstract class JdbcMailOutbox implements MailOutbox {
     @Override
     public UUID enqueue(Connection connection, OutgoingEmail email) throws SQLException {
         List<Submission> submissions = email.submissions();
-        if (connection.getAutoCommit()) {
-            connection.createStatement().close(); // some JTA pools join the transaction only at the first statement
-        }
-        if (connection.getAutoCommit()) {
+        if (!new SessionProbe(connection).isInTransaction()) {
             throw new IllegalStateException(
                     "The connection is in auto-commit mode, so the email would be sent even if your"
-                            + " other changes fail. Call setAutoCommit(false), and enqueue on the connection that makes them.");
+                            + " other changes fail. Call setAutoCommit(false), and enqueue on the connection that makes them."
+                            + " With JTA, use a pool that joins the transaction, and turn off its default auto-commit.");
         }
         submissions.forEach(manyCopies::onEnqueue);
         OutboxTracing tracing = wiring.tracing();

@@ -48,7 +48,7 @@ record LibraryWiring(
         return new ProviderWiring(
                 sending.providers(),
                 options,
-                new MessageComposer(sending.defaultFrom(), sending.fromName()),
+                new MessageComposer(sending.defaultFrom(), sending.fromName(), sending.spellings()),
                 sending.from(),
                 key(),
                 store,

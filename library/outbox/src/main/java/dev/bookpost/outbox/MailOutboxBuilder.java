@@ -23,7 +23,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -55,6 +57,7 @@ public final class MailOutboxBuilder {
     private @Nullable String fromName;
     private @Nullable EmailAddress envelopeFrom;
     private @Nullable EmailAddress replyTo;
+    private final Map<EmailAddress, String> spellings = new HashMap<>();
     private final List<DkimKey> dkimKeys = new ArrayList<>();
     private boolean pipelines = true;
     private boolean combinesRecipients;
@@ -139,7 +142,7 @@ public final class MailOutboxBuilder {
 
     /** Sets the default sender, as a bare address. Without one, every email must name its own. */
     public MailOutboxBuilder from(String address) {
-        from = EmailLimits.address("from", address);
+        from = keepingSpelling("from", address);
         fromName = null;
         return this;
     }
@@ -156,8 +159,14 @@ public final class MailOutboxBuilder {
      * sender of other emails.
      */
     public MailOutboxBuilder fallbackFrom(String address) {
-        fallbackFrom = EmailLimits.address("from", address);
+        fallbackFrom = keepingSpelling("from", address);
         return this;
+    }
+
+    private EmailAddress keepingSpelling(String field, String address) {
+        Mailbox mailbox = Mailbox.of(field, address);
+        spellings.put(mailbox.address(), mailbox.spelling());
+        return mailbox.address();
     }
 
     /** Returns whether a mail server, a provider URL or a gateway has been set. */
@@ -173,7 +182,7 @@ public final class MailOutboxBuilder {
 
     /** Sets the Reply-To of emails that have none. If there is a default sender, it applies only to emails from it. */
     public MailOutboxBuilder replyTo(String address) {
-        replyTo = EmailLimits.address("replyTo", address);
+        replyTo = keepingSpelling("replyTo", address);
         return this;
     }
 
@@ -530,7 +539,7 @@ public final class MailOutboxBuilder {
     @SuppressWarnings("deprecation") // Compiled callers depend on the return type.
     public PostgresMailOutbox build() {
         OutboxOptions checked = options.build();
-        Sending sending = new Sending(providers(), from, fromName, fallbackFrom);
+        Sending sending = new Sending(providers(), from, fromName, fallbackFrom, Map.copyOf(spellings));
         sending.warnAboutUnencryptedLogins();
         return new PostgresMailOutbox(
                 checked,

@@ -156,7 +156,7 @@ public final class OutgoingEmail {
     /** Replaces the outbox's default sender. */
     public OutgoingEmail from(String address) {
         requireEditable();
-        from = EmailLimits.address("from", address).value();
+        from = Mailbox.of("from", address).spelling();
         fromName = null;
         return this;
     }
@@ -171,7 +171,7 @@ public final class OutgoingEmail {
     /** Sets the Reply-To address, instead of the outbox's {@linkplain MailOutboxBuilder#replyTo default}. */
     public OutgoingEmail replyTo(String address) {
         requireEditable();
-        replyTo = EmailLimits.address("replyTo", address).value();
+        replyTo = Mailbox.of("replyTo", address).spelling();
         return this;
     }
 

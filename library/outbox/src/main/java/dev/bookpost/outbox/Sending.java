@@ -6,6 +6,7 @@ import dev.bookpost.domain.outbox.internal.ProviderUrl;
 import dev.bookpost.smtp.outbox.Relay;
 import dev.bookpost.smtp.outbox.provider.internal.SmtpProviders;
 import dev.bookpost.wiring.outbox.internal.ProviderChoice;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +16,8 @@ record Sending(
         ProviderChoice providers,
         @Nullable EmailAddress from,
         @Nullable String fromName,
-        @Nullable EmailAddress fallbackFrom) {
+        @Nullable EmailAddress fallbackFrom,
+        Map<EmailAddress, String> spellings) {
 
     @Nullable
     EmailAddress defaultFrom() {

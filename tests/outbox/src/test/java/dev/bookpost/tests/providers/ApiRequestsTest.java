@@ -235,6 +235,9 @@ class ApiRequestsTest {
                 .startsWith("DKIM-Signature:")
                 .contains("Reply-To: help@shop.example");
         assertThat(mime.returnPath()).isEqualTo("bounces@shop.example");
+        String withOwnSender =
+                mail.contents().replaceFirst("}$", ",\"envelope\":{\"sender\":\"bounce+AbC@shop.example\"}}");
+        assertThat(emails.mime(mail.withContents(withOwnSender)).returnPath()).isEqualTo("bounce+AbC@shop.example");
         assertThat(emails.mime(Emails.requeued(mail)).bytes()).isEqualTo(mime.bytes());
         assertThat(emails.parts(mail).replyTo()).containsExactly("help@shop.example");
         assertThat(emails.parts(mail).headers())

@@ -14,6 +14,7 @@ import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
 import dev.bookpost.domain.outbox.SendOutcome.Unsendable;
 import dev.bookpost.domain.outbox.TrackingCode;
+import dev.bookpost.domain.outbox.internal.IncompatibleLibraryError;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.smtp.outbox.Composer;
 import dev.bookpost.smtp.outbox.EmailComposer;
@@ -91,6 +92,24 @@ abstract class GatewayContract {
         assertThat(arrived.headers().apply("List-Unsubscribe-Post")).isEqualTo("List-Unsubscribe=One-Click");
         assertThat(arrived.headers().apply(TrackingCode.HEADER))
                 .isEqualTo(Emails.codeOf(mail).text());
+    }
+
+    @Test
+    void a_reply_token_keeps_its_letter_case() throws Exception {
+        send(Emails.of(rich().from("Orders+XyZ@shop.example").replyTo("reply+AbC9@shop.example")));
+
+        assertThat(server.arrived().from().getAddress()).isEqualTo("Orders+XyZ@shop.example");
+        assertThat(server.arrived().replyTo()).isEqualTo("reply+AbC9@shop.example");
+    }
+
+    @Test
+    void a_mail_library_that_does_not_link_is_told_apart_from_a_failed_attempt() {
+        EmailComposer composer = mail -> {
+            throw new NoSuchMethodError("EmailPopulatingBuilder.to");
+        };
+
+        assertThatThrownBy(() -> server.gateway(composer, AMPLE).send(Emails.simple()))
+                .isInstanceOf(IncompatibleLibraryError.class);
     }
 
     @Test

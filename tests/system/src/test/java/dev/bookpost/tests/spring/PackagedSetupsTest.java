@@ -1,13 +1,20 @@
 package dev.bookpost.tests.spring;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.bookpost.tests.delivery.MockProvider;
 import dev.bookpost.tests.install.Shell;
 import dev.bookpost.tests.spring.job.AsyncSignUps;
+import dev.bookpost.tests.spring.job.EveryOption;
+import dev.bookpost.tests.spring.job.Invitations;
 import dev.bookpost.tests.spring.job.Job;
+import jakarta.mail.Message.RecipientType;
+import jakarta.mail.internet.MimeMessage;
+import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,6 +37,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.simplejavamail.api.email.AttachmentResource;
+import org.simplejavamail.api.email.Email;
+import org.simplejavamail.api.email.Recipient;
+import org.simplejavamail.converter.EmailConverter;
 import org.springframework.util.FileSystemUtils;
 
 /** The rule of {@link SpringSetupsTest}, with the packaged starter and the real libraries of each set-up. */
@@ -184,6 +195,96 @@ class PackagedSetupsTest {
 
         assertThat(log).contains("55 members", AsyncSignUps.MAILERS + " start after");
         assertThat(server.recipients()).containsExactlyInAnyOrderElementsOf(AsyncSignUps.committedRecipients());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {OLDEST, NEWEST})
+    void fifty_invitations_in_one_transaction_arrive_with_any_executor(String boot)
+            throws IOException, InterruptedException {
+        resolve(boot, "jdbc");
+
+        for (Invitations.Setup setup : Invitations.Setup.values()) {
+            server.accepted.clear();
+            String log = run(
+                    true,
+                    sendingFrom(Invitations.class),
+                    "bookpost.outbox.async-after-commit=true",
+                    "bookpost.outbox.async-beans=inviter",
+                    "spring.datasource.hikari.maximum-pool-size=" + (setup == Invitations.Setup.FULL_POOL ? 1 : 5),
+                    "job.invitations=" + setup);
+
+            assertThat(server.recipients())
+                    .as(log)
+                    .containsExactlyInAnyOrderElementsOf(Invitations.committedRecipients());
+        }
+    }
+
+    private List<String> sendingFrom(Class<?> source) {
+        return List.of(
+                QUEUE,
+                "bookpost.outbox.shutdown-wait=2m",
+                "spring.mail.host=127.0.0.1",
+                "spring.mail.port=" + server.port(),
+                "spring.main.sources=" + source.getName());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"jdbc, simple-java-mail-8.12", "jdbc simple-java-mail-9, simple-java-mail-9."})
+    void an_email_with_every_option_is_sent_with_either_version_of_simple_java_mail(String profiles, String jar)
+            throws IOException, InterruptedException {
+        resolve(NEWEST, profiles);
+        assertThat(jars).anyMatch(path -> path.getFileName().toString().startsWith(jar));
+
+        String log = run(true, sendingFrom(EveryOption.class));
+
+        assertThat(log).doesNotContain("mail libraries", "Could not compose");
+        assertThat(server.recipients())
+                .as(log)
+                .hasSize(6)
+                .containsOnly("to@mail.example", "cc@mail.example", "bcc@mail.example");
+        assertThat(server.accepted).allSatisfy(accepted -> {
+            MimeMessage message = new MimeMessage(
+                    null, new ByteArrayInputStream(accepted.source().getBytes(UTF_8)));
+            Email email = EmailConverter.mimeMessageToEmail(message);
+            assertThat(accepted.sender()).contains("bounces@shop.example");
+            assertThat(email.getRecipients())
+                    .extracting(Recipient::getName, Recipient::getAddress, Recipient::getType)
+                    .containsExactly(
+                            tuple("김, 민지", "to@mail.example", RecipientType.TO),
+                            tuple("Cc Name", "cc@mail.example", RecipientType.CC));
+            assertThat(email.getFromRecipient().getName()).isEqualTo("한강 가게");
+            assertThat(message.getHeader("Reply-To")).containsExactly("reply+AbC9@shop.example");
+            assertThat(message.getHeader("List-Unsubscribe")).containsExactly("<https://shop.example/unsubscribe>");
+            assertThat(email.getSubject()).isEqualTo("주문 확정");
+            assertThat(email.getPlainText()).isEqualTo("안녕하세요");
+            assertThat(email.getEmbeddedImages())
+                    .extracting(AttachmentResource::getName)
+                    .containsExactly("logo.png");
+            assertThat(email.getAttachments().getFirst().getName()).isIn("receipt.pdf", "영수증 1.pdf");
+        });
+    }
+
+    @Test
+    void mail_libraries_that_do_not_fit_cause_a_warning_and_lose_no_email() throws IOException, InterruptedException {
+        String database = "spring.datasource.url=" + h2();
+        resolve(NEWEST, "jdbc simple-java-mail-9 old-core-module");
+
+        String log = run(
+                true,
+                sendingFrom(EveryOption.class).stream()
+                        .filter(line -> !line.contains("shutdown-wait"))
+                        .toList(),
+                database,
+                "bookpost.outbox.max-attempts=1",
+                "bookpost.outbox.retry-delay=1s",
+                "job.send");
+
+        assertThat(log).containsPattern("WARN.*MailLibraryCheck.*Use Simple Java Mail 8.12 or 9");
+        assertThat(server.recipients()).as(log).containsExactly("ann@mail.example");
+
+        resolve(NEWEST, "jdbc simple-java-mail-9");
+        run(true, sendingFrom(EveryOption.class), database); // the deduplication keys keep it from adding any
+        assertThat(server.recipients()).hasSize(7);
     }
 
     @Test

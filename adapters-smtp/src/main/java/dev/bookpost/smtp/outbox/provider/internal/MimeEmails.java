@@ -57,9 +57,10 @@ final class MimeEmails implements ComposedEmails {
 
     private @Nullable String returnPath(Envelope envelope) {
         return Optional.ofNullable(envelope.sender())
-                .flatMap(EmailAddress::parseAnyHost)
-                .or(() -> Optional.ofNullable(envelopeFrom))
-                .map(EmailAddress::value)
+                .filter(spelled -> EmailAddress.parseAnyHost(spelled)
+                        .filter(address -> address.value().equalsIgnoreCase(spelled))
+                        .isPresent())
+                .or(() -> Optional.ofNullable(envelopeFrom).map(EmailAddress::value))
                 .orElse(null);
     }
 

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,7 +38,7 @@ public final class PayloadFields {
     public static String senderOf(Mail mail) {
         Matcher from = FROM.matcher(mail.contents());
         Matcher envelope = ENVELOPE_SENDER.matcher(mail.contents());
-        return (from.lookingAt() ? from.group(1) : "")
+        return (from.lookingAt() ? from.group(1).toLowerCase(Locale.ROOT) : "")
                 + (envelope.find(endOfMessage(mail))
                         ? " via " + TAG.matcher(envelope.group(1)).replaceFirst("")
                         : "");
