@@ -2,7 +2,6 @@ package dev.bookpost.http.outbox;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.bookpost.domain.outbox.AlertChannel;
-import dev.bookpost.domain.outbox.internal.LiveHttpClient;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -24,8 +23,6 @@ public final class WebhookAlertChannel implements AlertChannel {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final JsonMapper JSON = new JsonMapper();
 
-    private final LiveHttpClient http = new LiveHttpClient(
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(TIMEOUT));
     private final URI url;
     private final String consoleUrl;
 
@@ -47,10 +44,15 @@ public final class WebhookAlertChannel implements AlertChannel {
         }
     }
 
+    /** Alerts are rare, so each has a client of its own, whose threads end with it. */
     private int send(HttpRequest request) throws IOException {
-        Future<HttpResponse<InputStream>> pending =
-                http.get().sendAsync(request, HttpResponse.BodyHandlers.ofInputStream());
+        HttpClient http = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .connectTimeout(TIMEOUT)
+                .build();
         try {
+            Future<HttpResponse<InputStream>> pending =
+                    http.sendAsync(request, HttpResponse.BodyHandlers.ofInputStream());
             // The request's own timeout depends on the client's thread, which may die meanwhile.
             HttpResponse<InputStream> response = pending.get(2 * TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             response.body().close(); // the timeout does not cover reading it
@@ -61,7 +63,7 @@ public final class WebhookAlertChannel implements AlertChannel {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         } finally {
-            pending.cancel(true);
+            http.shutdownNow();
         }
     }
 }

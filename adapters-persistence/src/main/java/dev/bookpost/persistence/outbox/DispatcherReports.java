@@ -1,5 +1,7 @@
 package dev.bookpost.persistence.outbox;
 
+import static dev.bookpost.persistence.generated.Tables.OUTBOX_CONTROL;
+import static dev.bookpost.persistence.generated.Tables.OUTBOX_PROVIDER;
 import static dev.bookpost.persistence.generated.tables.OutboxDispatcher.OUTBOX_DISPATCHER;
 import static dev.bookpost.persistence.outbox.JooqOutboxRepository.currentInstant;
 import static org.jooq.Records.mapping;
@@ -15,6 +17,7 @@ import dev.bookpost.domain.outbox.DeliveryFigures;
 import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.persistence.outbox.internal.ReportRenewal;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.util.UUID;
 import org.jooq.Condition;
@@ -32,6 +35,13 @@ final class DispatcherReports {
     private static final Condition IS_RUNNING =
             OUTBOX_DISPATCHER.SEEN_AT.gt(currentInstant().sub(DayToSecond.valueOf(StoreConventions.REPORT_LIFETIME)));
     private static final Field<String> STATE = coalesce(OUTBOX_DISPATCHER.EXACT_STATE, OUTBOX_DISPATCHER.RELAY_STATE);
+
+    static final ReportRenewal RENEWAL = new ReportRenewal(
+            new ReportRenewal.Reports(OUTBOX_DISPATCHER.ID, OUTBOX_DISPATCHER.SEEN_AT),
+            new ReportRenewal.Reports(OUTBOX_PROVIDER.DISPATCHER, OUTBOX_PROVIDER.SEEN_AT),
+            OUTBOX_PROVIDER.STATE,
+            OUTBOX_CONTROL.RETRY_AT,
+            delay -> currentInstant().add(DayToSecond.valueOf(delay)));
 
     private DispatcherReports() {}
 

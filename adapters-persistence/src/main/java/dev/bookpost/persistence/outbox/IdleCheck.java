@@ -3,9 +3,15 @@ package dev.bookpost.persistence.outbox;
 import static dev.bookpost.persistence.generated.tables.EmailOutbox.EMAIL_OUTBOX;
 
 import dev.bookpost.persistence.outbox.internal.Autocommit;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jooq.Condition;
+import org.jooq.DSLContext;
 import org.jooq.Field;
+import org.jooq.Record2;
 import org.jooq.SQLDialect;
 import org.jooq.conf.Settings;
 import org.jooq.conf.SettingsTools;
@@ -36,10 +42,25 @@ final class IdleCheck {
     }
 
     boolean isIdle() {
+        return withoutTransaction(db -> db.fetchValue(IS_IDLE));
+    }
+
+    /** Runs the statements of an idle outbox, each of which commits by itself. */
+    <T> T withoutTransaction(Function<DSLContext, T> work) {
         return Autocommit.call(
-                dataSource,
-                connection ->
-                        DSL.using(connection, SQLDialect.POSTGRES, settings).fetchValue(IS_IDLE));
+                dataSource, connection -> work.apply(DSL.using(connection, SQLDialect.POSTGRES, settings)));
+    }
+
+    static Optional<Duration> timeUntilNextDue(DSLContext db) {
+        Field<Instant> now = JooqOutboxRepository.currentInstant();
+        Condition isLater = EMAIL_OUTBOX.NEXT_ATTEMPT_AT.gt(now);
+        Record2<Instant, Instant> times = db.select(
+                        now,
+                        DSL.least(
+                                first(ClaimQueries.IS_WAITING, EMAIL_OUTBOX.NEXT_ATTEMPT_AT, isLater),
+                                first(EMAIL_OUTBOX.LEASE.isNotNull(), EMAIL_OUTBOX.NEXT_ATTEMPT_AT, isLater)))
+                .fetchSingle();
+        return Optional.ofNullable(times.value2()).map(due -> Duration.between(times.value1(), due));
     }
 
     private static Field<Boolean> query() {

@@ -176,6 +176,11 @@ public record JooqOutboxRepository(DSLContext db, ClaimCursor cursor, Set<String
         return db.fetchValue(OUTBOX_CONTROL.RETRY_AT);
     }
 
+    @Override
+    public Optional<Duration> timeUntilNextDue() {
+        return IdleCheck.timeUntilNextDue(db);
+    }
+
     /** Not by jOOQ's method of this name: it is an hour ahead while the clocks of the session are set back. */
     static Field<Instant> currentInstant() {
         return currentOffsetDateTime().coerce(SQLDataType.INSTANT);

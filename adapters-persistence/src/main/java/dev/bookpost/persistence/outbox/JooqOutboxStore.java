@@ -30,6 +30,8 @@ import dev.bookpost.persistence.outbox.internal.JooqTally;
 import dev.bookpost.persistence.outbox.internal.PostgresWriteCheck;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -114,6 +116,12 @@ public final class JooqOutboxStore implements OperatorStore {
     @Override
     public boolean isIdle() {
         return idleCheck.isIdle();
+    }
+
+    @Override
+    public boolean renewReport(UUID dispatcher, @Nullable Instant retryAt, Duration extraLifetime) {
+        return idleCheck.withoutTransaction(
+                db -> DispatcherReports.RENEWAL.renew(db, dispatcher, retryAt, extraLifetime));
     }
 
     @Override

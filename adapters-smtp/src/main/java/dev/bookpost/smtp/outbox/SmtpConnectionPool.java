@@ -52,6 +52,7 @@ final class SmtpConnectionPool implements AutoCloseable {
     private final Deque<SmtpConnection> idle = new ConcurrentLinkedDeque<>();
     private final Map<SmtpConnection, Send> busy = new ConcurrentHashMap<>();
     private final AtomicInteger callers = new AtomicInteger();
+    private boolean isWatched;
     private volatile boolean closed;
 
     SmtpConnectionPool(
@@ -86,7 +87,6 @@ final class SmtpConnectionPool implements AutoCloseable {
             properties.setProperty("mail.smtp.auth.mechanisms", "XOAUTH2");
         }
         session = Session.getInstance(properties);
-        Thread.ofPlatform().daemon().name("relay-watchdog").start(this::watch);
     }
 
     SendOutcome send(AddressedMessage message, SendRequest request) {
@@ -94,6 +94,9 @@ final class SmtpConnectionPool implements AutoCloseable {
         try {
             if (closed) {
                 return new NotStarted();
+            }
+            if (!ensureWatchdog()) {
+                return new Unreachable(new Reply(0, "Cannot connect to " + relay + ": no thread can be started"));
             }
             Send send = new Send(request.mail(), nanoTime.getAsLong() + timeout.toNanos(), request.mayKeepWaiting());
             SmtpConnection kept = idle.pollFirst();
@@ -208,6 +211,24 @@ final class SmtpConnectionPool implements AutoCloseable {
         }
     }
 
+    /** The watchdog runs only while there are connections. Returns false if it cannot be started. */
+    private synchronized boolean ensureWatchdog() {
+        try {
+            if (!isWatched) {
+                Thread.ofPlatform().daemon().name("relay-watchdog").start(this::watch);
+                isWatched = true;
+            }
+        } catch (OutOfMemoryError e) {
+            log.debug("Could not start the SMTP watchdog", e);
+        }
+        return isWatched;
+    }
+
+    private synchronized boolean keepsWatching() {
+        isWatched = callers.get() > 0 || !idle.isEmpty();
+        return isWatched;
+    }
+
     private void watch() {
         ThreadLoop.repeat(this::checkConnections, e -> log.warn("Could not check the SMTP connections", e));
     }
@@ -221,7 +242,7 @@ final class SmtpConnectionPool implements AutoCloseable {
             }
         });
         closeIdleConnections();
-        return !closed || callers.get() > 0;
+        return keepsWatching();
     }
 
     private boolean isOverdue(SmtpConnection connection, Send send) {

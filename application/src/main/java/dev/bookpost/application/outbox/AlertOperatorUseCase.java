@@ -1,5 +1,7 @@
 package dev.bookpost.application.outbox;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.DelayedEmails;
@@ -35,6 +37,7 @@ public final class AlertOperatorUseCase {
 
     private static final Duration QUIET_AFTER_DEATH = Duration.ofMinutes(15);
     private static final Duration SENT_RECENTLY = Duration.ofMinutes(1);
+    private static final Duration REPOST_WITHIN = Duration.ofMinutes(1);
 
     private final Function<Instant, OutboxActivity> activitySince;
     private final Supplier<List<ProviderStatus>> providers;
@@ -47,7 +50,11 @@ public final class AlertOperatorUseCase {
     private final InstantSource clock;
     private boolean stopped;
     private Instant changedAt;
-    private Instant databaseSeenAt;
+    private Instant checkedAt;
+    private @Nullable Instant databaseFailingSince;
+    private Instant postFailedAt = Instant.EPOCH;
+    private boolean isConfirmingChange;
+    private volatile Instant calmUntil = Instant.MIN;
     private boolean databaseAlertSent;
     private boolean stallAlertSent;
 
@@ -104,8 +111,8 @@ public final class AlertOperatorUseCase {
         this.channel = channel;
         this.clock = clock;
         changedAt = clock.instant();
-        databaseSeenAt = changedAt;
         startedAt = changedAt;
+        checkedAt = changedAt;
         this.delayed = delayed;
     }
 
@@ -119,29 +126,42 @@ public final class AlertOperatorUseCase {
         check(clock.instant().isBefore(startedAt.plus(DelayedEmails.AFTER)) ? Duration.ZERO : STABLE_AFTER);
     }
 
+    /** Whether the last check found no waiting email and nothing to announce by now, so that the next one can wait for news. */
+    public boolean isCalm() {
+        return clock.instant().isBefore(calmUntil);
+    }
+
     private void check(Duration stableAfter) {
+        calmUntil = Instant.MIN;
         Instant now = clock.instant();
         OutboxActivity activity;
         try {
             activity = activitySince.apply(now.minus(SENT_RECENTLY));
         } catch (RuntimeException e) {
             // Processes cannot agree on anything without the database, so each of them reports this.
-            if (!databaseAlertSent && now.isAfter(databaseSeenAt.plus(STABLE_AFTER))) {
+            databaseFailingSince = requireNonNullElse(databaseFailingSince, now);
+            if (!databaseAlertSent && !now.isBefore(databaseFailingSince.plus(STABLE_AFTER))) {
                 databaseAlertSent = post("Email sending has stopped: the database is unavailable.");
             }
             return;
         }
-        databaseSeenAt = now;
+        databaseFailingSince = null;
         if (databaseAlertSent) {
             databaseAlertSent = !post("The database is available again.");
         }
         checkThisProcess();
         checkSending(activity, now, stableAfter);
 
-        checkDeaths(activity, now);
+        Instant nextChange = checkDeaths(activity, now);
         failover.check(providers.get(), activity.sent() > 0, now)
                 .forEach(alert -> announce(alert.kind(), alert.active(), alert.message()));
         new DelayAlerts(alerts, this::post).check(delayed.get(), activity, stopped && stableAfter.isPositive(), now);
+        checkedAt = now;
+        boolean hasProblem = !activity.stats().paused() && (stopped || activity.waiting() > 0);
+        boolean hasUnsentAlert = now.isBefore(postFailedAt.plus(REPOST_WITHIN));
+        if (!hasProblem && !hasUnsentAlert && !isConfirmingChange && !failover.isConfirmingChange()) {
+            calmUntil = nextChange;
+        }
     }
 
     /** Needs no reservation, because it is about one process, and the database may be refusing writes. */
@@ -156,6 +176,7 @@ public final class AlertOperatorUseCase {
     }
 
     private void checkSending(OutboxActivity activity, Instant now, Duration stableAfter) {
+        isConfirmingChange = false;
         if (activity.stats().paused()) {
             return; // an operator did this, and it hides whether sending would work
         }
@@ -167,6 +188,7 @@ public final class AlertOperatorUseCase {
         boolean mayBeStarting = activity.stats().relay().state() == RelayState.UNKNOWN
                 || (stopped && activity.stats().relay().state().isUp());
         if (now.isBefore(changedAt.plus(mayBeStarting ? STABLE_AFTER : stableAfter))) {
+            isConfirmingChange = activity.sent() > 0; // a recovery may be due
             return;
         }
         if (cause.isPresent()) {
@@ -202,14 +224,16 @@ public final class AlertOperatorUseCase {
         return waitsInKafka ? "no consumer is reading from Kafka" : "nothing was sent in the last minute";
     }
 
-    private void checkDeaths(OutboxActivity activity, Instant now) {
+    /** Returns when the alert will be over, if no more emails die. */
+    private Instant checkDeaths(OutboxActivity activity, Instant now) {
         Instant lastDeath = activity.lastDeath();
-        if (lastDeath != null && lastDeath.isAfter(now.minus(QUIET_AFTER_DEATH))) {
+        if (lastDeath != null && (lastDeath.isAfter(now.minus(QUIET_AFTER_DEATH)) || lastDeath.isAfter(checkedAt))) {
             int dead = activity.stats().dead();
             announce("dead", true, "Some emails failed and will not be retried. Dead emails: " + dead + ".");
-        } else {
-            announce("dead", false, "Recovered: there are no new dead emails.");
+            return lastDeath.plus(QUIET_AFTER_DEATH);
         }
+        announce("dead", false, "Recovered: there are no new dead emails.");
+        return Instant.MAX;
     }
 
     private void announce(String kind, boolean active, String message) {
@@ -223,6 +247,7 @@ public final class AlertOperatorUseCase {
             channel.post(message);
             return true;
         } catch (IOException e) {
+            postFailedAt = clock.instant();
             log.warn("Could not deliver an alert, and will retry: {}", e.getMessage());
             return false;
         }

@@ -3,6 +3,7 @@ package dev.bookpost.application.outbox;
 import dev.bookpost.application.outbox.internal.blame.FailurePolicy;
 import dev.bookpost.application.outbox.internal.claiming.MemoryBudget;
 import dev.bookpost.domain.outbox.MailRules;
+import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -60,6 +61,7 @@ final class DispatchRounds {
     private final DispatcherSettings settings;
     private final Duration renewWhenLeft;
     private final DispatchSchedule schedule;
+    private final Rest rest;
     private final RelayReports reports;
     private final Settlements settlements;
     private final OutageLog outageLog;
@@ -73,11 +75,14 @@ final class DispatchRounds {
     private final LongSupplier clock;
     private final MemoryBudget budget = new MemoryBudget(Runtime.getRuntime().maxMemory());
     private final BlockingQueue<SendResult> results = new LinkedBlockingQueue<>();
+    private final AtomicBoolean hasNewCommit = new AtomicBoolean();
+    private volatile boolean knowsOfDueEmails;
     private volatile List<ClaimedEmail> lastAbandoned = List.of();
     private volatile boolean hasUnsettled;
     private volatile boolean closed;
     private boolean lastBatchWasFull;
     private boolean lastBatchWasEmpty;
+    private Rest.Finding finding = Rest.Finding.MAYBE_DUE;
 
     DispatchRounds(
             OutboxTransactions transactions,
@@ -96,7 +101,8 @@ final class DispatchRounds {
         settle = new SettleEmailsUseCase(transactions, observer, clock);
         settlements = new Settlements(settle, this::forget, environment.settler());
         schedule = new DispatchSchedule(settings, clock);
-        reports = new RelayReports(transactions, lanes, clock);
+        rest = new Rest(settings.poll(), clock);
+        reports = new RelayReports(transactions, lanes, schedule.longestPoll(), clock);
         renewWhenLeft = rules.leaseLength().plus(settings.margin()).dividedBy(2);
         outageLog = new OutageLog(
                 e -> log.warn("Could not read or write the outbox. Retrying until it is available", e), clock);
@@ -121,7 +127,9 @@ final class DispatchRounds {
     boolean run() {
         schedule.onRoundStart();
         try {
+            noteCommits();
             boolean moreMayBeDue = settleAndClaim();
+            moreMayBeDue |= restIfQuiet();
             schedule.onRoundEnd(false);
             if (outageLog.onSuccess()) {
                 log.info("The outbox can be read and written again");
@@ -129,6 +137,7 @@ final class DispatchRounds {
             return moreMayBeDue;
         } catch (RuntimeException | Error e) {
             schedule.onRoundEnd(true);
+            rest.onActivity();
             outageLog.onFailure(e);
             return false;
         }
@@ -136,7 +145,18 @@ final class DispatchRounds {
 
     /** Returns how many nanoseconds to wait for the next round, unless something happens sooner. */
     long nextWait() {
-        return schedule.nextWait(hasUnsettled(), !results.isEmpty());
+        return rest.limit(schedule.nextWait(hasUnsettled(), !results.isEmpty()));
+    }
+
+    /** Notes a commit that enqueued emails. Any thread may call it. */
+    void onCommit() {
+        hasNewCommit.set(true);
+        schedule.onCommit();
+    }
+
+    /** Whether it knows of an email that is due, in flight or not written yet. Any thread may call it. */
+    boolean hasWork() {
+        return hasNewCommit.get() || knowsOfDueEmails;
     }
 
     /** Takes a result from a worker's thread. */
@@ -178,6 +198,39 @@ final class DispatchRounds {
         }
     }
 
+    private void noteCommits() {
+        boolean followsCommit = hasNewCommit.get();
+        if (followsCommit) {
+            knowsOfDueEmails = true; // first, so that hasWork never misses the commit
+            hasNewCommit.set(false);
+        }
+        rest.onRoundStart(followsCommit);
+        finding = Rest.Finding.MAYBE_DUE;
+    }
+
+    /** Returns whether another round must come first, for an email that became due while the next due time was read. */
+    private boolean restIfQuiet() {
+        boolean hasFoundNothing = finding != Rest.Finding.MAYBE_DUE;
+        if (hasFoundNothing) {
+            knowsOfDueEmails = hasUnsettled();
+        }
+        if (!hasFoundNothing || hasUnsettled() || hasTrouble()) {
+            rest.onActivity();
+        } else if (rest.isAllowedAfter(finding)) {
+            if (!rest.knowsDueTime()) {
+                rest.setTimeUntilDue(transactions.call(OutboxRepository::timeUntilNextDue));
+                reports.expire(); // an operator's request would otherwise wait for the next poll
+                return true;
+            }
+            rest.begin();
+        }
+        return false;
+    }
+
+    private boolean hasTrouble() {
+        return lanes.hasPause() || !reports.isHealthy() || reporting.hasFailed() || claim.wasRefusedRecently();
+    }
+
     private boolean settleAndClaim() {
         lanes.all().forEach(this::releaseBlocked);
         forgetLost();
@@ -201,6 +254,7 @@ final class DispatchRounds {
             waking.run(() -> hasMoreToWake.set(lanes.held().wakeNext(transactions, clock.getAsLong())));
         }
         if (hasNothingToClaim()) {
+            finding = Rest.Finding.NONE_DUE;
             schedule.onProgress();
             return hasMoreToWake.get();
         }
@@ -227,6 +281,9 @@ final class DispatchRounds {
         ClaimEmailsUseCase.Batch batch = claim.claimDue(wanted, queue.busyDomains(), lanes.assignTo(demand.lane()));
         lastBatchWasFull = batch.found() == wanted;
         lastBatchWasEmpty = batch.found() == 0;
+        if (lastBatchWasEmpty) {
+            finding = Rest.Finding.NONE_CLAIMED;
+        }
         List<ClaimedEmail> claimed = new ArrayList<>(batch.leased());
         try {
             if (lastBatchWasFull && demand.lane().status().pauseCause() == null) { // a probe is a single email
@@ -269,6 +326,9 @@ final class DispatchRounds {
     private Map<ProviderLane, List<ClaimedEmail>> assignToLanes(List<ClaimedEmail> claimed) {
         Map<ProviderLane, List<ClaimedEmail>> byLane = claimed.stream().collect(Collectors.groupingBy(lanes::of));
         byLane.forEach((lane, emails) -> lane.unsettled().addAll(emails));
+        if (!claimed.isEmpty()) {
+            knowsOfDueEmails = true;
+        }
         return byLane;
     }
 

@@ -80,8 +80,12 @@ final class DispatchSchedule {
 
     /** Whether there has been no progress for a minute, apart from the wait for a poll. Any thread may call it. */
     boolean isStalled() {
-        long longestPoll = failing ? 0 : settings.poll().toNanos() * 5 / 4;
-        return clock.getAsLong() - progressAt > STALLED_AFTER + longestPoll;
+        return clock.getAsLong() - progressAt
+                > STALLED_AFTER + (failing ? 0 : longestPoll().toNanos());
+    }
+
+    Duration longestPoll() {
+        return settings.poll().multipliedBy(5).dividedBy(4);
     }
 
     /** Returns how many nanoseconds to wait for the next round. It varies, so that processes do not poll in step. */

@@ -11,7 +11,10 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -32,8 +35,9 @@ public final class Dispatcher implements AutoCloseable {
     private final DispatchRounds rounds;
     private final ProviderLanes lanes;
     private final DispatchSchedule schedule;
-    private final ExecutorService settler =
-            Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("outbox-settler").factory());
+    private final ExecutorService settler = new ThreadPoolExecutor(
+            0, 1, 30, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
+            Thread.ofPlatform().daemon().name("outbox-settler").factory());
     private final Thread thread = Thread.ofPlatform().daemon().name("outbox").unstarted(this::run);
     private volatile boolean closed;
 
@@ -80,19 +84,26 @@ public final class Dispatcher implements AutoCloseable {
 
     public void start() {
         // Platform threads: before JDK 24 the mail client's synchronized methods pin virtual ones.
-        Thread.Builder senders = Thread.ofPlatform().daemon().name("outbox-sender-", 1);
+        ThreadFactory senders = Thread.ofPlatform().daemon().name("outbox-sender-", 1).factory();
         for (ProviderLane lane : lanes.all()) {
-            for (int i = 0; i < lane.queue().maxConnections(); i++) {
-                senders.start(() -> repeat(() -> sendNext(lane)));
-            }
+            lane.queue().startWorkers(() -> startSender(senders, lane));
         }
         schedule.restart();
         thread.start();
     }
 
+    private boolean startSender(ThreadFactory senders, ProviderLane lane) {
+        try {
+            senders.newThread(() -> repeat(() -> sendNext(lane))).start();
+            return true;
+        } catch (OutOfMemoryError e) {
+            return false; // the queue asks again at the next round
+        }
+    }
+
     /** To be called after a commit that enqueued mails; without it they wait for the next poll. */
     public void wakeUp() {
-        schedule.onCommit();
+        rounds.onCommit();
         LockSupport.unpark(thread);
     }
 
@@ -112,6 +123,11 @@ public final class Dispatcher implements AutoCloseable {
     /** Whether it holds results that it could not write. Ending the process now would send those emails again. */
     public boolean hasUnwrittenResults() {
         return rounds.hasUnwrittenResults();
+    }
+
+    /** Whether it knows of an email that is due, in flight or not written yet. It does not ask the database. */
+    public boolean hasWork() {
+        return rounds.hasWork();
     }
 
     /** Whether it has been started, and its thread has not ended. */

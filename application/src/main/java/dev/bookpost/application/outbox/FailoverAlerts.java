@@ -22,9 +22,11 @@ final class FailoverAlerts {
 
     private final Map<String, Instant> changedAt = new HashMap<>();
     private final Map<String, Boolean> wasActive = new HashMap<>();
+    private boolean isConfirmingChange;
 
     /** Takes the {@link ProviderStatus#combine combined} reports, and whether an email was sent lately. */
     List<Alert> check(List<ProviderStatus> providers, boolean isSending, Instant now) {
+        isConfirmingChange = false;
         if (providers.size() < 2) {
             return List.of();
         }
@@ -52,7 +54,15 @@ final class FailoverAlerts {
                 "fallback",
                 fails,
                 "The fallback provider (%s) %s.".formatted(fallback.name(), fails ? problemOf(fallback) : over)));
-        return alerts.stream().filter(alert -> isStable(alert, now)).toList();
+        List<Alert> stable =
+                alerts.stream().filter(alert -> isStable(alert, now)).toList();
+        isConfirmingChange = stable.size() < alerts.size();
+        return stable;
+    }
+
+    /** Whether the last check held back an alert, to see whether its change lasts. */
+    boolean isConfirmingChange() {
+        return isConfirmingChange;
     }
 
     private boolean isStable(Alert alert, Instant now) {

@@ -7,6 +7,7 @@ import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.RelayState;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -27,16 +28,19 @@ final class RelayReports {
     private final UUID dispatcher = UUID.randomUUID();
     private final OutboxTransactions transactions;
     private final ProviderLanes lanes;
+    private final Duration longestPoll;
     private final LongSupplier clock;
     private RelayState told;
     private int toldSlowSends;
     private List<ProviderStatus> toldProviders = List.of();
     private long toldAttempts;
+    private double toldRate;
     private long toldAt;
     private List<ExhaustedQuota> quotas = List.of();
     private Instant retryAt;
 
-    RelayReports(OutboxTransactions transactions, ProviderLanes lanes, LongSupplier clock) {
+    RelayReports(OutboxTransactions transactions, ProviderLanes lanes, Duration longestPoll, LongSupplier clock) {
+        this.longestPoll = longestPoll;
         this.clock = clock;
         this.transactions = transactions;
         this.lanes = lanes;
@@ -52,6 +56,13 @@ final class RelayReports {
         long interval = state == RelayState.THROTTLED || attempts != toldAttempts ? EVERY / 5 : EVERY;
         boolean unchanged = state == told && report.slowSends() == toldSlowSends && providers.equals(toldProviders);
         if (unchanged && clock.getAsLong() - toldAt < (lanes.hasPause() ? DURING_PAUSE : interval)) {
+            return;
+        }
+        // A problem is reported every ten seconds, so that it does not outlive a process that is killed.
+        Duration extraLifetime = state == RelayState.REACHABLE ? longestPoll.minusNanos(EVERY) : Duration.ZERO;
+        boolean isIdle = unchanged && attempts == toldAttempts && toldRate == 0 && state == RelayState.REACHABLE;
+        if (isIdle && transactions.renewReport(dispatcher, retryAt, extraLifetime.isPositive() ? extraLifetime : Duration.ZERO)) {
+            toldAt = clock.getAsLong();
             return;
         }
         Instant asked = write(report, providers);
@@ -72,8 +83,22 @@ final class RelayReports {
         told = state;
         toldAttempts = attempts;
         toldSlowSends = report.slowSends();
+        toldRate = report.sendsPerSecond();
         toldAt = clock.getAsLong();
         retryAt = asked;
+        if (extraLifetime.isPositive()) {
+            transactions.renewReport(dispatcher, retryAt, extraLifetime);
+        }
+    }
+
+    /** Whether the last report named no problem. Only such a report lasts until the next poll. */
+    boolean isHealthy() {
+        return told == RelayState.REACHABLE;
+    }
+
+    /** Makes the next exchange happen, however recent the last one was. */
+    void expire() {
+        toldAt = clock.getAsLong() - EVERY;
     }
 
     /** The sending state is only that of the provider in use. */

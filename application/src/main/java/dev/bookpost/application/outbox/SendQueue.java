@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -36,6 +37,8 @@ final class SendQueue {
     /** Workers that finish a whole batch in this time would run out of emails while the dispatcher settles. */
     private static final long FAST_BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
+    private static final long IDLE_WORKER_LIFETIME = TimeUnit.SECONDS.toNanos(30);
+
     private record Send(Thread worker, long startedAt) {}
 
     private final DispatcherSettings settings;
@@ -46,6 +49,8 @@ final class SendQueue {
     private final Map<ClaimedEmail, Send> sends = new HashMap<>();
     private final Deque<Long> latestStarts = new ArrayDeque<>();
     private final LongSupplier clock;
+    private BooleanSupplier workerStarter = () -> false;
+    private int workers;
     private boolean closed;
 
     /** Takes a monotonic clock in nanoseconds. */
@@ -57,6 +62,23 @@ final class SendQueue {
 
     int maxConnections() {
         return settings.senders() * (1 + EXTRA_CONNECTIONS_PER_WORKER);
+    }
+
+    /**
+     * Takes what starts a thread that calls {@link #take}, and returns whether it could. One worker always exists, so that
+     * sending goes on if the host has no threads left. The others exist only while they are needed.
+     */
+    void startWorkers(BooleanSupplier starter) {
+        locked(() -> {
+            workerStarter = starter;
+            return startWorker();
+        });
+    }
+
+    private boolean startWorker() {
+        boolean hasStarted = workerStarter.getAsBoolean();
+        workers += hasStarted ? 1 : 0;
+        return hasStarted;
     }
 
     void add(List<ClaimedEmail> emails) {
@@ -85,7 +107,7 @@ final class SendQueue {
     }
 
     /**
-     * Blocks until an email may start, or returns null once the queue is closed. The calling thread's previous send
+     * Blocks until an email may start, or returns null once the queue is closed or the worker is not needed. The calling thread's previous send
      * ends here at the latest. Otherwise an error before {@link #finish} would keep its connection and its lease.
      */
     @Nullable
@@ -93,13 +115,18 @@ final class SendQueue {
         lock.lock();
         try {
             sends.values().removeIf(send -> send.worker().equals(Thread.currentThread()));
+            long idleSince = clock.getAsLong();
             while (!closed) {
                 ClaimedEmail next = poll();
                 if (next != null) {
                     wakeWorker();
                     return next;
                 }
-                changed.awaitNanos(nanosUntilTurn());
+                if (workers > 1 && waiting.isEmpty() && clock.getAsLong() - idleSince >= IDLE_WORKER_LIFETIME) {
+                    workers--;
+                    return null;
+                }
+                changed.awaitNanos(Math.min(nanosUntilTurn(), IDLE_WORKER_LIFETIME));
             }
             return null;
         } finally {
@@ -144,6 +171,9 @@ final class SendQueue {
         boolean hasWork = nextToStart() != null;
         if (hasWork) {
             changed.signal();
+            if (workers <= sends.size() && workers < maxConnections() && !closed) {
+                startWorker();
+            }
         }
         return hasWork;
     }

@@ -24,6 +24,11 @@ final class SideTask {
         outageLog = new OutageLog(e -> log.warn("Could not {}", description, e), clock);
     }
 
+    /** Whether its last run failed. */
+    boolean hasFailed() {
+        return failedAt.isPresent();
+    }
+
     /** Runs the work, unless it has just failed. */
     void run(Runnable work) {
         if (failedAt.isPresent() && clock.getAsLong() - failedAt.getAsLong() < RETRY_AFTER) {

@@ -1,14 +1,17 @@
 package dev.bookpost.application.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bookpost.application.outbox.internal.pacing.Pacer;
 import dev.bookpost.domain.outbox.RejectionCause;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -51,6 +54,35 @@ class SendQueueTest {
         }
 
         assertThat(fill()).isEqualTo(40);
+    }
+
+    @Test
+    void workers_start_when_all_are_sending_and_all_but_one_end_when_idle() throws InterruptedException {
+        AtomicInteger workers = new AtomicInteger();
+        AtomicBoolean isTimePassing = new AtomicBoolean();
+        queue = new SendQueue(
+                DispatcherSettings.DEFAULT,
+                new Pacer(Double.POSITIVE_INFINITY, () -> now),
+                () -> isTimePassing.get() ? now += Duration.ofMinutes(1).toNanos() : now);
+        queue.startWorkers(() -> workers.incrementAndGet() > 0);
+        fill();
+        assertThat(workers).hasValue(1);
+
+        List<ClaimedEmail> started = new ArrayList<>();
+        for (ClaimedEmail email = queue.poll(); email != null; email = queue.poll()) {
+            started.add(email);
+            queue.recheck();
+        }
+        assertThat(workers).hasValue(4);
+
+        queue.removeIf(email -> true);
+        started.forEach(queue::finish);
+        isTimePassing.set(true);
+        for (int extra = 0; extra < 3; extra++) {
+            assertThat(queue.take()).isNull();
+        }
+        Thread.currentThread().interrupt();
+        assertThatThrownBy(queue::take).as("the last one keeps waiting").isInstanceOf(InterruptedException.class);
     }
 
     @Test

@@ -44,6 +44,14 @@ public interface OutboxRepository {
         return report(dispatcher, report.state(), report.lastError());
     }
 
+    /**
+     * Returns how long it is until the next email becomes due or the next lease ends, leaving out those that already have.
+     * With the default, a retry waits for the next poll, however long the poll interval is.
+     */
+    default Optional<Duration> timeUntilNextDue() {
+        return Optional.empty();
+    }
+
     /** Returns a view whose {@link #lockDue} leaves out recipients at these domains. Adapters may ignore the hint. */
     default OutboxRepository skippingDomains(Set<String> domains) {
         return this;

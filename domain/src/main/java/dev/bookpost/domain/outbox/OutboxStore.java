@@ -42,6 +42,11 @@ public interface OutboxStore extends OutboxTransactions {
         return false;
     }
 
+    /** Returns as soon as the database has answered, and throws if it is unavailable. It is used at shutdown. */
+    default void ping() {
+        isIdle();
+    }
+
     /** Returns the state of the primary provider and then of the fallback, as running dispatchers report them. */
     default List<ProviderStatus> providers() {
         return ProviderStatus.combine(call(

@@ -1,6 +1,9 @@
 package dev.bookpost.domain.outbox;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.Function;
 
 /** Transactions that see the outbox alone, so that it can be taken into another program. */
@@ -15,5 +18,17 @@ public interface OutboxTransactions {
      */
     default List<Mail> screen(OutboxRepository outbox, List<Mail> locked) {
         return locked;
+    }
+
+    /**
+     * Keeps a dispatcher's unchanged reports current, with fewer statements than a transaction needs. With the default, it
+     * reports in a transaction instead, and looks stopped while it waits more than 30 seconds for a poll.
+     *
+     * @param retryAt what {@link OutboxRepository#report} last returned
+     * @param extraLifetime how much longer than the usual 30 seconds the reports count
+     * @return false if the dispatcher must report in a transaction, because its report is gone or there is news for it
+     */
+    default boolean renewReport(UUID dispatcher, Instant retryAt, Duration extraLifetime) {
+        return false;
     }
 }

@@ -42,8 +42,9 @@ final class DeferredPort<T> implements InvocationHandler {
      * The store's parts are requested at startup, so they are deferred too.
      *
      * @param writeCheck implements {@link OperatorStore#requireWritable} without the store
+     * @param ping does the same for {@link OperatorStore#ping}, so that loading the store is not taken for a slow database
      */
-    static OperatorStore store(Opener<OperatorStore> opener, Runnable writeCheck) {
+    static OperatorStore store(Opener<OperatorStore> opener, Runnable writeCheck, Runnable ping) {
         DeferredPort<OperatorStore> whole = new DeferredPort<>(opener);
         return proxy(OperatorStore.class, (proxy, method, arguments) -> switch (method.getName()) {
             case "bounces" -> part(BounceRepository.class, whole, OperatorStore::bounces);
@@ -56,6 +57,10 @@ final class DeferredPort<T> implements InvocationHandler {
             case "alerts" -> part(AlertRepository.class, whole, OperatorStore::alerts);
             case "requireWritable" -> {
                 writeCheck.run();
+                yield null;
+            }
+            case "ping" -> {
+                ping.run();
                 yield null;
             }
             default -> whole.invoke(proxy, method, arguments);

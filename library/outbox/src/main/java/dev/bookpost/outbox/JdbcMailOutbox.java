@@ -156,10 +156,12 @@ public abstract class JdbcMailOutbox implements MailOutbox {
         }
         submissions.forEach(manyCopies::onEnqueue);
         OutboxTracing tracing = wiring.tracing();
-        return tracing == null
+        UUID id = tracing == null
                 ? add(connection, submissions, Map.of())
                 : tracing.enqueue(
                         submissions.getFirst().message().kind(), trace -> add(connection, submissions, trace));
+        runtime.onEnqueue(id);
+        return id;
     }
 
     private UUID add(Connection connection, List<Submission> submissions, Map<String, String> trace)
@@ -192,7 +194,9 @@ public abstract class JdbcMailOutbox implements MailOutbox {
 
     @Override
     public boolean requeue(UUID id) {
-        return translating(() -> store.requeue(id));
+        boolean requeued = translating(() -> store.requeue(id));
+        wakeUp();
+        return requeued;
     }
 
     /**
@@ -322,7 +326,8 @@ public abstract class JdbcMailOutbox implements MailOutbox {
     /**
      * Waits up to the timeout until the due emails have been sent. Call it before {@link #close} in a program that
      * sends and exits. It returns early if this process is not sending, sending is paused or the mail server is
-     * unavailable, and logs a warning with the number of emails that are left.
+     * unavailable, and logs a warning with the number of emails that are left. If this process knows of no due email, it
+     * waits only a second for the database.
      */
     public void drain(Duration timeout) {
         runtime.drain(isRunning() ? timeout : Duration.ZERO);

@@ -35,9 +35,11 @@ public final class OutboxActions {
 
     /** Retries a dead email, as {@link JdbcMailOutbox#tryRequeue} does. */
     public ActionResult tryRequeue(UUID id) {
-        return hasDesk()
+        ActionResult result = hasDesk()
                 ? operate(operations -> operations.requeue(id, false))
                 : resultWithoutDesk(id, outbox.requeue(id));
+        outbox.wakeUp();
+        return result;
     }
 
     /** Ends an email, as {@link JdbcMailOutbox#tryDiscard} does. */
@@ -57,7 +59,9 @@ public final class OutboxActions {
     public BulkResult requeueAll(EmailFilter filter, @Nullable Reason reason, boolean dryRun) {
         EmailQuery query = filter.query();
         DeadBatches dead = new DeadBatches(new DeadFilter(query.filter(), null, reason, null), query.before());
-        return operate(operations -> operations.requeueAll(dead, dryRun, Integer.MAX_VALUE));
+        BulkResult result = operate(operations -> operations.requeueAll(dead, dryRun, Integer.MAX_VALUE));
+        outbox.wakeUp();
+        return result;
     }
 
     /**

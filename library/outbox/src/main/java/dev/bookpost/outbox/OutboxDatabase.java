@@ -83,7 +83,8 @@ record OutboxDatabase(DataSource dataSource, String schema) {
                     .warn("Starting without checking the database: {}", e.getMessage());
             return DeferredPort.store(
                     connection -> store(connection == null ? detect() : detectForCaller(connection)),
-                    () -> {}); // starting must not wait for the database
+                    () -> {}, // starting must not wait for the database
+                    this::ping);
         }
         return outsideTransaction(() -> open(database, migrate, privileged));
     }
@@ -100,7 +101,17 @@ record OutboxDatabase(DataSource dataSource, String schema) {
         // Loading jOOQ takes longer than the rest of a start, so the checks that can stop a start use plain JDBC.
         // The first call waits for the loading, and fails with the cause if that fails.
         Thread.ofPlatform().daemon().name("outbox-startup").start(() -> store(database));
-        return DeferredPort.store(connection -> store(database), () -> requireWritable(database));
+        return DeferredPort.store(connection -> store(database), () -> requireWritable(database), this::ping);
+    }
+
+    private void ping() {
+        try (Connection connection = dataSource.getConnection()) {
+            if (!connection.isValid(0)) {
+                throw new SQLException("The connection is broken");
+            }
+        } catch (SQLException e) {
+            throw unavailable(e);
+        }
     }
 
     private void requireWritable(Detected database) {

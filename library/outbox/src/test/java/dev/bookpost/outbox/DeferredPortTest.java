@@ -15,6 +15,7 @@ class DeferredPortTest {
             connection -> {
                 throw outage;
             },
+            () -> {},
             () -> {});
 
     @Test

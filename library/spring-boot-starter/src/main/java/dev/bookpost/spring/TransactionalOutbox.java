@@ -264,6 +264,7 @@ public class TransactionalOutbox {
         @Override
         public void afterCompletion(int status) {
             if (status != STATUS_COMMITTED) {
+                outbox.wakeUp(); // it finds no email, and then no longer expects one at shutdown
                 return;
             }
             try {

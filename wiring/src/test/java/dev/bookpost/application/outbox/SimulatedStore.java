@@ -107,6 +107,15 @@ final class SimulatedStore implements OutboxStore, OutboxRepository, DeliveryRep
         return call(outbox -> nextDue().filter(due -> !due.isAfter(clock.get())).isEmpty());
     }
 
+    @Override
+    public Optional<Duration> timeUntilNextDue() {
+        return Stream.of(urgent, bulk, leased)
+                .flatMap(Set::stream)
+                .map(row -> Duration.between(now(), row.nextAttemptAt()))
+                .filter(Duration::isPositive)
+                .min(Comparator.naturalOrder());
+    }
+
     boolean isEmpty() {
         return rows.isEmpty();
     }

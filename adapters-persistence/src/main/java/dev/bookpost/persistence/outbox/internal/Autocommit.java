@@ -7,7 +7,7 @@ import javax.sql.DataSource;
 import org.jooq.exception.DataAccessException;
 import org.jspecify.annotations.NullMarked;
 
-/** Runs a single query without the statements that begin and end a transaction. */
+/** Runs statements without the ones that begin and end a transaction. */
 @NullMarked
 public final class Autocommit {
 

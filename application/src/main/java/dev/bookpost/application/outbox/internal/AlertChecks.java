@@ -15,29 +15,41 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides when a process checks for alerts. With a channel, it always does. Without one, alerts are logged, and the checks run
- * only while there are signs of trouble, so that a healthy outbox does not pay for them.
+ * Decides when a process checks for alerts: within seconds after news, and then until things are calm. An idle outbox is
+ * checked only rarely, for what other processes have done. Without a channel, alerts are logged, and only trouble counts as
+ * news, so that a healthy outbox does not pay for them.
  */
 @NullMarked
 final class AlertChecks implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(AlertOperatorUseCase.class);
     /** Long enough for every alert to be announced as over. */
     private static final Duration WATCH_FOR = Duration.ofMinutes(20);
-    /** A pause, or a database that cannot be read, shows in no email's result. */
-    private static final Duration WHILE_BUSY_EVERY = Duration.ofMinutes(5);
+    /** A pause, or another process's problem, shows in no email's result here. */
+    private static final Duration WITHOUT_NEWS_EVERY = Duration.ofMinutes(10);
 
     private static final Duration TIME_AT_EXIT = Duration.ofSeconds(5);
 
     private final AlertOperatorUseCase alerts;
     private final boolean hasChannel;
+    private final Duration poll;
     private final InstantSource clock;
+    private volatile boolean hasNews;
     private volatile Instant watchUntil = Instant.EPOCH;
-    private Instant checkedAt;
+    private volatile Instant checkedAt;
 
-    AlertChecks(OutboxStore store, BooleanSupplier isStalled, @Nullable AlertChannel channel, InstantSource clock) {
+    AlertChecks(
+            OutboxStore store,
+            BooleanSupplier isStalled,
+            @Nullable AlertChannel channel,
+            Duration poll,
+            InstantSource clock) {
         this.clock = clock;
+        this.poll = poll;
         hasChannel = channel != null;
         checkedAt = clock.instant();
+        if (hasChannel) {
+            onNews(); // an earlier process may have left something to report
+        }
         alerts = channel == null // a stall is logged anyway
                 ? new AlertOperatorUseCase(
                         store, new MemoryAlerts(clock), () -> false, message -> log.warn("Alert: {}", message), clock)
@@ -47,28 +59,41 @@ final class AlertChecks implements AutoCloseable {
     /** Takes each email that a dispatcher has written. */
     void onWritten(Mail mail) {
         MailState state = mail.progress().state();
-        if (state == MailState.DEAD
+        if (hasChannel
+                || state == MailState.DEAD
                 || (state == MailState.PENDING && !mail.log().isEmpty())) {
-            watchUntil = clock.instant().plus(WATCH_FOR);
+            onNews();
         }
     }
 
-    /** Checks if there is a reason to. Call it every few seconds, from one thread. */
-    void run(boolean isIdle) {
-        if (isWatching() || (!isIdle && clock.instant().isAfter(checkedAt.plus(WHILE_BUSY_EVERY)))) {
-            checkedAt = clock.instant();
-            alerts.check();
-        }
+    /** Makes the next check due, because this process has seen something that may need an alert. */
+    void onNews() {
+        watchUntil = clock.instant().plus(WATCH_FOR);
+        hasNews = true;
     }
 
-    private boolean isWatching() {
-        return hasChannel || clock.instant().isBefore(watchUntil);
+    /** Ask it every few seconds. It does not block. */
+    boolean isDue(boolean isIdle) {
+        Instant now = clock.instant();
+        if (hasNews || (!alerts.isCalm() && now.isBefore(watchUntil))) {
+            return true;
+        }
+        boolean isWanted = hasChannel || !isIdle;
+        boolean isUrgent = hasChannel && !(isIdle && alerts.isCalm());
+        Duration elapsed = Duration.between(checkedAt, now).abs(); // the clock may have been set back
+        return isWanted && elapsed.compareTo(poll) >= 0 && (isUrgent || elapsed.compareTo(WITHOUT_NEWS_EVERY) >= 0);
+    }
+
+    void check() {
+        hasNews = false;
+        checkedAt = clock.instant();
+        alerts.check();
     }
 
     /** Checks a last time. The store has no time limit of its own, so that runs on another thread. */
     @Override
     public void close() {
-        if (!isWatching()) {
+        if (!hasChannel && !clock.instant().isBefore(watchUntil)) {
             return;
         }
         Thread last = Thread.ofPlatform()

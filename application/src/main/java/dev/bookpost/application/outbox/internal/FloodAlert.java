@@ -33,7 +33,7 @@ public final class FloodAlert {
     private final String kind;
     private final InstantSource clock;
     private volatile boolean hasNewEmails;
-    private Instant nextCheck = Instant.MIN;
+    private volatile Instant nextCheck = Instant.MIN;
 
     /** Takes a function that calls {@link MailDesk#busyRecipients}, and logs the alert if there is no channel. */
     public FloodAlert(
@@ -55,9 +55,14 @@ public final class FloodAlert {
         return new WrittenEmails(mail -> hasNewEmails = true, next);
     }
 
+    /** Whether there are new emails, and the last check was a minute ago. It does not block. */
+    boolean isDue() {
+        return hasNewEmails && !clock.instant().isBefore(nextCheck);
+    }
+
     /** Checks at most once a minute. Call it every few seconds. */
     public synchronized void checkIfDue() {
-        if (!clock.instant().isBefore(nextCheck)) {
+        if (isDue()) {
             check();
         }
     }

@@ -4,9 +4,13 @@ import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.internal.RecipientLimit;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** A dispatcher's transactions, whose claims apply the limit per recipient if there is one. */
 @NullMarked
@@ -14,6 +18,11 @@ public record LimitingTransactions(OutboxTransactions store, RecipientLimit limi
     @Override
     public <R> R call(Function<OutboxRepository, R> work) {
         return store.call(work);
+    }
+
+    @Override
+    public boolean renewReport(UUID dispatcher, @Nullable Instant retryAt, Duration extraLifetime) {
+        return store.renewReport(dispatcher, retryAt, extraLifetime);
     }
 
     @Override

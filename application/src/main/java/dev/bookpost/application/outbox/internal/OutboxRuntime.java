@@ -12,24 +12,22 @@ import dev.bookpost.application.outbox.internal.OutboxAdapters.Role;
 import dev.bookpost.domain.outbox.BusyRecipient;
 import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.DeskTransactions;
+import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.ProviderStatus;
-import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.internal.EventParser;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
@@ -50,9 +48,6 @@ public final class OutboxRuntime implements AutoCloseable {
     private static final Duration PARKING_PERIOD = Duration.ofSeconds(2);
     private static final Duration CHECK_PERIOD = Duration.ofSeconds(5);
 
-    private static final Duration DRAIN_POLL = Duration.ofMillis(50);
-    private static final Duration TIME_TO_COUNT = Duration.ofSeconds(2);
-
     /** No commit wakes a consumer. */
     private static final Duration CONSUMER_POLL = Duration.ofMillis(100);
 
@@ -64,7 +59,12 @@ public final class OutboxRuntime implements AutoCloseable {
     private final CachedStats<DelayedEmails> delayed;
     private final Running running = new Running();
     private final AtomicBoolean wasStalled = new AtomicBoolean();
+    private final Drain drain;
+    private final AtomicReference<@Nullable UUID> lastEnqueued = new AtomicReference<>();
+    private final AtomicBoolean hasPolledSinceParking = new AtomicBoolean();
+    private volatile boolean hasSkippedDrain;
     private volatile boolean wasIdle;
+    private volatile @Nullable AlertChecks alertChecks;
     private volatile @Nullable FloodAlert floodAlert;
     private volatile List<Dispatcher> dispatchers = List.of();
 
@@ -72,6 +72,7 @@ public final class OutboxRuntime implements AutoCloseable {
         this.options = options;
         this.store = store;
         this.clock = clock;
+        drain = new Drain(store, clock);
         stats = new CachedStats<>(store::stats, System::nanoTime);
         delayed = new CachedStats<>(store::delayed, System::nanoTime);
         providers = new CachedStats<>(store::providers, System::nanoTime);
@@ -84,9 +85,12 @@ public final class OutboxRuntime implements AutoCloseable {
         FloodAlert floods = new FloodAlert(
                 this::busyRecipients, options.recipientLimit(), store.alerts(), adapters.alerts(), clock);
         floodAlert = floods;
-        AlertChecks alerts = new AlertChecks(store, this::isStalled, adapters.alerts(), clock);
+        AlertChecks alerts = new AlertChecks(store, this::isStalled, adapters.alerts(), poll(), clock);
         DispatchObserver observer =
-                new GivenUpLog(store).before(floods.before(new WrittenEmails(alerts::onWritten, adapters.metrics())));
+                new GivenUpLog(store).before(floods.before(new WrittenEmails(this::onWritten, adapters.metrics())));
+        if (adapters.alerts() != null || !roles.isEmpty()) {
+            alertChecks = alerts;
+        }
         dispatchers = roles.stream()
                 .sorted()
                 .map(role -> running.add(new Dispatcher(
@@ -94,20 +98,25 @@ public final class OutboxRuntime implements AutoCloseable {
                         options.rules(),
                         options.retryFor(),
                         settings(role, roles),
-                        observer,
+                        role == Role.CONSUMER ? new WrittenEmails(this::onWrittenOutsidePolls, observer) : observer,
                         requireNonNull(adapters.providers().get(role)),
                         role == Role.CONSUMER ? () -> false : this::checkIdle, // a consumer's work is in Kafka
                         clock)))
                 .toList();
         dispatchers.forEach(Dispatcher::start);
         if (!roles.isEmpty()) {
-            running.everyUntilShutdown(PARKING_PERIOD, () -> repeatWhile(() -> !wasIdle && store.parkLongGroups()));
-            running.everyUntilShutdown(CHECK_PERIOD, this::logStall);
-            running.everyUntilShutdown(CHECK_PERIOD, floods::checkIfDue);
+            running.everyUntilShutdown(
+                    PARKING_PERIOD, this::mayNeedParking, () -> repeatWhile(() -> !wasIdle && store.parkLongGroups()));
+            running.everyUntilShutdown(
+                    CHECK_PERIOD,
+                    () -> wasStalled.get() || dispatchers.stream().anyMatch(Dispatcher::isStalled),
+                    this::logStall);
+            running.everyUntilShutdown(CHECK_PERIOD, floods::isDue, floods::checkIfDue);
         }
         if (adapters.appliesRetention()) {
             running.everyUntilShutdown(
-                    RETENTION_PERIOD,
+                    Collections.max(List.of(RETENTION_PERIOD, poll())),
+                    () -> true,
                     () -> repeatWhile(
                             () -> store.applyRetention(options.retention(), RETENTION_BATCH) == RETENTION_BATCH));
         }
@@ -115,12 +124,40 @@ public final class OutboxRuntime implements AutoCloseable {
         if (mailbox != null) {
             ReadBouncesUseCase read =
                     new ReadBouncesUseCase(mailbox.source(), mailbox.recordBounce(), store.mailboxStatus());
-            running.everyUntilShutdown(options.bouncePoll(), read::run);
+            running.everyUntilShutdown(options.bouncePoll(), () -> true, read::run);
         }
-        if (adapters.alerts() != null || !roles.isEmpty()) {
+        if (alertChecks != null) {
             running.add(alerts); // its last check comes while the dispatchers still report their state
-            running.every(CHECK_PERIOD, () -> alerts.run(wasIdle));
+            running.every(CHECK_PERIOD, () -> alerts.isDue(wasIdle), alerts::check);
         }
+    }
+
+    private Duration poll() {
+        return options.dispatching().poll();
+    }
+
+    private void onWritten(Mail mail) {
+        lastEnqueued.updateAndGet(id -> mail.id().equals(id) ? null : id);
+        hasPolledSinceParking.set(true);
+        Optional.ofNullable(alertChecks).ifPresent(alerts -> alerts.onWritten(mail));
+    }
+
+    /** A consumer or a provider's event can schedule a retry or unblock a group, while the dispatcher that claims is asleep. */
+    private void onWrittenOutsidePolls(Mail mail) {
+        if (!mail.isLeased() && poll().compareTo(DispatcherSettings.DEFAULT.poll()) > 0) {
+            dispatchers.forEach(Dispatcher::wakeUp);
+        }
+    }
+
+    /** Parking runs no more often than the polls. */
+    private boolean mayNeedParking() {
+        return !wasIdle
+                && (hasPolledSinceParking.getAndSet(false)
+                        || dispatchers.stream().anyMatch(Dispatcher::hasWork));
+    }
+
+    private void onNews() {
+        Optional.ofNullable(alertChecks).ifPresent(AlertChecks::onNews);
     }
 
     private OutboxTransactions limited() {
@@ -138,7 +175,11 @@ public final class OutboxRuntime implements AutoCloseable {
         try {
             isIdle = store.isIdle();
             return isIdle;
+        } catch (RuntimeException e) {
+            onNews();
+            throw e;
         } finally {
+            hasPolledSinceParking.set(true);
             wasIdle = isIdle; // also after a failure, because claims then go on and need parking
         }
     }
@@ -187,54 +228,46 @@ public final class OutboxRuntime implements AutoCloseable {
             RecordBounceUseCase recordBounce,
             DispatchObserver metrics,
             Consumer<UUID> onDelivered) {
+        DispatchObserver observer =
+                new WrittenEmails(this::onWrittenOutsidePolls, new WrittenEmails(this::onWritten, metrics));
         return new ReceiveEventsUseCase(
                 parsers,
-                new RecordEventUseCase(store, options.rules(), recordBounce, metrics, onDelivered, clock)::record,
+                new RecordEventUseCase(store, options.rules(), recordBounce, observer, onDelivered, clock)::record,
                 metrics::unmatchedEvent,
                 clock);
     }
 
     /**
-     * Waits until no email is due or in flight, or until waiting longer is pointless. It then logs how many are left.
-     * Reading the store has no time limit of its own, so the wait runs on another thread.
+     * Waits until no email is due or in flight, or until waiting longer is pointless. It then logs how many are left. It
+     * gives up after a second if this process knows of no work and the database does not answer.
      */
     public void drain(Duration timeout) {
-        long end = System.nanoTime() + timeout.toNanos();
-        FutureTask<Integer> left = new FutureTask<>(() -> {
-            wakeUp();
-            while (isSending(store.stats()) && end - System.nanoTime() > 0) {
-                Thread.sleep(DRAIN_POLL); // other processes send too, so only the store knows when it is done
-            }
-            Optional.ofNullable(floodAlert).ifPresent(FloodAlert::check); // a short job ends before the periodic check
-            return store.activitySince(clock.instant()).waiting();
-        });
-        Thread.ofPlatform().daemon().name("outbox-drain").start(left);
-        try {
-            int emails = left.get(timeout.plus(TIME_TO_COUNT).toNanos(), TimeUnit.NANOSECONDS);
-            if (emails > 0) {
-                log.warn(
-                        "{} still queued at shutdown. Sending continues when a dispatcher runs again",
-                        emails == 1 ? "1 email is" : emails + " emails are");
-            }
-        } catch (ExecutionException | TimeoutException e) {
-            log.warn("Could not find out whether emails are still queued at shutdown", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } finally {
-            left.cancel(true);
+        hasSkippedDrain = isPointlessToWait();
+        if (!hasSkippedDrain) {
+            dispatchers.forEach(Dispatcher::wakeUp);
+            // A short job ends before the periodic check for floods.
+            drain.await(timeout, () -> Optional.ofNullable(floodAlert).ifPresent(FloodAlert::check));
         }
     }
 
-    private static boolean isSending(MailDesk.Stats now) {
-        RelayState state = now.relay().state();
-        return now.due() + now.sending() + now.published() > 0
-                && !now.paused()
-                && (state.isUp() || state == RelayState.UNKNOWN);
+    /** Work may arrive during the second that the database has. */
+    private boolean isPointlessToWait() {
+        return !hasWork() && drain.isDatabaseUnavailable() && !hasWork();
+    }
+
+    private boolean hasWork() {
+        return lastEnqueued.get() != null || dispatchers.stream().anyMatch(Dispatcher::hasWork);
+    }
+
+    /** Notes an email that may be committed without a {@link #wakeUp}, so that a slow database does not end its drain. */
+    public void onEnqueue(UUID id) {
+        lastEnqueued.set(id);
     }
 
     /** Looks for due emails now instead of at the next poll. */
     public void wakeUp() {
         dispatchers.forEach(Dispatcher::wakeUp);
+        lastEnqueued.set(null); // the dispatchers know of it now
     }
 
     /** Returns statistics that are at most two seconds old, or nothing while the store cannot be read. */
@@ -283,6 +316,7 @@ public final class OutboxRuntime implements AutoCloseable {
         if (wasStalled.getAndSet(stalled) == stalled) {
             return;
         }
+        onNews();
         if (stalled) {
             log.error("The dispatcher has made no progress for a minute, although emails are waiting");
         } else {
@@ -293,7 +327,14 @@ public final class OutboxRuntime implements AutoCloseable {
     /** Finishes the sends in flight, and stops all background work. */
     @Override
     public synchronized void close() {
+        boolean skipsWaiting = alertChecks != null && (hasSkippedDrain ? !hasWork() : isPointlessToWait());
         dispatchers = List.of();
-        running.close();
+        alertChecks = null;
+        hasSkippedDrain = false;
+        if (skipsWaiting) {
+            running.closeWithoutWaiting();
+        } else {
+            running.close();
+        }
     }
 }

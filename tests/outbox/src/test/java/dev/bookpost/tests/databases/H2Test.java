@@ -48,6 +48,14 @@ class H2Test {
     }
 
     @Nested
+    class Rest extends RestContract {
+        @Override
+        String createDatabase() {
+            return inMemory("");
+        }
+    }
+
+    @Nested
     class Claims extends ClaimContract {
         @Override
         String createDatabase() {

@@ -48,6 +48,14 @@ abstract class MysqlContracts {
     }
 
     @Nested
+    class Rest extends RestContract {
+        @Override
+        String createDatabase() {
+            return server().createDatabase();
+        }
+    }
+
+    @Nested
     class Claims extends ClaimContract {
         @Override
         String createDatabase() {

@@ -39,6 +39,14 @@ class PostgresStoreTest {
     }
 
     @Nested
+    class Rest extends RestContract {
+        @Override
+        String createDatabase() {
+            return TestDatabase.createEmpty("rest_contract");
+        }
+    }
+
+    @Nested
     class Claims extends ClaimContract {
         @Override
         String createDatabase() {

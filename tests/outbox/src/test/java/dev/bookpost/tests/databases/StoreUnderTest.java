@@ -9,6 +9,7 @@ import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import dev.bookpost.persistence.outbox.internal.mysql.MysqlOutboxStore;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -147,6 +148,7 @@ final class StoreUnderTest implements AutoCloseable {
                         ".email_capture",
                         ".email_tally",
                         ".outbox_dispatcher",
+                        ".outbox_provider",
                         ".outbox_alert")
                 : List.of(
                         "_email",
@@ -259,6 +261,16 @@ final class StoreUnderTest implements AutoCloseable {
                 ? "bookpost.outbox_dispatcher set seen_at = seen_at - interval '" + age + "'"
                 : "bookpost_dispatcher set seen_at = seen_at - " + TimeUnit.MICROSECONDS.convert(age);
         Jdbc.query(pool, "update " + update + " where id = '" + dispatcher + "'");
+    }
+
+    /** Counts the reports of dispatchers, and then of providers, that will still count after that time. */
+    List<Long> reportsThatLast(Duration time) {
+        Instant end = Instant.now().plus(time);
+        String limit = isPostgres ? "'" + end + "'" : String.valueOf(end.toEpochMilli() * 1_000);
+        return Stream.of("dispatcher", "provider")
+                .map(table -> Jdbc.count(
+                        pool, (isPostgres ? "bookpost.outbox_" : "bookpost_") + table + " where seen_at > " + limit))
+                .toList();
     }
 
     long emailsTo(String recipient) {

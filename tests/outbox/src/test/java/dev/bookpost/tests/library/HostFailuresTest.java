@@ -132,15 +132,16 @@ class HostFailuresTest extends HostApplication {
     }
 
     @Test
-    void an_alert_is_posted_after_its_http_client_has_died() throws IOException {
+    void an_alert_keeps_no_http_client_that_could_die() throws IOException {
         try (MockEndpoint webhook = new MockEndpoint(number -> "ok")) {
             Set<Thread> earlier = threads();
             WebhookAlertChannel alerts = new WebhookAlertChannel(webhook.url(), "");
-            endHttpClientsSince(earlier);
 
             alerts.post("Stopped");
+            Eventually.until(() -> selectorsSince(earlier).isEmpty());
+            alerts.post("Recovered");
 
-            assertThat(webhook.requests).hasSize(1);
+            assertThat(webhook.requests).hasSize(2);
         }
     }
 
@@ -148,11 +149,15 @@ class HostFailuresTest extends HostApplication {
         return new HashSet<>(Thread.getAllStackTraces().keySet());
     }
 
-    /** An interrupt ends the client's only thread, as an error on that thread does. */
-    private static void endHttpClientsSince(Set<Thread> earlier) {
-        List<Thread> selectors = threads().stream()
+    private static List<Thread> selectorsSince(Set<Thread> earlier) {
+        return threads().stream()
                 .filter(thread -> !earlier.contains(thread) && thread.getName().endsWith("-SelectorManager"))
                 .toList();
+    }
+
+    /** An interrupt ends the client's only thread, as an error on that thread does. */
+    private static void endHttpClientsSince(Set<Thread> earlier) {
+        List<Thread> selectors = selectorsSince(earlier);
         assertThat(selectors).isNotEmpty().allSatisfy(Thread::interrupt);
         Eventually.until(() -> selectors.stream().noneMatch(Thread::isAlive));
     }

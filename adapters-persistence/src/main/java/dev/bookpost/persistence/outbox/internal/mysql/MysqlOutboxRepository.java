@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Record2;
@@ -113,6 +114,20 @@ record MysqlOutboxRepository(DSLContext db, Claims claims) implements OutboxRepo
     public boolean deleteWithoutHistory(UUID id) {
         new EmailWrites(db).delete(List.of(id));
         return true;
+    }
+
+    @Override
+    public Optional<Duration> timeUntilNextDue() {
+        return Stream.of(Lane.URGENT, Lane.BULK, Lane.SENDING)
+                .flatMap(lane -> db
+                        .select(Sql.NOW, EMAIL.NEXT_ATTEMPT_AT)
+                        .from(Lane.index(db))
+                        .where(lane.hasEmail(), EMAIL.NEXT_ATTEMPT_AT.gt(Sql.NOW))
+                        .orderBy(EMAIL.NEXT_ATTEMPT_AT)
+                        .limit(DSL.inline(1))
+                        .fetchOptional(times -> Duration.between(times.value1(), times.value2()))
+                        .stream())
+                .min(Duration::compareTo);
     }
 
     @Override

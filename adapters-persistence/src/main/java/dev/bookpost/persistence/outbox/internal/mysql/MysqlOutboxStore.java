@@ -1,7 +1,10 @@
 package dev.bookpost.persistence.outbox.internal.mysql;
 
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.CAPTURE;
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.CONTROL;
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.DISPATCHER;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.PROVIDER;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.TALLY;
 
 import dev.bookpost.domain.outbox.ActionResult;
@@ -20,8 +23,11 @@ import dev.bookpost.persistence.outbox.internal.Autocommit;
 import dev.bookpost.persistence.outbox.internal.FloodQueries;
 import dev.bookpost.persistence.outbox.internal.JooqCaptures;
 import dev.bookpost.persistence.outbox.internal.JooqTally;
+import dev.bookpost.persistence.outbox.internal.ReportRenewal;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -35,6 +41,7 @@ import org.jooq.Table;
 import org.jooq.exception.DataAccessException;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** The library's outbox in MySQL, MariaDB or H2. {@link Sql} explains how it stays out of the application's way. */
 @NullMarked
@@ -51,6 +58,13 @@ public final class MysqlOutboxStore implements OperatorStore {
             CAPTURE.MESSAGE,
             EMAIL.ID,
             Sql.NOW);
+
+    private static final ReportRenewal RENEWAL = new ReportRenewal(
+            new ReportRenewal.Reports(DISPATCHER.ID, DISPATCHER.SEEN_AT),
+            new ReportRenewal.Reports(PROVIDER.DISPATCHER, PROVIDER.SEEN_AT),
+            PROVIDER.STATE,
+            CONTROL.RETRY_AT,
+            Sql::after);
 
     private static final int SECOND_CONNECTION_SECONDS = 3;
 
@@ -135,6 +149,13 @@ public final class MysqlOutboxStore implements OperatorStore {
     @Override
     public boolean isIdle() {
         return Autocommit.call(transactions.dataSource(), connection -> Claims.isIdle(transactions.on(connection)));
+    }
+
+    @Override
+    public boolean renewReport(UUID dispatcher, @Nullable Instant retryAt, Duration extraLifetime) {
+        return Autocommit.call(
+                transactions.dataSource(),
+                connection -> RENEWAL.renew(transactions.on(connection), dispatcher, retryAt, extraLifetime));
     }
 
     @Override

@@ -1,0 +1,93 @@
+package dev.bookpost.application.outbox;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Lets a dispatcher with a long poll interval leave the database alone, without being late. While it has work or trouble, it
+ * polls every second. Then it asks when the next email is due, and sleeps until that time or its next poll.
+ *
+ * <p>Take an interval of an hour, and an email that is refused at 9:00. The dispatcher learns that the retry is due at 9:01,
+ * sleeps for a minute, sends it, and then sleeps for an hour. Only the dispatcher's thread may call this class.
+ */
+@NullMarked
+final class Rest {
+
+    static final Duration WHILE_AWAKE = Duration.ofSeconds(1);
+
+    /** Longer than a dispatcher puts off looking for abandoned emails or parked groups. */
+    private static final long MAY_BECOME_CLAIMABLE_FOR = TimeUnit.SECONDS.toNanos(15);
+
+    /** What a round has found out about the due emails. */
+    enum Finding {
+        /** There are none. */
+        NONE_DUE,
+        /** There may be some, but the claim got none, as during a pause. */
+        NONE_CLAIMED,
+        /** It has claimed some, or has not looked. */
+        MAYBE_DUE
+    }
+
+    private final long poll;
+    private final LongSupplier clock;
+    private long activeAt;
+    private boolean knowsDueTime;
+    private long askedAt;
+    private long dueIn;
+    private boolean isResting;
+
+    /** Takes a monotonic clock in nanoseconds. */
+    Rest(Duration poll, LongSupplier clock) {
+        this.poll = poll.toNanos();
+        this.clock = clock;
+        activeAt = clock.getAsLong();
+    }
+
+    void onRoundStart(boolean followsCommit) {
+        isResting = false;
+        if (followsCommit || (knowsDueTime && nanosUntilDue() == 0)) {
+            onActivity();
+        }
+    }
+
+    /** Notes work or trouble, after which the next due time has to be read again. */
+    void onActivity() {
+        activeAt = clock.getAsLong();
+        knowsDueTime = false;
+    }
+
+    /** Whether a round with this finding, and without work or trouble, allows more than a second of sleep. */
+    boolean isAllowedAfter(Finding finding) {
+        boolean isWorthWaiting = finding != Finding.NONE_DUE && clock.getAsLong() - activeAt < MAY_BECOME_CLAIMABLE_FOR;
+        return poll > WHILE_AWAKE.toNanos() && !isWorthWaiting;
+    }
+
+    boolean knowsDueTime() {
+        return knowsDueTime;
+    }
+
+    void setTimeUntilDue(Optional<Duration> time) {
+        askedAt = clock.getAsLong();
+        dueIn = time.map(TimeUnit.NANOSECONDS::convert).orElse(Long.MAX_VALUE);
+        knowsDueTime = true;
+    }
+
+    void begin() {
+        isResting = true;
+    }
+
+    /** Shortens the wait for the next poll, in nanoseconds, to what is safe. */
+    long limit(long wait) {
+        if (poll <= WHILE_AWAKE.toNanos()) {
+            return wait;
+        }
+        return Math.min(wait, isResting ? nanosUntilDue() : WHILE_AWAKE.toNanos());
+    }
+
+    private long nanosUntilDue() {
+        return Math.max(0, dueIn - (clock.getAsLong() - askedAt));
+    }
+}

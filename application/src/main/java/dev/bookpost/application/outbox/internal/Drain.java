@@ -1,0 +1,84 @@
+package dev.bookpost.application.outbox.internal;
+
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.OutboxStore;
+import dev.bookpost.domain.outbox.RelayState;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.NullMarked;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The waits for the store at shutdown. Reading it has no time limit of its own, so they run on another thread. */
+@NullMarked
+record Drain(OutboxStore store, InstantSource clock) {
+
+    /** Log filters know this name. */
+    private static final Logger log = LoggerFactory.getLogger(OutboxRuntime.class);
+
+    private static final Duration TIME_TO_ANSWER = Duration.ofSeconds(1);
+    private static final Duration TIME_TO_COUNT = Duration.ofSeconds(2);
+    private static final Duration POLL = Duration.ofMillis(50);
+
+    /** Whether the database fails, or does not answer within a second. */
+    boolean isDatabaseUnavailable() {
+        try {
+            return within(TIME_TO_ANSWER, () -> {
+                store.ping();
+                return false;
+            });
+        } catch (ExecutionException | TimeoutException e) {
+            log.info("The database does not answer, so the outbox closes without waiting. Any emails stay queued");
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    /** Waits until no email is due or in flight, or until waiting longer is pointless. It then logs how many are left. */
+    void await(Duration timeout, Runnable afterwards) {
+        long end = System.nanoTime() + timeout.toNanos();
+        try {
+            int left = within(timeout.plus(TIME_TO_COUNT), () -> {
+                while (isSending(store.stats()) && end - System.nanoTime() > 0) {
+                    Thread.sleep(POLL); // other processes send too, so only the store knows when it is done
+                }
+                afterwards.run();
+                return store.activitySince(clock.instant()).waiting();
+            });
+            if (left > 0) {
+                log.warn(
+                        "{} still queued at shutdown. Sending continues when a dispatcher runs again",
+                        left == 1 ? "1 email is" : left + " emails are");
+            }
+        } catch (ExecutionException | TimeoutException e) {
+            log.warn("Could not find out whether emails are still queued at shutdown", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static boolean isSending(MailDesk.Stats now) {
+        RelayState state = now.relay().state();
+        return now.due() + now.sending() + now.published() > 0
+                && !now.paused()
+                && (state.isUp() || state == RelayState.UNKNOWN);
+    }
+
+    private static <T> T within(Duration limit, Callable<T> work)
+            throws ExecutionException, TimeoutException, InterruptedException {
+        FutureTask<T> task = new FutureTask<>(work);
+        Thread.ofPlatform().daemon().name("outbox-drain").start(task);
+        try {
+            return task.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+        } finally {
+            task.cancel(true);
+        }
+    }
+}

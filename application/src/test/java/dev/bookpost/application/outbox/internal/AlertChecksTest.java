@@ -1,0 +1,133 @@
+package dev.bookpost.application.outbox.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bookpost.domain.outbox.AlertRepository;
+import dev.bookpost.domain.outbox.DelayedEmails;
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.OutboxActivity;
+import dev.bookpost.domain.outbox.OutboxStore;
+import dev.bookpost.domain.outbox.RelayState;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Asks every five seconds of a simulated clock whether a check is due, as the runtime does. */
+class AlertChecksTest {
+
+    private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+    private static final Duration HOUR = Duration.ofHours(1);
+
+    private Instant now = START;
+    private final AlertRepository states = new MemoryAlerts(() -> now);
+    private final List<Long> checkSeconds = new ArrayList<>();
+    private final List<String> alerts = new ArrayList<>();
+    private RelayState relay = RelayState.REACHABLE;
+    private int waiting;
+    private Instant lastSent = Instant.EPOCH;
+    private Instant lastDeath;
+    private boolean isDatabaseDown;
+    private AlertChecks checks;
+
+    private void start(Duration poll) {
+        OutboxStore store = (OutboxStore) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {OutboxStore.class},
+                (self, method, arguments) -> switch (method.getName()) {
+                    case "activitySince" -> activitySince((Instant) arguments[0]);
+                    case "alerts" -> states;
+                    case "delayed" -> DelayedEmails.NONE;
+                    default -> List.of();
+                });
+        checks = new AlertChecks(store, () -> false, text -> alerts.add(second() + " " + text), poll, () -> now);
+    }
+
+    private OutboxActivity activitySince(Instant since) {
+        checkSeconds.add(second());
+        if (isDatabaseDown) {
+            throw new IllegalStateException("Unavailable");
+        }
+        MailDesk.Stats stats =
+                new MailDesk.Stats(waiting, waiting, 0, 0, 1, 0, false, new MailDesk.Relay(relay, now, null), null);
+        return new OutboxActivity(stats, waiting, 0, lastSent.isBefore(since) ? 0 : 1, lastDeath);
+    }
+
+    private long second() {
+        return Duration.between(START, now).toSeconds();
+    }
+
+    private void runUntil(long end) {
+        for (; second() < end; now = now.plusSeconds(5)) {
+            if (checks.isDue(waiting == 0)) {
+                checks.check();
+            }
+        }
+    }
+
+    @Test
+    void an_idle_outbox_is_checked_every_ten_minutes() {
+        start(Duration.ofSeconds(1));
+        runUntil(1_500);
+
+        assertThat(checkSeconds).containsExactly(0L, 600L, 1_200L);
+    }
+
+    @Test
+    void a_long_poll_interval_delays_no_alert_about_this_process_and_adds_no_idle_check() {
+        start(HOUR);
+        runUntil(600);
+        relay = RelayState.UNREACHABLE;
+        waiting = 1;
+        checks.onNews();
+        runUntil(900);
+        relay = RelayState.REACHABLE;
+        waiting = 0;
+        lastSent = now;
+        checks.onNews();
+        runUntil(4_000);
+
+        assertThat(alerts)
+                .map(alert -> alert.replaceFirst(":.*", ""))
+                .containsExactly("630 Email sending has stopped", "930 Email sending has recovered.");
+        assertThat(checkSeconds).allMatch(second -> second == 0 || (second >= 600 && second <= 930));
+    }
+
+    @Test
+    void a_death_after_a_quiet_quarter_hour_is_reported_again() {
+        start(HOUR);
+        for (long next : List.of(1_000L, 3_000L)) {
+            lastDeath = now;
+            checks.onNews();
+            runUntil(next);
+        }
+
+        assertThat(checkSeconds).containsExactly(0L, 900L, 1_000L, 1_900L);
+        assertThat(alerts)
+                .filteredOn(alert -> alert.contains("Some emails failed"))
+                .hasSize(2);
+    }
+
+    @Test
+    void a_death_in_another_process_is_reported_at_the_next_poll() {
+        start(HOUR);
+        runUntil(60);
+        lastDeath = now;
+        runUntil(4_000);
+
+        assertThat(alerts).singleElement().asString().startsWith("3600 Some emails failed");
+    }
+
+    @Test
+    void a_database_that_fails_after_a_long_rest_is_reported_only_if_that_lasts() {
+        start(HOUR);
+        runUntil(3_000);
+        isDatabaseDown = true;
+        checks.onNews();
+        runUntil(3_100);
+
+        assertThat(alerts).containsExactly("3030 Email sending has stopped: the database is unavailable.");
+    }
+}
