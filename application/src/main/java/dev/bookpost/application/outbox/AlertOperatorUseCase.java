@@ -243,11 +243,13 @@ public final class AlertOperatorUseCase {
     }
 
     private boolean post(String message) {
+        Instant earlierFailure = postFailedAt;
+        postFailedAt = clock.instant(); // until it has succeeded, because a channel may throw anything
         try {
             channel.post(message);
+            postFailedAt = earlierFailure;
             return true;
         } catch (IOException e) {
-            postFailedAt = clock.instant();
             log.warn("Could not deliver an alert, and will retry: {}", e.getMessage());
             return false;
         }

@@ -101,7 +101,7 @@ final class DispatchRounds {
         settle = new SettleEmailsUseCase(transactions, observer, clock);
         settlements = new Settlements(settle, this::forget, environment.settler());
         schedule = new DispatchSchedule(settings, clock);
-        rest = new Rest(settings.poll(), clock);
+        rest = new Rest(settings, clock);
         reports = new RelayReports(transactions, lanes, schedule.longestPoll(), clock);
         renewWhenLeft = rules.leaseLength().plus(settings.margin()).dividedBy(2);
         outageLog = new OutageLog(
@@ -159,6 +159,11 @@ final class DispatchRounds {
         return hasNewCommit.get() || knowsOfDueEmails;
     }
 
+    /** Whether it cannot use the database, or has reported a problem. Any thread may call it. */
+    boolean isInTrouble() {
+        return schedule.isFailing() || reporting.hasFailed() || reports.hasProblem();
+    }
+
     /** Takes a result from a worker's thread. */
     void add(SendResult result) {
         results.add(result);
@@ -214,12 +219,12 @@ final class DispatchRounds {
         if (hasFoundNothing) {
             knowsOfDueEmails = hasUnsettled();
         }
-        if (!hasFoundNothing || hasUnsettled() || hasTrouble()) {
+        if (!hasFoundNothing || hasUnsettled() || mustKeepTrying()) {
             rest.onActivity();
         } else if (rest.isAllowedAfter(finding)) {
             if (!rest.knowsDueTime()) {
                 rest.setTimeUntilDue(transactions.call(OutboxRepository::timeUntilNextDue));
-                reports.expire(); // an operator's request would otherwise wait for the next poll
+                reports.forceNextExchange(); // an operator's request would otherwise wait for the next poll
                 return true;
             }
             rest.begin();
@@ -227,8 +232,8 @@ final class DispatchRounds {
         return false;
     }
 
-    private boolean hasTrouble() {
-        return lanes.hasPause() || !reports.isHealthy() || reporting.hasFailed() || claim.wasRefusedRecently();
+    private boolean mustKeepTrying() {
+        return lanes.hasPause() || isInTrouble() || claim.wasRefusedRecently();
     }
 
     private boolean settleAndClaim() {

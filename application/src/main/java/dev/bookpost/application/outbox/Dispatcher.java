@@ -130,6 +130,11 @@ public final class Dispatcher implements AutoCloseable {
         return rounds.hasWork();
     }
 
+    /** Whether it cannot use the database, or has reported a problem with its provider. */
+    public boolean isInTrouble() {
+        return rounds.isInTrouble();
+    }
+
     /** Whether it has been started, and its thread has not ended. */
     public boolean isAlive() {
         return thread.isAlive();
@@ -140,7 +145,7 @@ public final class Dispatcher implements AutoCloseable {
     public void close() {
         rounds.stop();
         closed = true;
-        wakeUp();
+        LockSupport.unpark(thread);
         try {
             if (thread.isAlive()) {
                 thread.join(settings.deadlineWithMargin().plus(TIME_TO_SETTLE));
@@ -149,7 +154,9 @@ public final class Dispatcher implements AutoCloseable {
             Thread.currentThread().interrupt(); // what is left counts as lost when its lease ends
         }
         lanes.all().forEach(lane -> lane.queue().close());
-        thread.interrupt();
+        if (rounds.hasWork()) { // otherwise it ends by itself, after giving back what a slow claim may still find
+            thread.interrupt();
+        }
     }
 
     private void run() {

@@ -30,7 +30,7 @@ final class RelayReports {
     private final ProviderLanes lanes;
     private final Duration longestPoll;
     private final LongSupplier clock;
-    private RelayState told;
+    private volatile RelayState told;
     private int toldSlowSends;
     private List<ProviderStatus> toldProviders = List.of();
     private long toldAttempts;
@@ -60,7 +60,8 @@ final class RelayReports {
         }
         // A problem is reported every ten seconds, so that it does not outlive a process that is killed.
         Duration extraLifetime = state == RelayState.REACHABLE ? longestPoll.minusNanos(EVERY) : Duration.ZERO;
-        boolean isIdle = unchanged && attempts == toldAttempts && toldRate == 0 && state == RelayState.REACHABLE;
+        boolean hasStoppedSending = toldRate > 0 && report.sendsPerSecond() == 0;
+        boolean isIdle = unchanged && attempts == toldAttempts && !hasStoppedSending && state == RelayState.REACHABLE;
         if (isIdle && transactions.renewReport(dispatcher, retryAt, extraLifetime.isPositive() ? extraLifetime : Duration.ZERO)) {
             toldAt = clock.getAsLong();
             return;
@@ -91,13 +92,13 @@ final class RelayReports {
         }
     }
 
-    /** Whether the last report named no problem. Only such a report lasts until the next poll. */
-    boolean isHealthy() {
-        return told == RelayState.REACHABLE;
+    /** Whether the last report named a problem. Such a report does not last until the next poll. */
+    boolean hasProblem() {
+        return told != null && told != RelayState.REACHABLE;
     }
 
     /** Makes the next exchange happen, however recent the last one was. */
-    void expire() {
+    void forceNextExchange() {
         toldAt = clock.getAsLong() - EVERY;
     }
 

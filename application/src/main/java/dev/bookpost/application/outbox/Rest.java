@@ -18,9 +18,6 @@ final class Rest {
 
     static final Duration WHILE_AWAKE = Duration.ofSeconds(1);
 
-    /** Longer than a dispatcher puts off looking for abandoned emails or parked groups. */
-    private static final long MAY_BECOME_CLAIMABLE_FOR = TimeUnit.SECONDS.toNanos(15);
-
     /** What a round has found out about the due emails. */
     enum Finding {
         /** There are none. */
@@ -32,6 +29,10 @@ final class Rest {
     }
 
     private final long poll;
+
+    /** Longer than a dispatcher puts off looking for abandoned emails or parked groups. */
+    private final long mayBecomeClaimableFor;
+
     private final LongSupplier clock;
     private long activeAt;
     private boolean knowsDueTime;
@@ -40,8 +41,9 @@ final class Rest {
     private boolean isResting;
 
     /** Takes a monotonic clock in nanoseconds. */
-    Rest(Duration poll, LongSupplier clock) {
-        this.poll = poll.toNanos();
+    Rest(DispatcherSettings settings, LongSupplier clock) {
+        poll = settings.poll().toNanos();
+        mayBecomeClaimableFor = settings.margin().plusSeconds(5).toNanos();
         this.clock = clock;
         activeAt = clock.getAsLong();
     }
@@ -61,7 +63,7 @@ final class Rest {
 
     /** Whether a round with this finding, and without work or trouble, allows more than a second of sleep. */
     boolean isAllowedAfter(Finding finding) {
-        boolean isWorthWaiting = finding != Finding.NONE_DUE && clock.getAsLong() - activeAt < MAY_BECOME_CLAIMABLE_FOR;
+        boolean isWorthWaiting = finding != Finding.NONE_DUE && clock.getAsLong() - activeAt < mayBecomeClaimableFor;
         return poll > WHILE_AWAKE.toNanos() && !isWorthWaiting;
     }
 

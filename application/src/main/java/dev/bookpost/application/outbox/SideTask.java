@@ -16,7 +16,7 @@ final class SideTask {
 
     private final LongSupplier clock;
     private final OutageLog outageLog;
-    private OptionalLong failedAt = OptionalLong.empty();
+    private volatile OptionalLong failedAt = OptionalLong.empty();
 
     /** Takes the words that complete "Could not", and a monotonic clock in nanoseconds. */
     SideTask(String description, LongSupplier clock) {

@@ -194,9 +194,7 @@ public abstract class JdbcMailOutbox implements MailOutbox {
 
     @Override
     public boolean requeue(UUID id) {
-        boolean requeued = translating(() -> store.requeue(id));
-        wakeUp();
-        return requeued;
+        return own().wakingUp(translating(() -> store.requeue(id)));
     }
 
     /**
@@ -262,7 +260,7 @@ public abstract class JdbcMailOutbox implements MailOutbox {
      * @param dryRun whether only to count them
      */
     public BulkResult discardQueued(EmailFilter filter, boolean dryRun) {
-        return own().operate(operations -> operations.discardQueued(filter.query(), dryRun));
+        return own().wakingUp(own().operate(operations -> operations.discardQueued(filter.query(), dryRun)));
     }
 
     /** Returns the methods that change this outbox, for a user whose name the console's action log should show. */
@@ -306,6 +304,7 @@ public abstract class JdbcMailOutbox implements MailOutbox {
         boolean discarded = translating(() -> store.discard(id));
         if (discarded) {
             listeners.publish(OutboxEvent.Type.DISCARDED, id);
+            wakeUp();
         }
         return discarded;
     }

@@ -35,16 +35,16 @@ public final class OutboxActions {
 
     /** Retries a dead email, as {@link JdbcMailOutbox#tryRequeue} does. */
     public ActionResult tryRequeue(UUID id) {
-        ActionResult result = hasDesk()
-                ? operate(operations -> operations.requeue(id, false))
-                : resultWithoutDesk(id, outbox.requeue(id));
-        outbox.wakeUp();
-        return result;
+        return wakingUp(
+                hasDesk()
+                        ? operate(operations -> operations.requeue(id, false))
+                        : resultWithoutDesk(id, outbox.requeue(id)));
     }
 
     /** Ends an email, as {@link JdbcMailOutbox#tryDiscard} does. */
     public ActionResult tryDiscard(UUID id) {
-        return hasDesk() ? operate(operations -> operations.discard(id)) : resultWithoutDesk(id, outbox.discard(id));
+        return wakingUp(
+                hasDesk() ? operate(operations -> operations.discard(id)) : resultWithoutDesk(id, outbox.discard(id)));
     }
 
     /** A store that is no {@link OperatorStore} does not say why it refused. */
@@ -59,9 +59,7 @@ public final class OutboxActions {
     public BulkResult requeueAll(EmailFilter filter, @Nullable Reason reason, boolean dryRun) {
         EmailQuery query = filter.query();
         DeadBatches dead = new DeadBatches(new DeadFilter(query.filter(), null, reason, null), query.before());
-        BulkResult result = operate(operations -> operations.requeueAll(dead, dryRun, Integer.MAX_VALUE));
-        outbox.wakeUp();
-        return result;
+        return wakingUp(operate(operations -> operations.requeueAll(dead, dryRun, Integer.MAX_VALUE)));
     }
 
     /**
@@ -91,8 +89,8 @@ public final class OutboxActions {
      *     discarded, so count them again
      */
     public BulkResult discardQueued(EmailFilter filter, Count confirmed) {
-        return operate(operations ->
-                operations.discardConfirmed(filter.query().between(0, confirmed.upTo()), confirmed.emails()));
+        return wakingUp(operate(operations ->
+                operations.discardConfirmed(filter.query().between(0, confirmed.upTo()), confirmed.emails())));
     }
 
     /** Stops sending, as {@link JdbcMailOutbox#pause} does. */
@@ -128,6 +126,13 @@ public final class OutboxActions {
             }
             store.erase(checked);
         });
+        outbox.wakeUp();
+    }
+
+    /** A change can make emails due, even a discard: the next email of its group no longer waits. */
+    <R> R wakingUp(R result) {
+        outbox.wakeUp();
+        return result;
     }
 
     private boolean hasDesk() {

@@ -2,7 +2,6 @@ package dev.bookpost.spring;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.util.Assert;
@@ -24,9 +23,11 @@ final class ActionFields {
             "pause", List.of(),
             "resume", List.of());
 
-    private static final Set<String> WITH_DRY_RUN = Set.of("requeue-all", "discard-queued");
-
     private ActionFields() {}
+
+    static boolean isBulk(String action) {
+        return action.equals("requeue-all") || action.equals("discard-queued");
+    }
 
     /** Takes the request's conditions by name, and throws {@link IllegalArgumentException} if it must be refused. */
     static void check(String action, Map<String, ?> conditions, boolean isDryRun) {
@@ -34,7 +35,7 @@ final class ActionFields {
         if (applied == null) {
             throw new IllegalArgumentException("The action must be one of " + new TreeSet<>(APPLIED.keySet()));
         }
-        Assert.isTrue(!isDryRun || WITH_DRY_RUN.contains(action), "Only requeue-all and discard-queued have a dry run");
+        Assert.isTrue(!isDryRun || isBulk(action), "Only requeue-all and discard-queued have a dry run");
         conditions.forEach((name, value) -> {
             boolean repeatsAddress = name.equals("recipient") && value.equals(conditions.get("address"));
             Assert.isTrue(

@@ -14,6 +14,7 @@ import org.jspecify.annotations.NullMarked;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.orm.jpa.EntityManagerFactoryInfo;
 import org.springframework.orm.jpa.EntityManagerHolder;
+import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 
@@ -46,11 +47,12 @@ record CallerTransaction(DataSource dataSource) {
         }
         try {
             T result = work.run(connection);
-            return releaseOrRollBack(connection, savepoint) ? result : work.run(connection);
+            // A failed release undoes the work, so it runs a second time and keeps its savepoint.
+            return tryRelease(connection, savepoint) ? result : work.run(connection);
         } catch (SQLException | RuntimeException | Error failure) {
             try {
                 connection.rollback(savepoint);
-                releaseOrRollBack(connection, savepoint);
+                tryRelease(connection, savepoint);
             } catch (SQLException | RuntimeException lost) {
                 failure.addSuppressed(lost);
                 markRollbackOnly();
@@ -73,6 +75,8 @@ record CallerTransaction(DataSource dataSource) {
                 throw error;
             }
             return work.run(connection);
+        } catch (IllegalArgumentException | IllegalTransactionStateException invalid) {
+            throw invalid; // the email was refused before anything of it was written
         } catch (SQLException | RuntimeException | Error failure) {
             markRollbackOnly(); // nothing else can undo the part that was written
             throw failure;
@@ -83,7 +87,7 @@ record CallerTransaction(DataSource dataSource) {
      * Returns false if it had to roll back to the savepoint instead, because a failed release aborts the transaction. Only
      * PostgreSQL needs the release: it nests savepoints of the same name, which the other databases replace.
      */
-    private static boolean releaseOrRollBack(Connection connection, Savepoint savepoint) throws SQLException {
+    private static boolean tryRelease(Connection connection, Savepoint savepoint) throws SQLException {
         try {
             if (new SessionProbe(connection).isPostgres()) {
                 connection.releaseSavepoint(savepoint);

@@ -144,21 +144,21 @@ final class MailOutboxEndpoint {
         Principal user = security == null ? null : security.getPrincipal();
         OutboxActions actions = outbox.get().asOperator(user == null ? "actuator" : user.getName());
         EmailConditions conditions = new EmailConditions(recipient, reference, kind, since, before);
-        Map<String, @Nullable Object> limits = new TreeMap<>(conditions.byName());
-        limits.put("id", id);
-        limits.put("address", address);
-        limits.put("reason", action.equals("requeue-all") || isReasonCode(reason) ? reason : null);
-        limits.put("filter", filter);
-        limits.put("upTo", upTo);
-        limits.put("matched", matched);
-        limits.values().removeIf(Objects::isNull);
+        Map<String, @Nullable Object> given = new TreeMap<>(conditions.byName());
+        given.put("id", id);
+        given.put("address", address);
+        given.put("reason", ActionFields.isBulk(action) || isReasonCode(reason) ? reason : null);
+        given.put("filter", filter);
+        given.put("upTo", upTo);
+        given.put("matched", matched);
+        given.values().removeIf(Objects::isNull);
         return rejectingBadInput(() -> {
-            ActionFields.check(action, limits, Boolean.TRUE.equals(dryRun));
+            ActionFields.check(action, given, Boolean.TRUE.equals(dryRun));
             return switch (action) {
                 case "discard-queued" -> QueueDiscard.run(actions, filter, dryRun, upTo, matched);
                 case "requeue-all" -> {
                     require(
-                            !limits.isEmpty() || Boolean.TRUE.equals(all),
+                            !given.isEmpty() || Boolean.TRUE.equals(all),
                             "requeue-all needs a filter, or all set to true");
                     yield requeueAll(actions, conditions, reason, dryRun);
                 }
@@ -171,7 +171,7 @@ final class MailOutboxEndpoint {
 
     /** Any other reason is a remark, as in a pause for "maintenance". */
     private static boolean isReasonCode(@Nullable String reason) {
-        return Stream.of(Reason.values()).anyMatch(code -> code.name().equalsIgnoreCase(reason));
+        return Stream.of(Reason.values()).anyMatch(code -> code.name().equals(reason));
     }
 
     /** Returns the id, unless its email fails one of the request's other conditions. */
@@ -182,7 +182,7 @@ final class MailOutboxEndpoint {
                         conditions.matches(email)
                                 && new EmailConditions(address, null, null, null, null).matches(email)
                                 && (!isReasonCode(reason)
-                                        || String.valueOf(email.reason()).equalsIgnoreCase(reason)),
+                                        || String.valueOf(email.reason()).equals(reason)),
                         "The email with this id does not meet the other conditions"));
         return id;
     }

@@ -151,6 +151,7 @@ class LongPollSimulationTest {
         store.isDown = true;
         runUntil(900);
         assertThat(rounds.hasWork()).isTrue();
+        assertThat(rounds.isInTrouble()).isTrue();
         store.isDown = false;
         runUntil(902);
         assertThat(second.state()).isEqualTo(MailState.SENT);

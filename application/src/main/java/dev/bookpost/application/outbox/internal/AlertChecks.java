@@ -78,16 +78,22 @@ final class AlertChecks implements AutoCloseable {
         if (hasNews || (!alerts.isCalm() && now.isBefore(watchUntil))) {
             return true;
         }
-        boolean isWanted = hasChannel || !isIdle;
-        boolean isUrgent = hasChannel && !(isIdle && alerts.isCalm());
         Duration elapsed = Duration.between(checkedAt, now).abs(); // the clock may have been set back
-        return isWanted && elapsed.compareTo(poll) >= 0 && (isUrgent || elapsed.compareTo(WITHOUT_NEWS_EVERY) >= 0);
+        if (elapsed.compareTo(poll) < 0 || (isIdle && !hasChannel)) {
+            return false;
+        }
+        if (hasChannel && (!isIdle || !alerts.isCalm())) {
+            return true;
+        }
+        return elapsed.compareTo(WITHOUT_NEWS_EVERY) >= 0;
     }
 
-    void check() {
+    /** Returns whether all is calm. */
+    boolean check() {
         hasNews = false;
         checkedAt = clock.instant();
         alerts.check();
+        return alerts.isCalm();
     }
 
     /** Checks a last time. The store has no time limit of its own, so that runs on another thread. */

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /** The waits for the store at shutdown. Reading it has no time limit of its own, so they run on another thread. */
 @NullMarked
-record Drain(OutboxStore store, InstantSource clock) {
+final class Drain {
 
     /** Log filters know this name. */
     private static final Logger log = LoggerFactory.getLogger(OutboxRuntime.class);
@@ -25,14 +25,27 @@ record Drain(OutboxStore store, InstantSource clock) {
     private static final Duration TIME_TO_COUNT = Duration.ofSeconds(2);
     private static final Duration POLL = Duration.ofMillis(50);
 
-    /** Whether the database fails, or does not answer within a second. */
+    private final OutboxStore store;
+    private final InstantSource clock;
+    private volatile long unavailableUntil = System.nanoTime();
+
+    Drain(OutboxStore store, InstantSource clock) {
+        this.store = store;
+        this.clock = clock;
+    }
+
+    /** Whether the database fails, or does not answer within a second. A drain and the close that follows it ask only once. */
     boolean isDatabaseUnavailable() {
+        if (System.nanoTime() - unavailableUntil < 0) {
+            return true;
+        }
         try {
             return within(TIME_TO_ANSWER, () -> {
                 store.ping();
                 return false;
             });
         } catch (ExecutionException | TimeoutException e) {
+            unavailableUntil = System.nanoTime() + TIME_TO_ANSWER.toNanos();
             log.info("The database does not answer, so the outbox closes without waiting. Any emails stay queued");
             return true;
         } catch (InterruptedException e) {
@@ -42,14 +55,14 @@ record Drain(OutboxStore store, InstantSource clock) {
     }
 
     /** Waits until no email is due or in flight, or until waiting longer is pointless. It then logs how many are left. */
-    void await(Duration timeout, Runnable afterwards) {
+    void await(Duration timeout, Runnable beforeCounting) {
         long end = System.nanoTime() + timeout.toNanos();
         try {
             int left = within(timeout.plus(TIME_TO_COUNT), () -> {
                 while (isSending(store.stats()) && end - System.nanoTime() > 0) {
                     Thread.sleep(POLL); // other processes send too, so only the store knows when it is done
                 }
-                afterwards.run();
+                beforeCounting.run();
                 return store.activitySince(clock.instant()).waiting();
             });
             if (left > 0) {

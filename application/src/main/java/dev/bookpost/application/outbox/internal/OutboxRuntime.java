@@ -59,10 +59,10 @@ public final class OutboxRuntime implements AutoCloseable {
     private final CachedStats<DelayedEmails> delayed;
     private final Running running = new Running();
     private final AtomicBoolean wasStalled = new AtomicBoolean();
+    private final AtomicBoolean wasInTrouble = new AtomicBoolean();
     private final Drain drain;
     private final AtomicReference<@Nullable UUID> lastEnqueued = new AtomicReference<>();
-    private final AtomicBoolean hasPolledSinceParking = new AtomicBoolean();
-    private volatile boolean hasSkippedDrain;
+    private final AtomicBoolean hasActivitySinceParking = new AtomicBoolean();
     private volatile boolean wasIdle;
     private volatile @Nullable AlertChecks alertChecks;
     private volatile @Nullable FloodAlert floodAlert;
@@ -128,7 +128,28 @@ public final class OutboxRuntime implements AutoCloseable {
         }
         if (alertChecks != null) {
             running.add(alerts); // its last check comes while the dispatchers still report their state
-            running.every(CHECK_PERIOD, () -> alerts.isDue(wasIdle), alerts::check);
+            running.every(CHECK_PERIOD, () -> isAlertCheckDue(alerts), () -> checkAlerts(alerts));
+        }
+    }
+
+    /** Trouble such as an outage of Kafka or the database can begin and end without any email being written. */
+    private boolean isAlertCheckDue(AlertChecks alerts) {
+        boolean isInTrouble = dispatchers.stream().anyMatch(Dispatcher::isInTrouble);
+        if (wasInTrouble.getAndSet(isInTrouble) != isInTrouble) {
+            alerts.onNews();
+        }
+        return alerts.isDue(wasIdle && !isInTrouble);
+    }
+
+    private void checkAlerts(AlertChecks alerts) {
+        if (!alerts.check()) {
+            endRest(); // or emails from another process, which only wait for the next poll, would be reported as a stop
+        }
+    }
+
+    private void endRest() {
+        if (poll().compareTo(DispatcherSettings.DEFAULT.poll()) > 0) {
+            dispatchers.forEach(Dispatcher::wakeUp);
         }
     }
 
@@ -138,21 +159,21 @@ public final class OutboxRuntime implements AutoCloseable {
 
     private void onWritten(Mail mail) {
         lastEnqueued.updateAndGet(id -> mail.id().equals(id) ? null : id);
-        hasPolledSinceParking.set(true);
+        hasActivitySinceParking.set(true);
         Optional.ofNullable(alertChecks).ifPresent(alerts -> alerts.onWritten(mail));
     }
 
     /** A consumer or a provider's event can schedule a retry or unblock a group, while the dispatcher that claims is asleep. */
     private void onWrittenOutsidePolls(Mail mail) {
-        if (!mail.isLeased() && poll().compareTo(DispatcherSettings.DEFAULT.poll()) > 0) {
-            dispatchers.forEach(Dispatcher::wakeUp);
+        if (!mail.isLeased()) {
+            endRest();
         }
     }
 
     /** Parking runs no more often than the polls. */
     private boolean mayNeedParking() {
         return !wasIdle
-                && (hasPolledSinceParking.getAndSet(false)
+                && (hasActivitySinceParking.getAndSet(false)
                         || dispatchers.stream().anyMatch(Dispatcher::hasWork));
     }
 
@@ -175,11 +196,8 @@ public final class OutboxRuntime implements AutoCloseable {
         try {
             isIdle = store.isIdle();
             return isIdle;
-        } catch (RuntimeException e) {
-            onNews();
-            throw e;
         } finally {
-            hasPolledSinceParking.set(true);
+            hasActivitySinceParking.set(true);
             wasIdle = isIdle; // also after a failure, because claims then go on and need parking
         }
     }
@@ -242,8 +260,7 @@ public final class OutboxRuntime implements AutoCloseable {
      * gives up after a second if this process knows of no work and the database does not answer.
      */
     public void drain(Duration timeout) {
-        hasSkippedDrain = isPointlessToWait();
-        if (!hasSkippedDrain) {
+        if (!isPointlessToWait()) {
             dispatchers.forEach(Dispatcher::wakeUp);
             // A short job ends before the periodic check for floods.
             drain.await(timeout, () -> Optional.ofNullable(floodAlert).ifPresent(FloodAlert::check));
@@ -266,8 +283,11 @@ public final class OutboxRuntime implements AutoCloseable {
 
     /** Looks for due emails now instead of at the next poll. */
     public void wakeUp() {
-        dispatchers.forEach(Dispatcher::wakeUp);
-        lastEnqueued.set(null); // the dispatchers know of it now
+        List<Dispatcher> started = dispatchers;
+        started.forEach(Dispatcher::wakeUp);
+        if (!started.isEmpty()) {
+            lastEnqueued.set(null); // they know of it now
+        }
     }
 
     /** Returns statistics that are at most two seconds old, or nothing while the store cannot be read. */
@@ -327,10 +347,9 @@ public final class OutboxRuntime implements AutoCloseable {
     /** Finishes the sends in flight, and stops all background work. */
     @Override
     public synchronized void close() {
-        boolean skipsWaiting = alertChecks != null && (hasSkippedDrain ? !hasWork() : isPointlessToWait());
+        boolean skipsWaiting = alertChecks != null && isPointlessToWait();
         dispatchers = List.of();
         alertChecks = null;
-        hasSkippedDrain = false;
         if (skipsWaiting) {
             running.closeWithoutWaiting();
         } else {

@@ -1,6 +1,7 @@
 package dev.bookpost.application.outbox.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.DelayedEmails;
@@ -30,6 +31,7 @@ class AlertChecksTest {
     private Instant lastSent = Instant.EPOCH;
     private Instant lastDeath;
     private boolean isDatabaseDown;
+    private long channelFailsUntil;
     private AlertChecks checks;
 
     private void start(Duration poll) {
@@ -42,7 +44,7 @@ class AlertChecksTest {
                     case "delayed" -> DelayedEmails.NONE;
                     default -> List.of();
                 });
-        checks = new AlertChecks(store, () -> false, text -> alerts.add(second() + " " + text), poll, () -> now);
+        checks = new AlertChecks(store, () -> false, this::post, poll, () -> now);
     }
 
     private OutboxActivity activitySince(Instant since) {
@@ -53,6 +55,13 @@ class AlertChecksTest {
         MailDesk.Stats stats =
                 new MailDesk.Stats(waiting, waiting, 0, 0, 1, 0, false, new MailDesk.Relay(relay, now, null), null);
         return new OutboxActivity(stats, waiting, 0, lastSent.isBefore(since) ? 0 : 1, lastDeath);
+    }
+
+    private void post(String text) {
+        if (second() < channelFailsUntil) {
+            throw new IllegalStateException("The pager is down");
+        }
+        alerts.add(second() + " " + text);
     }
 
     private long second() {
@@ -108,6 +117,20 @@ class AlertChecksTest {
         assertThat(alerts)
                 .filteredOn(alert -> alert.contains("Some emails failed"))
                 .hasSize(2);
+    }
+
+    @Test
+    void checks_go_on_for_a_minute_after_the_channel_has_thrown() {
+        start(HOUR);
+        lastDeath = now;
+        channelFailsUntil = 1;
+        assertThatThrownBy(checks::check).hasMessage("The pager is down");
+        now = now.plusSeconds(5);
+        runUntil(600);
+
+        assertThat(checkSeconds)
+                .as("the store reserves an alert for 30 seconds")
+                .contains(35L);
     }
 
     @Test

@@ -278,6 +278,23 @@ abstract class CallerTransactionContract extends StoreFixture {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"JDBC", "JPA"})
+    void an_invalid_email_keeps_the_order_even_without_a_savepoint(Kind kind) {
+        SavepointFailure failure = new SavepointFailure(SavepointCall.SET, Refusal.BY_DRIVER);
+        TransactionalOutbox emails = contexts.get(kind).getBean(TransactionalOutbox.class);
+
+        inTransaction(kind, status -> {
+            insertOrder(kind);
+            failure.open();
+            Throwable thrown = catchThrowable(() -> emails.enqueue(OutgoingEmail.to(ANN)));
+            failure.close();
+            assertThat(thrown).isInstanceOf(IllegalArgumentException.class);
+        });
+
+        assertThat(isOrderCommitted()).isTrue();
+    }
+
     /** Also fails the statement with that number, unless it is 0. Returns whether the emails were committed. */
     private boolean sendTwoDuring(SavepointFailure failure, Kind kind, int failingStatement) {
         long before = database.emailsTo(ANN);

@@ -69,6 +69,18 @@ abstract class RestContract extends StoreFixture {
     }
 
     @Test
+    void discarding_the_first_email_of_a_group_sends_the_next_without_a_poll() {
+        UUID scheduled = commit(welcome(ANN).group("order").dueAt(Instant.now().plus(HOUR)));
+        outbox = builder().pollInterval(HOUR).open();
+        Eventually.until(() -> database.reportsThatLast(HOUR).equals(List.of(1L, 1L)));
+        UUID next = commit(welcome(ANN).group("order"));
+
+        outbox.tryDiscard(scheduled);
+
+        Eventually.until(() -> status(next).state() == MailState.SENT);
+    }
+
+    @Test
     void with_an_hourly_poll_it_counts_as_running_and_retries_and_resends_on_time() {
         gateway.answerWith(mail -> new SendOutcome.Rejected(new Reply(450, "450 Busy"), null, true, false));
         outbox = builder()

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
@@ -101,6 +102,10 @@ class ClosingTest extends SpringHost {
             outbox.wakeUp();
         }
 
+        assertDeliversOnceTheDatabaseAnswers();
+    }
+
+    private void assertDeliversOnceTheDatabaseAnswers() {
         CompletableFuture<Void> exit = CompletableFuture.runAsync(() -> {
             outbox.drain(Duration.ofMinutes(1));
             outbox.close();
@@ -110,6 +115,30 @@ class ClosingTest extends SpringHost {
 
         assertThat(exit).succeedsWithin(Eventually.LONGEST);
         assertThat(provider.recipients()).containsExactly(ANN);
+    }
+
+    @Test
+    void an_email_from_before_the_start_is_waited_for_too() {
+        AtomicBoolean isSlow = new AtomicBoolean();
+        outbox = MailOutbox.builder(new DelegatingDataSource(stoppable) {
+                    @Override
+                    public Connection getConnection() throws SQLException {
+                        return isSlow.get() || Thread.currentThread().getName().equals("outbox")
+                                ? super.getConnection()
+                                : pool.getConnection();
+                    }
+                })
+                .skipMigrations()
+                .smtp(MailServer.unencrypted("127.0.0.1", provider.port()))
+                .from("hello@shop.example")
+                .build();
+        commit(welcome(ANN));
+        outbox.wakeUp();
+        stopDatabase();
+        outbox.start();
+        isSlow.set(true);
+
+        assertDeliversOnceTheDatabaseAnswers();
     }
 
     @Test
