@@ -126,7 +126,7 @@ public final class AlertOperatorUseCase {
         check(clock.instant().isBefore(startedAt.plus(DelayedEmails.AFTER)) ? Duration.ZERO : STABLE_AFTER);
     }
 
-    /** Whether the last check found no waiting email and nothing to announce by now, so that the next one can wait for news. */
+    /** Whether the last check found no due email and nothing to announce by now, so that the next one can wait for news. */
     public boolean isCalm() {
         return clock.instant().isBefore(calmUntil);
     }
@@ -157,10 +157,12 @@ public final class AlertOperatorUseCase {
                 .forEach(alert -> announce(alert.kind(), alert.active(), alert.message()));
         new DelayAlerts(alerts, this::post).check(delayed.get(), activity, stopped && stableAfter.isPositive(), now);
         checkedAt = now;
-        boolean hasProblem = !activity.stats().paused() && (stopped || activity.waiting() > 0);
+        MailDesk.Stats stats = activity.stats();
+        boolean hasProblem = !stats.paused() && (stopped || stats.due() + stats.sending() + stats.published() > 0);
         boolean hasUnsentAlert = now.isBefore(postFailedAt.plus(REPOST_WITHIN));
         if (!hasProblem && !hasUnsentAlert && !isConfirmingChange && !failover.isConfirmingChange()) {
-            calmUntil = nextChange;
+            boolean mayBecomeDelayed = !stats.paused() && activity.waiting() > 0;
+            calmUntil = mayBecomeDelayed ? now.plus(STABLE_AFTER) : nextChange;
         }
     }
 

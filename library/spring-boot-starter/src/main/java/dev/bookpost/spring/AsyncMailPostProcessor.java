@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
@@ -104,7 +105,7 @@ final class AsyncMailPostProcessor implements BeanPostProcessor, SmartInitializi
         if (!beans.containsBean(name)) {
             throw new OutboxSetupException(
                     "bookpost.outbox.async-beans lists '" + name + "', but there is no such bean.",
-                    "List bean names, such as mailService.");
+                    "List bean names. Those with @Async methods are " + new TreeSet<>(asyncBeans) + ".");
         }
         if (beans.containsSingleton(name)
                 && !asyncBeans.contains(name)

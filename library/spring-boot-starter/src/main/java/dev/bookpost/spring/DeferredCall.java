@@ -3,6 +3,7 @@ package dev.bookpost.spring;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
@@ -15,6 +16,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 final class DeferredCall implements TransactionSynchronization {
 
     private static final Logger log = LoggerFactory.getLogger(DeferredCall.class);
+    private static final Set<String> REPORTED_AS_REJECTED = ConcurrentHashMap.newKeySet();
 
     private final String name;
     private final MethodInvocation call;
@@ -84,8 +86,11 @@ final class DeferredCall implements TransactionSynchronization {
         try {
             call.proceed();
         } catch (RuntimeException rejected) { // not the method's own: Spring gives those to its exception handler
-            log.debug(
-                    "The executor rejected the @Async method {}, which runs on the committing thread", name, rejected);
+            if (REPORTED_AS_REJECTED.add(name)) {
+                log.info(
+                        "The executor rejected a call of the @Async method {}. Such calls run on the committing thread",
+                        name);
+            }
             call.proceed(); // continues after Spring's async interceptor, as the executor's task would have
         }
     }

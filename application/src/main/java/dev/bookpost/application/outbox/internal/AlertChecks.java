@@ -88,12 +88,13 @@ final class AlertChecks implements AutoCloseable {
         return elapsed.compareTo(WITHOUT_NEWS_EVERY) >= 0;
     }
 
-    /** Returns whether all is calm. */
+    /** Returns whether it has found something unexpected, such as due emails that another process enqueued. */
     boolean check() {
+        boolean isRoutine = !clock.instant().isBefore(watchUntil);
         hasNews = false;
         checkedAt = clock.instant();
         alerts.check();
-        return alerts.isCalm();
+        return isRoutine && !alerts.isCalm();
     }
 
     /** Checks a last time. The store has no time limit of its own, so that runs on another thread. */

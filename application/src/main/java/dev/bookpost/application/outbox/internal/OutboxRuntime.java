@@ -142,7 +142,7 @@ public final class OutboxRuntime implements AutoCloseable {
     }
 
     private void checkAlerts(AlertChecks alerts) {
-        if (!alerts.check()) {
+        if (alerts.check()) {
             endRest(); // or emails from another process, which only wait for the next poll, would be reported as a stop
         }
     }

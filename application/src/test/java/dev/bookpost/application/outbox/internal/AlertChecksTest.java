@@ -28,6 +28,7 @@ class AlertChecksTest {
     private final List<String> alerts = new ArrayList<>();
     private RelayState relay = RelayState.REACHABLE;
     private int waiting;
+    private int due;
     private Instant lastSent = Instant.EPOCH;
     private Instant lastDeath;
     private boolean isDatabaseDown;
@@ -53,7 +54,7 @@ class AlertChecksTest {
             throw new IllegalStateException("Unavailable");
         }
         MailDesk.Stats stats =
-                new MailDesk.Stats(waiting, waiting, 0, 0, 1, 0, false, new MailDesk.Relay(relay, now, null), null);
+                new MailDesk.Stats(waiting, due, 0, 0, 1, 0, false, new MailDesk.Relay(relay, now, null), null);
         return new OutboxActivity(stats, waiting, 0, lastSent.isBefore(since) ? 0 : 1, lastDeath);
     }
 
@@ -70,7 +71,7 @@ class AlertChecksTest {
 
     private void runUntil(long end) {
         for (; second() < end; now = now.plusSeconds(5)) {
-            if (checks.isDue(waiting == 0)) {
+            if (checks.isDue(due == 0)) {
                 checks.check();
             }
         }
@@ -102,6 +103,27 @@ class AlertChecksTest {
                 .map(alert -> alert.replaceFirst(":.*", ""))
                 .containsExactly("630 Email sending has stopped", "930 Email sending has recovered.");
         assertThat(checkSeconds).allMatch(second -> second == 0 || (second >= 600 && second <= 930));
+    }
+
+    @Test
+    void an_email_that_waits_for_its_retry_is_checked_twice_a_minute_and_not_for_long() {
+        start(HOUR);
+        waiting = 1;
+        runUntil(3_000);
+
+        assertThat(checkSeconds).hasSize(40).endsWith(1_170L);
+    }
+
+    @Test
+    void due_emails_are_unexpected_unless_this_process_has_had_news() {
+        start(HOUR);
+        runUntil(3_600);
+        waiting = 1;
+        due = 1;
+        assertThat(checks.check()).isTrue();
+
+        checks.onNews();
+        assertThat(checks.check()).isFalse();
     }
 
     @Test
