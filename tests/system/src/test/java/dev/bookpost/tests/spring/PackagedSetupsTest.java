@@ -210,6 +210,7 @@ class PackagedSetupsTest {
                     sendingFrom(Invitations.class),
                     "bookpost.outbox.async-after-commit=true",
                     "bookpost.outbox.async-beans=inviter",
+                    "spring.datasource.url=" + h2(), // the first run migrates it, which takes two connections
                     "spring.datasource.hikari.maximum-pool-size=" + (setup == Invitations.Setup.FULL_POOL ? 1 : 5),
                     "job.invitations=" + setup);
 
