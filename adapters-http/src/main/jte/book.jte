@@ -49,7 +49,7 @@
             <input type="hidden" name="key" value="${choice.wish().requestKey()}">
             @if(page.member().isEmpty())
               @template.who(form = form, expectsMember = lacksPass)
-              <p class="small known"><a href="${page.base()}/sign-in" target="_blank">${page.text("book.forgot")}</a></p>
+              <p class="small known"><a href="${choice.signInLink()}" target="_blank">${page.text("book.forgot")}</a></p>
             @else
               @template.member(page = page)
             @endif

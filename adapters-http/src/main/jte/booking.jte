@@ -25,6 +25,7 @@
       @if(!own)
         @template.back(page = page, start = start)
       @endif
+      @template.done(form = booked.form())
       @template.problem(form = booked.form())
       <div class="panel pair ${booked.look().tone}">
         <div class="stack">
@@ -60,6 +61,7 @@
         !{var more = !own ? request : booked.look().isCalledOff() ? "" : summary.cost();}
         <div class="stack tight"><p>${status}</p>@if(!more.isEmpty())<p>${more}</p>@endif</div>
       @endif
+      @if(own)@template.unconfirmed(page = page)@endif
       @if(!own)@template.calls(page = page, filter = Reach.of(booking), back = "/bookings/" + id)@endif
       @template.attendance(booked = booked, target = base + "/bookings/" + id)
       @if(booked.canBeApproved())
@@ -73,17 +75,19 @@
           @if(own && booked.look() == Look.CONFIRMED)
             <a class="btn go" href="${base}/bookings/${id}/calendar.ics">@template.icon(name = "cal")${page.text("booking.calendar")}</a>
           @endif
-          @if(booked.canBeMoved())
+          @if(booked.offersChanges() && booked.canBeMoved())
             @template.movelink(booked = booked, css = "btn")
           @endif
           @if(booked.canChangeEnd())
-          <a class="btn" href="${base}/bookings/${id}/end">${page.text("booking.end")}</a>
-        @endif
-        @if(!booked.canBeApproved() || !request.isEmpty())
+            <a class="btn" href="${base}/bookings/${id}/end">${page.text("booking.end")}</a>
+          @endif
+          @if(booked.offersChanges() && (!booked.canBeApproved() || !request.isEmpty()))
             <a class="btn danger" href="${base}/bookings/${id}/cancel">${page.text(booked.look() == Look.OFFERED ? "waitlist.decline" : !request.isEmpty() ? "series.cancel.one" : "booking.cancel." + (own ? state.status() : "CONFIRMED"))}</a>
           @endif
         @elseif(own)
-          <a class="btn go" href="${base}/resources/${resource.id().toString()}">${page.text("booking-cancelled.button")}</a>
+          !{var retry = booked.retryLink();}
+          @if(retry.isPresent())<a class="btn go" href="${retry.get()}">${page.text("booking.retry")}</a>@endif
+          <a class="${retry.isPresent() ? "btn" : "btn go"}" href="${base}/resources/${resource.id().toString()}">${page.text("booking-cancelled.button")}</a>
         @endif
       </div>
     </div>

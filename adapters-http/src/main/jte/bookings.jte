@@ -7,6 +7,7 @@
   <div class="stack airy">
     <div class="line"><h1>${page.text("nav.bookings")}</h1>@if(!none)<a class="btn go end" href="${base}/">${page.text("home.title")}</a>@endif</div>
     @template.done(form = my.query())
+    @template.unconfirmed(page = page)
     @if(!my.passes().isEmpty())
       <section class="stack"><h2>${page.text("passes")}</h2>@template.passes(page = page, passes = my.passes())</section>
     @endif

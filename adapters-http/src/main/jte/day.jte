@@ -22,6 +22,7 @@
         </details>
       @endif
     </div>
+    @template.done(form = form)
     <div id="calls">@template.calls(page = page, filter = Reach.anyTime(null), back = "/studio/day?day=" + date, unfolded = 2)</div>
     <section class="stack" id="requests">
       @if(!day.requests().shown().isEmpty())

@@ -4,3 +4,4 @@
 @if(problem != null)
   <p class="panel bad" role="alert" tabindex="-1" autofocus>${problem}</p>
 @endif
+@if(form.waitsForAddress())@template.unconfirmed(page = form.page())@endif

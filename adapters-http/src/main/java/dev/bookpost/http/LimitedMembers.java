@@ -9,13 +9,19 @@ import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.http.Limits.Limit;
 import io.javalin.http.Context;
+import java.time.Instant;
 
 /** What strangers could abuse, as often as it is allowed. The API and the pages both come here. */
 public record LimitedMembers(Members members, Accounts accounts, Limits limits) {
 
     public Member signUp(Context ctx, String email, String password, Profile profile) {
+        return signUp(ctx, email, password, profile, null);
+    }
+
+    /** @param welcomeAt when the email that asks to confirm the address is due, or null for at once */
+    public Member signUp(Context ctx, String email, String password, Profile profile, Instant welcomeAt) {
         limits.count(ctx, Limit.SIGN_UPS);
-        return limits.countMail(ctx, email, () -> members.signUp(email, password, profile));
+        return limits.countMail(ctx, email, () -> members.signUp(email, password, profile, welcomeAt));
     }
 
     public Session signIn(Context ctx, String email, String password) {
@@ -33,8 +39,13 @@ public record LimitedMembers(Members members, Accounts accounts, Limits limits) 
     }
 
     public void forgotPassword(Context ctx, String email) {
+        forgotPassword(ctx, email, null);
+    }
+
+    /** @param returnPath the page to continue on after the reset, or null */
+    public void forgotPassword(Context ctx, String email, String returnPath) {
         limits.countMail(ctx, email, () -> {
-            members.forgotPassword(email);
+            members.forgotPassword(email, returnPath);
             return null;
         });
     }

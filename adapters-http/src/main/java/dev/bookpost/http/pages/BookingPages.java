@@ -36,7 +36,8 @@ public record BookingPages(Pages pages) {
 
     public void addTo(RoutesConfig routes) {
         routes.get("/bookings", this::list);
-        routes.get("/bookings/{id}", ctx -> pages.render(ctx, "booking.jte", booked(ctx)));
+        routes.get("/bookings/{id}", ctx ->
+                pages.render(ctx, "booking.jte", booked(ctx, Form.ofQuery(pages.page(ctx), ctx))));
         routes.get("/bookings/{id}/calendar.ics", this::calendar);
         routes.get("/bookings/{id}/cancel", ctx -> {
             Booked booked = booked(ctx);
@@ -110,6 +111,19 @@ public record BookingPages(Pages pages) {
             return isAhead()
                     && (page().runsDesk() || isOwn() && booking.slot().start().isAfter(form.page().now())
                             && !ChangePolicy.isAttended(booking));
+        }
+
+        /** Staff who want to change the booking of someone who is present clear the attendance first. */
+        boolean offersChanges() {
+            return canBeChanged() && !ChangePolicy.isAttended(booking);
+        }
+
+        /** Returns where to book this time again, if the request expired before it started. */
+        Optional<String> retryLink() {
+            boolean expired = booking.state().failure() == BookingState.Failure.HOLD_EXPIRED;
+            return expired && booking.slot().start().isAfter(form.page().now())
+                    ? Optional.of(page().base() + Destination.choice(resource.id(), booking.slot()))
+                    : Optional.empty();
         }
 
         boolean canBeMoved() {

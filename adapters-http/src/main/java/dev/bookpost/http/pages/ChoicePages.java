@@ -2,6 +2,7 @@ package dev.bookpost.http.pages;
 
 import dev.bookpost.application.booking.Bookings.Wish;
 import dev.bookpost.application.studio.internal.BookingSummaries;
+import dev.bookpost.application.waitlist.Waitlists;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.booking.Booking;
@@ -11,6 +12,7 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.pass.Pass;
 import dev.bookpost.http.Limits;
 import dev.bookpost.http.pages.BookingPages.Booked;
+import dev.bookpost.http.pages.SignInPages.Arrival;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.validation.Validator;
@@ -62,6 +64,11 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
             return moving != null && moving.isLate() && !form.page().runsDesk();
         }
 
+        /** A password reset that starts there comes back to this time. */
+        String signInLink() {
+            return form.page().base() + "/sign-in?back=" + Pages.encode(Destination.choice(resource.id(), wish.slot()));
+        }
+
         String weeklyLink() {
             return form.page().base() + SeriesPage.path(resource.id(), wish.slot());
         }
@@ -102,19 +109,32 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
             return;
         }
         Form form = Form.of(pages.page(ctx), ctx);
+        Member owedLink = null;
         try {
             boolean isKnown = form.page().member().isPresent() || ctx.queryParam("move") != null;
-            Member member = isKnown ? pages.member(form.page()) : signIn.enter(ctx, form);
+            boolean needsConfirmation = pages.useCases().approvals().confirmedEmailOnly();
+            Arrival arrival = isKnown
+                    ? new Arrival(pages.member(form.page()), false)
+                    : signIn.enter(ctx, form, needsConfirmation ? pages.newcomers().postponedWelcome() : null);
+            Member member = arrival.member();
+            owedLink = arrival.signedUp() && needsConfirmation ? member : null;
             form = new Form(form.page().with(member), form.fields(), null);
             Choice choice = choice(ctx, form);
             if (choice.held().isPresent() && form.typed("again").isEmpty()) {
                 pages.render(ctx.status(409), "book.jte", choice);
                 return;
             }
-            limits.countBooking(ctx, member, pages.useCases().approvals().waitsForAddress(member));
+            boolean unconfirmed = pages.useCases().approvals().waitsForAddress(member);
+            limits.countBooking(ctx, member, unconfirmed);
             if (form.has("waitlist")) {
                 Wish wish = choice.wish();
-                pages.useCases().waitlists().join(member, member.id(), wish.resourceId(), wish.slot(), wish.note());
+                Waitlists waitlists = pages.useCases().waitlists();
+                if (unconfirmed && !member.role().runsDesk()) {
+                    waitlists.joinOnceConfirmed(member, wish.resourceId(), wish.slot(), wish.note());
+                    owedLink = member;
+                } else {
+                    waitlists.join(member, member.id(), wish.resourceId(), wish.slot(), wish.note());
+                }
                 pages.go(ctx, "/bookings");
                 return;
             }
@@ -126,6 +146,10 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
             Choice choice = choice(ctx, form.refused(ctx, refusal));
             boolean aboutTime = refusal.code() == Code.SLOT_TAKEN || !refusal.alternatives().isEmpty();
             Booked.change(pages, ctx, choice.moving(), aboutTime ? "taken.jte" : "book.jte", choice);
+        } finally {
+            if (owedLink != null) {
+                pages.newcomers().sendOneLink(owedLink);
+            }
         }
     }
 }

@@ -5,6 +5,7 @@ import dev.bookpost.application.member.Profile;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.booking.OpeningHours;
+import dev.bookpost.domain.text.Texts;
 import dev.bookpost.http.Json;
 import dev.bookpost.http.Problem;
 import io.javalin.http.Context;
@@ -12,8 +13,10 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 /**
  * What somebody typed, to be given back with what is wrong with it.
@@ -44,6 +47,11 @@ record Form(Page page, Map<String, List<String>> fields, Refusal refusal) {
         return new Form(page, fields, why);
     }
 
+    /** Reads the query string, which is where a redirect asks for a confirmation. */
+    static Form ofQuery(Page page, Context ctx) {
+        return new Form(page, ctx.queryParamMap(), null);
+    }
+
     /** Empty if nothing was. */
     String typed(String field) {
         return fields.getOrDefault(field, List.of()).stream().findFirst().orElse("");
@@ -52,6 +60,16 @@ record Form(Page page, Map<String, List<String>> fields, Refusal refusal) {
     /** Of several fields with this name, but for those that are empty. */
     List<String> all(String field) {
         return fields.getOrDefault(field, List.of()).stream().filter(typed -> !typed.isBlank()).toList();
+    }
+
+    /** Reads the fields that stand behind a dot, such as {@code hours.mon}, by the name of the part. */
+    Map<String, String> parts(String field, List<String> parts) {
+        return parts.stream().collect(Collectors.toMap(part -> part, part -> typed(field + "." + part)));
+    }
+
+    /** Reads a text in every language. */
+    Map<String, String> translations(String field) {
+        return parts(field, Texts.LANGUAGES.stream().map(Locale::getLanguage).toList());
     }
 
     /** @param before what stood in the field */
@@ -85,6 +103,10 @@ record Form(Page page, Map<String, List<String>> fields, Refusal refusal) {
     /** @return null: nothing is wrong but single fields */
     String problem() {
         return refusal == null || !faults().isEmpty() ? null : page.texts().fault(refusal.detail());
+    }
+
+    boolean waitsForAddress() {
+        return refusal != null && refusal.code() == Refusal.Code.EMAIL_UNCONFIRMED;
     }
 
     /** By field. */

@@ -1,6 +1,8 @@
 package dev.bookpost.http.pages;
 
-import dev.bookpost.application.booking.Bookings;
+import static java.util.Objects.requireNonNullElse;
+
+import dev.bookpost.application.member.Members;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.MemberRepository.Proof;
@@ -30,17 +32,26 @@ public record MailLinkPages(Pages pages) {
         }
     }
 
-    /** @param firstPassword the member is signing up, so there is no old password to speak of */
+    /** @param firstPassword the member has no password yet */
     record Question(Form form, Link about, Proof proof, boolean firstPassword) {
         /** The start of the catalogue keys for this page. */
         String keys() {
-            return firstPassword ? "first-password" : about.text();
+            return firstPassword && about == Link.RESET ? "first-password" : about.text();
         }
 
 
         /** Who has not signed in as the owner of the address has not proved to know the password. */
         boolean asksForPassword() {
             return about == Link.RESET || about == Link.CONFIRM && !isOwner() && !proof.changesAddress();
+        }
+
+        /** Whether the member chose a password when signing up, and has to be told why that is not enough. */
+        boolean asksForPasswordAgain() {
+            return about == Link.CONFIRM && asksForPassword() && !firstPassword;
+        }
+
+        Optional<String> awaitedTime() {
+            return about == Link.UNSUBSCRIBE ? Optional.empty() : new Unconfirmed(form.page(), proof.member()).awaitedTime();
         }
 
         boolean asksForCurrentPassword() {
@@ -61,27 +72,31 @@ public record MailLinkPages(Pages pages) {
         String token = ctx.queryParamAsClass("token", String.class).get();
         Proof proof = pages.useCases().members().read(Purpose.valueOf(link.name()), token);
         if (link == Link.CONFIRM && proof.member().hasConfirmed(proof.address())) {
-            thank(ctx, link);
+            thank(ctx, link, pages.page(ctx));
         } else {
             Form form = new Form(pages.page(ctx), Map.of(), refusal);
-            pages.render(ctx, "question.jte", new Question(form, link, proof, returnPath(link, token).isPresent()));
+            boolean firstPassword = pages.useCases().members().hasNoPassword(proof.member().email().value());
+            pages.render(ctx, "question.jte", new Question(form, link, proof, firstPassword));
         }
     }
 
     private void act(Context ctx, Link link) {
         String token = ctx.queryParamAsClass("token", String.class).get();
-        String password = link == Link.CONFIRM ? ctx.formParam("password") : null;
-        Optional<Bookings.Visit> held = link == Link.CONFIRM ? heldBooking(token) : Optional.empty();
-        Optional<String> returnPath = returnPath(link, token);
-        Optional<String> email = returnPath.map(
-                unused -> pages.useCases().members().read(Purpose.RESET, token).member().email().value());
+        if (link == Link.UNSUBSCRIBE) {
+            pages.useCases().accounts().unsubscribe(token);
+            thank(ctx, link, pages.page(ctx));
+            return;
+        }
+        String password = ctx.formParam("password"); // first, so that an unreadable form is reported as such
+        Members members = pages.useCases().members();
+        Proof proof = members.read(Purpose.valueOf(link.name()), token);
+        Destination destination = new Destination(pages.newcomers());
+        Optional<String> planned = members.returnPath(token).or(() -> destination.heldBooking(proof.member()));
         try {
-            switch (link) {
-                case CONFIRM -> pages.limited().confirm(
-                        ctx, token, pages.session(ctx), password, ctx.formParam("currentPassword"));
-                case RESET -> pages.useCases().members()
-                        .resetPassword(token, ctx.formParamAsClass("password", String.class).get());
-                case UNSUBSCRIBE -> pages.useCases().accounts().unsubscribe(token);
+            if (link == Link.CONFIRM) {
+                pages.limited().confirm(ctx, token, pages.session(ctx), password, ctx.formParam("currentPassword"));
+            } else {
+                members.resetPassword(token, ctx.formParamAsClass("password", String.class).get());
             }
         } catch (Refusal refusal) {
             if (!refusal.faults().containsKey("password") && !refusal.faults().containsKey("currentPassword")) {
@@ -90,36 +105,42 @@ public record MailLinkPages(Pages pages) {
             open(ctx.status(400), link, refusal);
             return;
         }
-        if (returnPath.isPresent()) {
-            pages.signIn(ctx, pages.limited().signIn(ctx, email.orElseThrow(), ctx.formParam("password")));
-            pages.go(ctx, returnPath.get());
-            return;
+        Member member = proof.member().withConfirmed(requireNonNullElse(proof.address(), proof.member().email()));
+        Optional<String> next = destination.joinWaitlist(member)
+                .or(() -> planned)
+                .or(() -> link == Link.CONFIRM ? Optional.of(Destination.start(member)) : Optional.empty());
+        boolean usedBefore = link == Link.CONFIRM && proof.member().hasConfirmed(proof.address());
+        if (!signIn(ctx, member, usedBefore)) {
+            thank(ctx, link, pages.page(ctx));
+        } else if (next.isPresent()) {
+            pages.go(ctx, next.get());
+        } else {
+            thank(ctx, link, pages.page(ctx).with(member));
         }
-        held.ifPresentOrElse(visit -> showBooking(ctx, visit), () -> thank(ctx, link));
     }
 
-    private Optional<String> returnPath(Link link, String token) {
-        return link == Link.RESET ? pages.useCases().members().returnPath(token) : Optional.empty();
+    /**
+     * Signs in with the password that was just typed, so a link alone never opens a session. Returns false if the
+     * browser has neither a password nor the member's session.
+     *
+     * @param usedBefore the link has set no password this time, so the typed one may be a guess
+     */
+    private boolean signIn(Context ctx, Member member, boolean usedBefore) {
+        Members members = pages.useCases().members();
+        if (members.findBySession(pages.session(ctx)).map(Member::id).equals(Optional.of(member.id()))) {
+            return true;
+        }
+        String password = ctx.formParam(ctx.formParam("password") == null ? "currentPassword" : "password");
+        if (password == null || members.hasNoPassword(member.email().value())) {
+            return false;
+        }
+        pages.signIn(ctx, usedBefore
+                ? pages.limited().signIn(ctx, member.email().value(), password)
+                : members.signIn(member.email().value(), password, ctx.userAgent()));
+        return true;
     }
 
-    /** Finds the booking that is waiting for this confirmation. */
-    private Optional<Bookings.Visit> heldBooking(String token) {
-        Member member = pages.useCases().members().read(Purpose.CONFIRM, token).member();
-        return pages.useCases().bookings().upcoming(member).stream()
-                .filter(visit -> !member.emailConfirmed() && visit.booking().state().holdUntil() != null)
-                .findFirst();
-    }
-
-    record Confirmed(Page page, Bookings.Visit visit, Look look) {}
-
-    private void showBooking(Context ctx, Bookings.Visit held) {
-        Page page = pages.page(ctx);
-        Bookings.Visit visit = pages.useCases().bookings().visit(held.member(), held.booking().id());
-        pages.render(ctx, "confirmed.jte", new Confirmed(page, visit, Look.of(visit.booking(), page.now(), false)));
-    }
-
-    private void thank(Context ctx, Link link) {
-        Page page = pages.page(ctx);
+    private void thank(Context ctx, Link link, Page page) {
         pages.render(ctx, "message.jte", new Message(page, page.text(link.text() + ".done"), link != Link.UNSUBSCRIBE));
     }
 }

@@ -4,9 +4,10 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.member.Members.Session;
 import dev.bookpost.application.member.Profile;
+import dev.bookpost.application.member.internal.Newcomers;
+import dev.bookpost.application.timetable.internal.Announcements;
 import dev.bookpost.application.timetable.internal.ClassMoves;
 import dev.bookpost.application.timetable.internal.ClosedBookings;
-import dev.bookpost.application.timetable.internal.Announcements;
 import dev.bookpost.application.timetable.internal.Rosters;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
@@ -97,6 +98,10 @@ public record Pages(UseCases useCases, HttpSettings settings, LimitedMembers lim
 
     ClassMoves classMoves() {
         return new ClassMoves(useCases.bookings().transactions(), useCases.approvals().lifecycle(), useCases.clock());
+    }
+
+    Newcomers newcomers() {
+        return Unconfirmed.newcomers(useCases);
     }
 
     Announcements announcements() {

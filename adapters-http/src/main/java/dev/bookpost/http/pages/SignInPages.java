@@ -12,7 +12,9 @@ import dev.bookpost.http.LimitedMembers;
 import dev.bookpost.http.pages.Pages.Message;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
+import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Signing up, in and out. */
@@ -40,11 +42,11 @@ public record SignInPages(Pages pages, LimitedMembers limited) {
         }
         try {
             if (form.typed("forgot").isEmpty()) {
-                String start = enter(ctx, form).role() == Role.MEMBER ? "/" : "/studio/day";
+                String start = enter(ctx, form, null).member().role() == Role.MEMBER ? "/" : "/studio/day";
                 String back = requireNonNullElse(ctx.queryParam("back"), "");
                 pages.go(ctx, PATH.matcher(back).matches() ? back : start);
             } else {
-                limited.forgotPassword(ctx, form.typed("email"));
+                limited.forgotPassword(ctx, form.typed("email"), returnPath(ctx).orElse(null));
                 pages.render(ctx, "message.jte", new Message(form.page(), form.page().text("forgot.done"), false));
             }
         } catch (Refusal refusal) {
@@ -52,15 +54,24 @@ public record SignInPages(Pages pages, LimitedMembers limited) {
         }
     }
 
-    /** Signs in the person who filled in this form. New members get an account first. */
-    Member enter(Context ctx, Form form) {
+    /** @param signedUp this request created the account */
+    record Arrival(Member member, boolean signedUp) {}
+
+    /**
+     * Signs in the person who filled in this form. New members get an account first.
+     *
+     * @param welcomeAt when a new member's welcome email is due, or null for at once
+     */
+    Arrival enter(Context ctx, Form form, Instant welcomeAt) {
+        boolean signedUp = false;
         String email = form.typed("email");
         String password = form.typed(form.isOfNewMember() ? "newPassword" : "password");
         if (form.isOfNewMember()) {
             String locale = form.page().texts().locale().toLanguageTag();
             try {
                 limited.signUp(ctx, email, password, new Profile(
-                        form.typed("name"), form.typedOr("phone", null), locale, null, null));
+                        form.typed("name"), form.typedOr("phone", null), locale, null, null), welcomeAt);
+                signedUp = true;
             } catch (Refusal refusal) {
                 if (refusal.code() != Code.EMAIL_TAKEN) {
                     throw refusal;
@@ -68,22 +79,23 @@ public record SignInPages(Pages pages, LimitedMembers limited) {
             }
         }
         if (!form.page().consoleOnly() && pages.useCases().members().hasNoPassword(email)) {
-            limited.offerFirstPassword(ctx, email, returnPath(ctx));
+            limited.offerFirstPassword(ctx, email, returnPath(ctx).orElse("/"));
             throw new Refusal(Map.of("email", "fault.email.invited"));
         }
         Session session = limited.signIn(ctx, email, password);
-        pages.signIn(ctx, session);
-        return session.member();
+        Member member = pages.useCases().accounts().adoptLanguage(session.member(), form.page().texts().locale());
+        pages.signIn(ctx, new Session(member, session.token()));
+        return new Arrival(member, signedUp);
     }
 
-    /** Returns the page on which to continue after signing up: this one, or the one that led to the sign-in page. */
-    private static String returnPath(Context ctx) {
+    /** Returns the page on which to continue after an emailed link: this one, or the one that led to the sign-in page. */
+    private static Optional<String> returnPath(Context ctx) {
         String here = ctx.path() + (ctx.queryString() == null ? "" : "?" + ctx.queryString());
         if (ctx.formParam("start") != null) { // another time was chosen because the first was taken
             here = ctx.path() + "?start=" + Pages.encode(ctx.formParam("start")) + "&minutes=" + Pages.encode(
                     requireNonNullElse(ctx.formParam("minutes"), requireNonNullElse(ctx.queryParam("minutes"), "")));
         }
         String path = ctx.path().equals("/sign-in") ? requireNonNullElse(ctx.queryParam("back"), "") : here;
-        return path.length() <= MAX_RETURN_PATH && PATH.matcher(path).matches() ? path : "/";
+        return path.length() <= MAX_RETURN_PATH && PATH.matcher(path).matches() ? Optional.of(path) : Optional.empty();
     }
 }

@@ -94,6 +94,14 @@ public record JooqMemberRepository(DSLContext db) implements MemberRepository {
     }
 
     @Override
+    public boolean setLanguageChosen(Member member, boolean chosen) {
+        return db.update(MEMBER)
+                .set(MEMBER.LANGUAGE_CHOSEN, chosen)
+                .where(MEMBER.ID.eq(member.id()), MEMBER.LANGUAGE_CHOSEN.ne(chosen))
+                .execute() == 1;
+    }
+
+    @Override
     public Member get(UUID id) {
         return toMember(db.fetchSingle(MEMBER, MEMBER.ID.eq(id)));
     }
@@ -180,6 +188,7 @@ public record JooqMemberRepository(DSLContext db) implements MemberRepository {
         db.deleteFrom(FAMILY_CONTACT)
                 .where(FAMILY_CONTACT.MEMBER_ID.eq(member.id()).or(FAMILY_CONTACT.CONTACT_ID.eq(member.id())))
                 .execute();
+        db.deleteFrom(WAITLIST_REQUEST).where(WAITLIST_REQUEST.MEMBER_ID.eq(member.id())).execute();
         db.deleteFrom(MEMBER_CALL).where(MEMBER_CALL.MEMBER_ID.eq(member.id())).execute();
         db.deleteFrom(MEMBER_PASS).where(MEMBER_PASS.MEMBER_ID.eq(member.id())).execute();
         db.deleteFrom(STAFF_SUBSCRIPTION).where(STAFF_SUBSCRIPTION.MEMBER_ID.eq(member.id())).execute();
@@ -303,7 +312,7 @@ public record JooqMemberRepository(DSLContext db) implements MemberRepository {
         return new MemberRecord(
                 member.id(), member.email().value(), member.name(), member.phone(), member.locale().toLanguageTag(),
                 member.zone().getId(), member.role().name(), member.reminders(), passwordHash,
-                member.emailConfirmed(), null);
+                member.emailConfirmed(), null, null);
     }
 
     public static Member toMember(MemberRecord row) {

@@ -11,6 +11,7 @@ import dev.bookpost.domain.studio.internal.CallRepository;
 import dev.bookpost.domain.studio.internal.NoticeRepository;
 import dev.bookpost.domain.studio.internal.ScheduleRepository;
 import dev.bookpost.domain.studio.internal.TermsRepository;
+import dev.bookpost.domain.studio.internal.WaitlistRequestRepository;
 import dev.bookpost.domain.timetable.SubstitutionRepository;
 import dev.bookpost.domain.waitlist.WaitlistRepository;
 import dev.bookpost.persistence.member.JooqDirectoryRepository;
@@ -24,7 +25,8 @@ record JooqStudioRepositories(DSLContext db)
                 TermsRepository.Provider,
                 ScheduleRepository.Provider,
                 CallRepository.Provider,
-                NoticeRepository.Provider {
+                NoticeRepository.Provider,
+                WaitlistRequestRepository.Provider {
 
     @Override
     public DirectoryRepository directory() {
@@ -84,5 +86,10 @@ record JooqStudioRepositories(DSLContext db)
     @Override
     public NoticeRepository notices() {
         return new JooqNoticeRepository(db);
+    }
+
+    @Override
+    public WaitlistRequestRepository waitlistRequests() {
+        return new JooqWaitlistRequestRepository(db);
     }
 }

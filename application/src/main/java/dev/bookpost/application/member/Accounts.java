@@ -27,6 +27,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -57,6 +58,14 @@ public record Accounts(
             }
             return changed;
         });
+    }
+
+    /** Gives this language to an account that was created without one. Any other account keeps its own. */
+    public Member adoptLanguage(Member member, Locale language) {
+        boolean unchosen = transactions.call(tx -> tx.members().setLanguageChosen(member, true));
+        return unchosen && member.locale().equals(Locale.ENGLISH) // another language was set through the API
+                ? change(member, new Profile(null, null, language.toLanguageTag(), null, null))
+                : member;
     }
 
     /** Turns off reminders for the member with this address, if there is one, after they reported spam. */

@@ -74,7 +74,9 @@ public final class FirstRun {
         transactions.run(tx -> {
             tx.resources().lockStudio(); // only one of several simultaneous requests may pass the check
             check(tx, given);
-            tx.members().save(profile.applyTo(Staff.grant(tx, address.orElseThrow(), Role.OPERATOR, hash)));
+            Member operator = profile.applyTo(Staff.grant(tx, address.orElseThrow(), Role.OPERATOR, hash));
+            tx.members().save(operator);
+            tx.members().setLanguageChosen(operator, profile.locale() != null);
         });
         token = null;
     }

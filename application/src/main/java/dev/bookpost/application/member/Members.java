@@ -16,6 +16,7 @@ import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.member.Token.Purpose;
 import dev.bookpost.domain.outbox.EmailAddress;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
@@ -24,11 +25,16 @@ public record Members(Transactions transactions, Approvals approvals, Passwords 
 
     /** @param profile see {@link Profile} */
     public Member signUp(String email, String password, Profile profile) {
+        return signUp(email, password, profile, null);
+    }
+
+    /** @param welcomeAt when the email that asks to confirm the address is due, or null for at once */
+    public Member signUp(String email, String password, Profile profile, Instant welcomeAt) {
         Optional<EmailAddress> address = Member.parseAddress(email);
         faultsOf(profile, address)
                 .unless(Passwords.isAcceptable(password), "password", "fault.password")
                 .refuse();
-        return add(address.orElseThrow(), profile, passwords.hash(password));
+        return add(address.orElseThrow(), profile, passwords.hash(password), welcomeAt);
     }
 
     /** For people who book by telephone. A mail asks them to confirm their address and to choose a password. */
@@ -36,7 +42,7 @@ public record Members(Transactions transactions, Approvals approvals, Passwords 
         Access.toRunDesk(operator);
         Optional<EmailAddress> address = Member.parseAddress(email);
         faultsOf(profile, address).refuse();
-        return add(address.orElseThrow(), profile, null);
+        return add(address.orElseThrow(), profile, null, null);
     }
 
     private static Faults faultsOf(Profile profile, Optional<EmailAddress> address) {
@@ -46,7 +52,7 @@ public record Members(Transactions transactions, Approvals approvals, Passwords 
     }
 
     /** @param hash null: the member still has to choose a password */
-    private Member add(EmailAddress address, Profile profile, String hash) {
+    private Member add(EmailAddress address, Profile profile, String hash, Instant welcomeAt) {
         return transactions.call(tx -> {
             Studio studio = tx.resources().studio();
             Member member = profile.applyTo(Member.of(address, studio.zone()));
@@ -56,7 +62,7 @@ public record Members(Transactions transactions, Approvals approvals, Passwords 
             Token token = tx.members().issue(member, Purpose.CONFIRM, member.email().value(), clock.instant());
             tx.outbox().add(hash == null
                     ? MemberMails.invitation(member, studio, token)
-                    : MemberMails.welcome(member, studio, token));
+                    : MemberMails.welcome(member, studio, token, welcomeAt));
             return member;
         });
     }
@@ -152,7 +158,7 @@ public record Members(Transactions transactions, Approvals approvals, Passwords 
                 tx.members().setPassword(member, hash);
             }
             if (hash == null && !byMember) {
-                askForPassword(tx, member);
+                askForPassword(tx, member, null);
             }
             if (!before.emailConfirmed()) {
                 approvals.confirmHeld(tx, member);
@@ -202,19 +208,24 @@ public record Members(Transactions transactions, Approvals approvals, Passwords 
                 })));
     }
 
-    /** Returns the page to continue on, if this link is from {@link #offerFirstPassword}. */
+    /** Returns the page to continue on, if this password link was issued with one. */
     public Optional<String> returnPath(String token) {
         return transactions.call(tx -> tx.members().returnPath(token));
     }
 
     /** Does not tell whether anybody has this address. */
     public void forgotPassword(String email) {
+        forgotPassword(email, null);
+    }
+
+    /** @param returnPath the page to continue on after the reset, or null */
+    public void forgotPassword(String email, String returnPath) {
         EmailAddress address = EmailAddress.parse(email)
                 .orElseThrow(() -> new Refusal(Map.of("email", "fault.email")));
         transactions.run(tx -> tx.members().find(address)
                 .flatMap(account -> tx.members().lock(account.member().id()))
                 .filter(member -> member.hasEmail() && member.email().equals(address))
-                .ifPresent(member -> askForPassword(tx, member)));
+                .ifPresent(member -> askForPassword(tx, member, returnPath)));
     }
 
     /** Also confirms the address, for only its owner can have read the token. */
@@ -244,8 +255,8 @@ public record Members(Transactions transactions, Approvals approvals, Passwords 
                 .orElseThrow(() -> new Refusal(Map.of("token", "fault.token")));
     }
 
-    private void askForPassword(Transaction tx, Member member) {
-        Token token = tx.members().issue(member, Purpose.RESET, null, clock.instant());
+    private void askForPassword(Transaction tx, Member member, String returnPath) {
+        Token token = tx.members().issue(member, Purpose.RESET, returnPath, clock.instant());
         tx.outbox().add(MemberMails.passwordReset(member, tx.resources().studio(), token));
     }
 }

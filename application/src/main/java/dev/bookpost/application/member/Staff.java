@@ -24,7 +24,10 @@ public record Staff(Transactions transactions, Passwords passwords) {
     }
 
     static Member grant(Transaction tx, EmailAddress email, Role role, String hash) {
-        tx.members().add(Member.of(email, tx.resources().studio().zone()), hash); // or there is one already
+        Member created = Member.of(email, tx.resources().studio().zone());
+        if (tx.members().add(created, hash)) { // or there is one already
+            tx.members().setLanguageChosen(created, false);
+        }
         Member member = tx.members().find(email).orElseThrow().member().withConfirmed(email).withRole(role);
         tx.members().save(member);
         tx.members().setPassword(member, hash);

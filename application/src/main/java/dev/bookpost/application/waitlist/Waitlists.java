@@ -22,6 +22,8 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.studio.StudioRepositories;
+import dev.bookpost.domain.studio.internal.WaitlistRequestRepository;
+import dev.bookpost.domain.studio.internal.WaitlistRequestRepository.WaitlistRequest;
 import dev.bookpost.domain.text.Typed;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
 import dev.bookpost.domain.waitlist.WaitlistRepository;
@@ -51,19 +53,9 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
         if (!actor.role().runsDesk() && approvals.waitsForAddress(actor)) {
             throw new Refusal(Code.EMAIL_UNCONFIRMED);
         }
-        String note = Typed.lines(typedNote, MAX_NOTE).orElseThrow(() -> new Refusal(Map.of("note", "fault.note")));
+        String note = cleanNote(typedNote);
         return transactions.call(tx -> {
-            BookingLocks locks = approvals.lifecycle().lockToBook(tx, resourceId, List.of(memberId));
-            Member member = locks.member(memberId).withRole(Role.MEMBER);
-            Code objection = WaitlistPriority.objectionTo(
-                            locks, new Seats.SeatRequest(member, memberId, resourceId, slot, BookingWindow.ENFORCED))
-                    .orElseThrow(() -> Refusal.because(Code.WRONG_STATE, "fault.waitlist.free"));
-            // If only the teacher or room is taken, there is nothing to wait for.
-            boolean blocked = hasSeats(tx, locks.resource(resourceId), slot)
-                    && !locks.seats().isFree(resourceId, slot);
-            if (objection != Code.SLOT_TAKEN || blocked) {
-                throw new Refusal(objection);
-            }
+            lockToJoin(tx, memberId, resourceId, slot);
             WaitlistRepository waitlist = StudioRepositories.of(tx).waitlists();
             WaitlistEntry entry = waitlist.add(resourceId, memberId, slot, note);
             if (entry.position() > MAX_PER_TIME
@@ -76,6 +68,40 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
             return entry;
         });
     }
+    /**
+     * Remembers that a member wants to join once their address is confirmed, and refuses what {@link #join} would. The
+     * request holds no place in line, so made-up addresses cannot fill a waitlist.
+     */
+    public void joinOnceConfirmed(Member member, UUID resourceId, Slot slot, String typedNote) {
+        Access.toBook(member, member.id());
+        WaitlistRequest request = new WaitlistRequest(resourceId, slot, cleanNote(typedNote));
+        transactions.run(tx -> {
+            lockToJoin(tx, member.id(), resourceId, slot);
+            WaitlistRequestRepository.of(tx)
+                    .orElseThrow(() -> new Refusal(Code.EMAIL_UNCONFIRMED))
+                    .save(member.id(), request);
+        });
+    }
+
+    private static String cleanNote(String typed) {
+        return Typed.lines(typed, MAX_NOTE).orElseThrow(() -> new Refusal(Map.of("note", "fault.note")));
+    }
+
+    /** Locks the resource and member, and refuses unless a free seat is all that the member lacks. */
+    private void lockToJoin(Transaction tx, UUID memberId, UUID resourceId, Slot slot) {
+        BookingLocks locks = approvals.lifecycle().lockToBook(tx, resourceId, List.of(memberId));
+        Member member = locks.member(memberId).withRole(Role.MEMBER);
+        Code objection = WaitlistPriority.objectionTo(
+                        locks, new Seats.SeatRequest(member, memberId, resourceId, slot, BookingWindow.ENFORCED))
+                .orElseThrow(() -> Refusal.because(Code.WRONG_STATE, "fault.waitlist.free"));
+        // If only the teacher or room is taken, there is nothing to wait for.
+        boolean blocked =
+                hasSeats(tx, locks.resource(resourceId), slot) && !locks.seats().isFree(resourceId, slot);
+        if (objection != Code.SLOT_TAKEN || blocked) {
+            throw new Refusal(objection);
+        }
+    }
+
     /** Removes an entry. It is not found if the member got the seat in the meantime. */
     public WaitlistEntry leave(Member actor, UUID id) {
         Access.toBook(actor, actor.id());

@@ -73,6 +73,10 @@ public record MailWords(String subject, String first, String second) {
         return new MailWords(subject, first + " " + sentence, second);
     }
 
+    MailWords withSubject(String other) {
+        return new MailWords(other, first, second);
+    }
+
     private MailWords map(UnaryOperator<String> change) {
         return new MailWords(change.apply(subject), change.apply(first), change.apply(second));
     }

@@ -31,6 +31,14 @@ public final class MemberMails {
         return mail(WELCOME, WELCOME, member.email(), member, studio, "/confirm", token);
     }
 
+    /** @param dueAt null to send it at once */
+    public static NewMail welcome(Member member, Studio studio, Token token, Instant dueAt) {
+        NewMail email = welcome(member, studio, token);
+        return new NewMail(
+                email.kind(), email.reference(), email.group(), email.recipient(), email.locale(), email.contents(),
+                dueAt, email.expiresAt());
+    }
+
     /** For somebody whom the studio has made a member. The page asks them for a password. */
     public static NewMail invitation(Member member, Studio studio, Token token) {
         return mail(WELCOME, INVITATION, member.email(), member, studio, "/confirm", token).asBulk();

@@ -129,4 +129,9 @@ public interface MemberRepository {
     default Optional<String> returnPath(String token) {
         return Optional.empty();
     }
+
+    /** Records whether anyone has chosen the member's language, if this store can. Returns whether that has changed. */
+    default boolean setLanguageChosen(Member member, boolean chosen) {
+        return false;
+    }
 }

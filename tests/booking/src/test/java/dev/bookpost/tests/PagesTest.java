@@ -37,9 +37,8 @@ class PagesTest {
         assertThat(page(link)).contains("Confirm my address", email);
         assertThat(member.get("/api/members/me").json().path("emailConfirmed").asBoolean()).isFalse();
 
-        assertThat(NOBODY.sendForm(link, "password=long+enough+too").expect(200).response().body())
-                .contains("is confirmed", "/sign-in\">Sign in</a><a");
-        assertThat(page(link)).contains("is confirmed").doesNotContain("<button");
+        assertThat(new Browser().send(link, "password=long enough too")).contains("is confirmed", "My bookings");
+        assertThat(page(link)).contains("is confirmed", "/sign-in\">Sign in</a><a").doesNotContain("<button");
         member.get("/api/members/me").expect(401); // the one who signed up may have been somebody else
         NOBODY.post("/api/sessions", "{'email': '%s', 'password': 'long enough too'}".formatted(email)).expect(201);
     }

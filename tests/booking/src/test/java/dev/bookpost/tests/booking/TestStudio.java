@@ -106,6 +106,10 @@ public final class TestStudio implements AutoCloseable {
     }
 
     public TestStudio(String name, Clock clock, int throttleFactor) {
+        this(name, clock, throttleFactor, false);
+    }
+
+    public TestStudio(String name, Clock clock, int throttleFactor, boolean confirmedEmailOnly) {
         this.throttleFactor = throttleFactor;
         pool = TestDatabase.pool(TestDatabase.create(name));
         db = DSL.using(pool, SQLDialect.POSTGRES);
@@ -115,8 +119,8 @@ public final class TestStudio implements AutoCloseable {
         Reminders reminders = new Reminders(clock);
         EmailAddress desk = new EmailAddress("desk@studio.example");
         BookingLifecycle lifecycle =
-                StudioLifecycle.create(new BookingNotifications(desk, false, clock), reminders, clock);
-        Approvals approvals = new Approvals(transactions, reminders, desk, false, clock, lifecycle);
+                StudioLifecycle.create(new BookingNotifications(desk, confirmedEmailOnly, clock), reminders, clock);
+        Approvals approvals = new Approvals(transactions, reminders, desk, confirmedEmailOnly, clock, lifecycle);
         MailPreview noPreview = (mail, part) -> Optional.empty();
         useCases = new UseCases(
                 new Members(transactions, approvals, passwords, clock),

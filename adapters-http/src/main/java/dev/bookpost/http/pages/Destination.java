@@ -1,0 +1,40 @@
+package dev.bookpost.http.pages;
+
+import dev.bookpost.application.member.internal.Newcomers;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.member.Role;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+
+/** Finds the page on which a member continues after following an emailed link. */
+@NullMarked
+record Destination(Newcomers newcomers) {
+    private static final String CONFIRMED = "?done=confirmed";
+
+    /** Returns the page on which a time is booked. */
+    static String choice(UUID resourceId, Slot slot) {
+        return "/resources/" + resourceId + "/book?start=" + slot.start() + "&minutes="
+                + slot.length().toMinutes();
+    }
+
+    /** Returns the page for a member who confirmed their address with nothing else in progress. */
+    static String start(Member member) {
+        return (member.role() == Role.MEMBER ? "/bookings" : "/studio/day") + CONFIRMED;
+    }
+
+    /** Call it before the address is confirmed, while the booking can still be told from the member's others. */
+    Optional<String> heldBooking(Member member) {
+        return newcomers.heldBooking(member).map(booking -> "/bookings/" + booking.id() + CONFIRMED);
+    }
+
+    /** Joins the waitlist that the member asked for. If that fails, the time's own page shows what is possible now. */
+    Optional<String> joinWaitlist(Member confirmed) {
+        return newcomers
+                .waitlistRequest(confirmed)
+                .map(request -> newcomers.join(confirmed, request)
+                        ? "/bookings" + CONFIRMED
+                        : choice(request.resourceId(), request.slot()));
+    }
+}

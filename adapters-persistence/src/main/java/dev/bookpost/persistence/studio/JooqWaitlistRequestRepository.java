@@ -1,0 +1,44 @@
+package dev.bookpost.persistence.studio;
+
+import static dev.bookpost.persistence.generated.Tables.WAITLIST_REQUEST;
+
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.studio.internal.WaitlistRequestRepository;
+import dev.bookpost.persistence.generated.tables.records.WaitlistRequestRecord;
+import java.util.Optional;
+import java.util.UUID;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.NullMarked;
+
+@NullMarked
+record JooqWaitlistRequestRepository(DSLContext db) implements WaitlistRequestRepository {
+    @Override
+    public void save(UUID memberId, WaitlistRequest request) {
+        WaitlistRequestRecord row = new WaitlistRequestRecord(
+                request.resourceId(),
+                memberId,
+                request.slot().start(),
+                request.slot().end(),
+                request.note());
+        db.insertInto(WAITLIST_REQUEST)
+                .set(row)
+                .onConflict(WAITLIST_REQUEST.MEMBER_ID)
+                .doUpdate()
+                .set(row)
+                .execute();
+    }
+
+    @Override
+    public Optional<WaitlistRequest> find(UUID memberId) {
+        return db.fetchOptional(WAITLIST_REQUEST, WAITLIST_REQUEST.MEMBER_ID.eq(memberId))
+                .map(row -> new WaitlistRequest(
+                        row.getResourceId(), new Slot(row.getStartsAt(), row.getEndsAt()), row.getNote()));
+    }
+
+    @Override
+    public void remove(UUID memberId) {
+        db.deleteFrom(WAITLIST_REQUEST)
+                .where(WAITLIST_REQUEST.MEMBER_ID.eq(memberId))
+                .execute();
+    }
+}

@@ -1,0 +1,97 @@
+package dev.bookpost.application.member.internal;
+
+import dev.bookpost.application.waitlist.Waitlists;
+import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.Transactions;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingState;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.member.MemberMails;
+import dev.bookpost.domain.member.Token;
+import dev.bookpost.domain.studio.internal.WaitlistRequestRepository;
+import dev.bookpost.domain.studio.internal.WaitlistRequestRepository.WaitlistRequest;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/** Carries what someone asked for when they signed up over to the moment when they confirm their address. */
+@NullMarked
+public record Newcomers(Transactions transactions, Waitlists waitlists, Clock clock) {
+    private static final Duration WELCOME_DELAY = Duration.ofMinutes(1);
+
+    /**
+     * Returns when the welcome email of someone who signs up while booking is due. {@link #sendOneLink} replaces it right
+     * away, so it is sent only if the process stops between the sign-up and the booking.
+     */
+    public Instant postponedWelcome() {
+        return clock.instant().plus(WELCOME_DELAY);
+    }
+
+    /** Sends the welcome email now, unless the email about a held booking already has a confirmation link. */
+    public void sendOneLink(Member newcomer) {
+        transactions.run(tx -> tx.members()
+                .lock(newcomer.id())
+                .filter(member -> !member.emailConfirmed())
+                .ifPresent(member -> {
+                    tx.outbox().withdraw(MemberMails.WELCOME, member.id());
+                    if (upcoming(tx, member).stream().noneMatch(Newcomers::isHeld)) {
+                        Token token = tx.members()
+                                .issue(
+                                        member,
+                                        Token.Purpose.CONFIRM,
+                                        member.email().value(),
+                                        clock.instant());
+                        tx.outbox()
+                                .add(MemberMails.welcome(member, tx.resources().studio(), token));
+                    }
+                }));
+    }
+
+    /** Returns the booking that is waiting for this member's confirmation, or else the one that expired without it. */
+    public Optional<Booking> heldBooking(Member member) {
+        if (member.emailConfirmed()) {
+            return Optional.empty();
+        }
+        return transactions.call(tx -> {
+            List<Booking> upcoming = upcoming(tx, member);
+            return upcoming.isEmpty()
+                    ? tx.bookings().findPast(member.id(), clock.instant(), 1).stream()
+                            .filter(booking -> booking.state().failure() == BookingState.Failure.HOLD_EXPIRED)
+                            .findFirst()
+                    : upcoming.stream().filter(Newcomers::isHeld).findFirst();
+        });
+    }
+
+    private List<Booking> upcoming(Transaction tx, Member member) {
+        return tx.bookings().findAhead(member.id(), clock.instant());
+    }
+
+    private static boolean isHeld(Booking booking) {
+        return booking.state().holdUntil() != null;
+    }
+
+    /** Returns what {@link Waitlists#joinOnceConfirmed} has stored for this member. */
+    public Optional<WaitlistRequest> waitlistRequest(Member member) {
+        return transactions.call(tx -> WaitlistRequestRepository.of(tx).flatMap(stored -> stored.find(member.id())));
+    }
+
+    /** Uses up the request of a member who is now confirmed. Returns false if the time can no longer be waited for. */
+    public boolean join(Member member, WaitlistRequest request) {
+        boolean joined = tryToJoin(member, request);
+        transactions.run(tx -> WaitlistRequestRepository.of(tx).ifPresent(stored -> stored.remove(member.id())));
+        return joined;
+    }
+
+    private boolean tryToJoin(Member member, WaitlistRequest request) {
+        try {
+            waitlists.join(member, member.id(), request.resourceId(), request.slot(), request.note());
+            return true;
+        } catch (Refusal refusal) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,250 @@
+package dev.bookpost.tests.studio;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bookpost.application.member.Staff;
+import dev.bookpost.domain.member.Role;
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.tests.Browser;
+import dev.bookpost.tests.Client;
+import dev.bookpost.tests.booking.TestStudio;
+import dev.bookpost.tests.booking.TestStudio.Person;
+import java.net.http.HttpRequest;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** An emailed link leaves its reader signed in and where she was going, in whichever browser she opens it. */
+class NewcomerTest {
+    private static final String OWN_PASSWORD = "password=only mine, now";
+    private static final MovableClock CLOCK = new MovableClock();
+
+    @AutoClose
+    private static final TestStudio STUDIO = new TestStudio("newcomers", CLOCK, 1_000, true);
+
+    private static final Client OWNER = STUDIO.operator.client();
+
+    private final String email = TestStudio.newEmail();
+    private final UUID room = STUDIO.resource("'capacity': 1");
+    private final String choice = "/resources/%s/book?start=%s&minutes=60".formatted(room, TestStudio.at(40));
+    private final Browser first = new Browser(STUDIO.visitor);
+    private final Browser mailApp = new Browser(STUDIO.visitor);
+
+    @AfterEach
+    void reset() {
+        CLOCK.now = TestStudio.NOW;
+    }
+
+    private String signUp(String button) {
+        return first.send(
+                choice, "who=new", "name=Zoe", "email=" + email, "newPassword=typed by anyone", "note=Knee", button);
+    }
+
+    private String link(String page) {
+        return "/" + page + "?token=" + STUDIO.token(email);
+    }
+
+    private List<String> queued() {
+        return STUDIO.column("select kind from email_outbox where recipient = ? order by seq", email);
+    }
+
+    private List<String> waiting() {
+        return STUDIO.column("select note from waitlist_entry where resource_id = ?", room);
+    }
+
+    private String fill() {
+        return STUDIO.member("Early").book(room, 40, 41).expect(201).text("id");
+    }
+
+    private static boolean isSignedIn(Browser browser) {
+        browser.open("/account");
+        return browser.path().equals("/account");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/api/members, false, /bookings", "/api/staff, true, /studio/day"})
+    void accepting_an_invitation_signs_in(String route, boolean staff, String start) {
+        OWNER.post(route, "{'name': 'Zoe', 'email': '%s'%s}".formatted(email, staff ? ", 'role': 'front_desk'" : ""));
+        assertThat(mailApp.open(link("confirm"))).contains("Choose a password").doesNotContain("someone else");
+
+        assertThat(mailApp.send(link("confirm"), OWN_PASSWORD)).contains("Your address is confirmed");
+        assertThat(mailApp.path()).startsWith(start + "?");
+        assertThat(isSignedIn(mailApp)).isTrue();
+    }
+
+    @Test
+    void another_browser_explains_the_password_shows_the_booking_and_locks_out_whoever_signed_up() {
+        signUp("again=");
+        String booking = first.path();
+        String link = link("confirm");
+        assertThat(mailApp.open(link)).contains("someone else signed up with your address");
+
+        assertThat(mailApp.send(link, OWN_PASSWORD)).contains("Your address is confirmed", "See you then");
+        assertThat(mailApp.path()).startsWith(booking);
+        assertThat(isSignedIn(first)).isFalse();
+        assertThat(first.send("/sign-in", "email=" + email, "password=typed by anyone"))
+                .contains("Incorrect email or password");
+    }
+
+    @Test
+    void the_same_browser_needs_no_password() {
+        signUp("again=");
+        String link = link("confirm");
+
+        assertThat(first.open(link)).doesNotContain("type=\"password\"");
+        assertThat(first.send(link)).contains("See you then");
+    }
+
+    @Test
+    void a_used_link_signs_in_only_with_the_password() {
+        signUp("again=");
+        String link = link("confirm");
+        mailApp.send(link, OWN_PASSWORD);
+
+        Browser finder = new Browser(STUDIO.visitor);
+        finder.send(link, "password=a lucky guess");
+        finder.send(link);
+        assertThat(isSignedIn(finder)).isFalse();
+        Browser secondClick = new Browser(STUDIO.visitor);
+        secondClick.send(link, OWN_PASSWORD);
+        assertThat(isSignedIn(secondClick)).isTrue();
+    }
+
+    @Test
+    void a_first_booking_asks_once_to_confirm_the_address() {
+        signUp("again=");
+
+        assertThat(queued()).containsExactly("booking-received");
+    }
+
+    @Test
+    void a_first_booking_that_is_refused_still_gets_the_link_at_once() {
+        fill();
+        signUp("again=");
+
+        assertThat(STUDIO.column(
+                        "select kind from email_outbox where recipient = ? and next_attempt_at <= now()", email))
+                .containsExactly("member-welcome")
+                .isEqualTo(queued());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"confirm", "reset"})
+    void a_newcomer_joins_the_waitlist_by_proving_the_address(String page) {
+        fill();
+        assertThat(signUp("waitlist=1")).contains(email, "to join the waitlist");
+        assertThat(waiting()).isEmpty();
+        if (page.equals("reset")) {
+            mailApp.send("/sign-in", "forgot=1", "email=" + email);
+        }
+
+        assertThat(mailApp.send(link(page), OWN_PASSWORD)).contains("Number 1 in line");
+        assertThat(waiting()).containsExactly("Knee");
+    }
+
+    @Test
+    void a_seat_that_became_free_before_she_confirmed_is_offered_for_booking() {
+        String early = fill();
+        signUp("waitlist=1");
+        OWNER.post("/api/bookings/" + early + "/cancel", "").expect(200);
+
+        assertThat(mailApp.send(link("confirm"), OWN_PASSWORD)).contains("Confirm your booking", "16:00 – 17:00");
+        assertThat(waiting()).isEmpty();
+    }
+
+    @Test
+    void a_waitlist_that_she_could_not_join_is_refused_before_she_confirms() {
+        fill();
+        OWNER.send("PATCH", "/api/resources/" + room, "{'requiresPass': true}").expect(200);
+
+        assertThat(signUp("waitlist=1")).contains("You need a pass");
+    }
+
+    @Test
+    void deleting_the_account_deletes_its_waitlist_request() {
+        fill();
+        signUp("waitlist=1");
+        first.send("/account", "part=erase", "password=typed by anyone");
+
+        assertThat(STUDIO.column("select note from waitlist_request where resource_id = ?", room))
+                .isEmpty();
+    }
+
+    @Test
+    void a_promotion_has_its_own_subject() {
+        String early = fill();
+        Person next = STUDIO.member("Next");
+        next.client().post("/api/waitlist", TestStudio.request(room, 40, 41)).expect(201);
+        OWNER.post("/api/bookings/" + early + "/cancel", "").expect(200);
+
+        assertThat(QueuedEmails.of(STUDIO, next, "booking-confirmed").getLast().getSubject())
+                .isEqualTo("You’re off the waitlist: Tuesday 2 March, 16:00 · Room");
+    }
+
+    @Test
+    void a_mistyped_address_is_shown_and_can_be_corrected() {
+        assertThat(signUp("again=")).contains(email, "/account#part-email");
+        String booking = first.path();
+        assertThat(first.send(choice.replace("T16", "T18"), "key=second")).contains("/account#part-email");
+        String corrected = TestStudio.newEmail();
+        first.send("/account", "part=email", "email=" + corrected, "password=typed by anyone");
+
+        assertThat(mailApp.send("/confirm?token=" + STUDIO.token(corrected), "currentPassword=typed by anyone"))
+                .contains("See you then");
+        assertThat(mailApp.path()).startsWith(booking);
+    }
+
+    @Test
+    void a_late_confirmation_says_that_the_hold_expired_and_leads_back_to_the_time() {
+        signUp("again=");
+        String link = link("confirm");
+        CLOCK.now = CLOCK.now.plus(Duration.ofMinutes(31));
+        STUDIO.transactions.run(STUDIO.useCases.approvals()::expireHolds);
+
+        assertThat(mailApp.send(link, OWN_PASSWORD))
+                .contains("expired before it was confirmed", choice.replace("&", "&amp;"));
+        assertThat(mailApp.send(choice, "key=again")).contains("See you then");
+    }
+
+    @Test
+    void a_password_reset_signs_in_and_returns_to_the_page_that_asked_for_it() {
+        Person member = STUDIO.member("Forgetful");
+        first.open("/calendars");
+        first.send(first.path(), "forgot=1", "email=" + member.email());
+        String link = "/reset?token=" + STUDIO.token(member.email());
+
+        assertThat(mailApp.open(link)).contains("Choose a new password");
+        mailApp.send(link, OWN_PASSWORD);
+        assertThat(mailApp.path()).isEqualTo("/calendars");
+        member.client().get("/api/members/me").expect(401);
+    }
+
+    @Test
+    void an_account_from_the_command_line_takes_the_language_of_its_first_sign_in() {
+        new Staff(STUDIO.transactions, STUDIO.useCases.members().passwords())
+                .add(new EmailAddress(email), Role.OPERATOR, TestStudio.PASSWORD);
+
+        assertThat(languageAfterSignIn(email, "ko-KR")).isEqualTo("ko");
+        assertThat(languageAfterSignIn(email, "en-US")).isEqualTo("ko");
+        assertThat(languageAfterSignIn(STUDIO.member("Chose English").email(), "ko-KR"))
+                .isEqualTo("en");
+    }
+
+    private static String languageAfterSignIn(String address, String browserLanguage) {
+        return Client.send(STUDIO.visitor
+                        .request("/sign-in")
+                        .header("Accept-Language", browserLanguage)
+                        .header("Content-Type", "application/x-www-form-urlencoded")
+                        .POST(HttpRequest.BodyPublishers.ofString("password=long+enough&email=" + address)))
+                .response()
+                .headers()
+                .allValues("Set-Cookie")
+                .toString()
+                .replaceFirst(".*language=(\\w+).*", "$1");
+    }
+}
