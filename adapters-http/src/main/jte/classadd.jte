@@ -11,7 +11,7 @@
   <input type="hidden" name="start" value="${group.startValue()}">
   <input type="hidden" name="minutes" value="${group.span().length().toMinutes()}">
   <input type="hidden" name="confirm" value="1">
-  @if(group.isFull())<input type="hidden" name="waitlist" value="1">@endif
+  @if(group.seating().isFull())<input type="hidden" name="waitlist" value="1">@endif
 `;}
 !{Content choice = @`
   ${lesson}
@@ -41,7 +41,7 @@
           hx-target="#matches" aria-invalid="${form.fault("who") == null ? null : "true"}" autofocus="${form.fault("who") != null}" aria-describedby="matches">
     </div>
     @if(group.takesNames())
-      <button class="go">${page.text(group.isFull() ? "waitlist.add" : "group.add")}</button>
+      <button class="go">${page.text(group.seating().isFull() ? "waitlist.add" : "group.add")}</button>
     @endif
     <button name="weekly" value="1">${page.text("series")}</button>
   </form>
@@ -51,7 +51,7 @@
       <p class="err">${form.fault("who")}</p>
     @elseif(form.has("who") && !asking && (group.takesNames() || form.has("weekly")))
       !{var matches = desk.matches();}
-      <p>${page.text(matches.isEmpty() ? "group.matches.none" : group.isFull() ? "group.matches.waitlist" : "group.matches")}</p>
+      <p>${page.text(matches.isEmpty() ? "group.matches.none" : group.seating().isFull() ? "group.matches.waitlist" : "group.matches")}</p>
       @if(!matches.isEmpty())
         <form class="line" method="post" action="${group.link()}">
           ${choice}

@@ -8,7 +8,7 @@
     <div class="stack">
       @template.back(page = page, start = group.span().start())
       <h1>${title}</h1>
-      <p class="soft">@template.joined(one = times.dayAndSpan(group.span()), other = resource == null ? "" : page.join(page.text(resource.location()), group.teacher()))</p>
+      <p class="soft">@template.joined(one = times.dayAndSpan(group.span()), other = resource == null ? "" : page.join(page.text(resource.location()), group.teacher().name()))</p>
       <p><strong>${group.headCount()}</strong></p>
       @if(group.closure().isPresent() && group.closedBookings() == 0)
         <p class="state off">@template.icon(name = "x")${page.text(resource != null && resource.isClass() ? "schedule.cancelled" : "resource.closed")}</p>
@@ -20,6 +20,7 @@
       @endif
     </div>
     @if(group.closedBookings() > 0 && page.runsDesk())@template.closedoffer(group = group)@endif
+    @if(!group.teacher().otherTimes().isEmpty())@template.teachertimes(group = group)@endif
     @if(group.wasRescheduled())
       <p class="panel wait">${page.text("moves.title")}. <a href="${page.base()}/studio/resources/${resource.id().toString()}">${page.text("moves.open")}</a></p>
     @endif
@@ -53,7 +54,7 @@
                 <div class="line">
                   <div>@template.state(booked = booked)<small>${booked.attendanceText()}</small></div>
                   @template.attendance(booked = booked)
-                  @if(page.runsDesk() && booked.canBeChanged())
+                  @if(page.runsDesk() && booked.offersChanges())
                     <div class="line end row-links">
                       @if(booked.canBeMoved())
                         @template.movelink(booked = booked, label = page.text("booking.move") + ": " + page.name(booked.member()))
@@ -74,10 +75,10 @@
     @endif
     @template.waitlist(page = page, waiting = group.waiting(), byName = true)
     <div class="pair">
-      @if(group.isOpenLesson() && !group.teacher().isEmpty())
+      @if(group.isOpenLesson() && !group.teacher().name().isEmpty())
         <form class="panel stack" method="post" action="${group.link()}">
           <h2>${page.text("substitute")}</h2>
-          @template.input(form = group.form(), id = "teacher", label = page.text("setting.teacher"), value = group.teacher(),
+          @template.input(form = group.form(), id = "teacher", label = page.text("setting.teacher"), value = group.teacher().name(),
               hint = page.text("substitute.hint"))
           <div><button name="action" value="substitute">${page.text("substitute.save")}</button></div>
         </form>

@@ -2,6 +2,7 @@ package dev.bookpost.http.pages;
 
 import dev.bookpost.application.attendance.AttendanceRegister;
 import dev.bookpost.application.booking.Bookings.Visit;
+import dev.bookpost.application.booking.internal.NoShows;
 import dev.bookpost.application.timetable.internal.Rosters;
 import dev.bookpost.application.waitlist.Waitlists;
 import dev.bookpost.domain.Refusal;
@@ -9,9 +10,9 @@ import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.booking.Attendance;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
+import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.booking.BookingWindow;
 import dev.bookpost.domain.booking.Closure;
-import dev.bookpost.domain.booking.Occupancy;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.Studio;
@@ -26,6 +27,7 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -71,11 +73,10 @@ record ClassListPage(Pages pages) {
             Slot span,
             Rosters.Roster roster,
             int closedBookings,
-            boolean isFull,
-            int held,
+            Rosters.Seating seating,
             List<Row> rows,
             List<Waitlists.WaitingMember> waiting,
-            String teacher) {
+            TeacherForm teacher) {
         Form form() {
             return desk.form();
         }
@@ -113,9 +114,13 @@ record ClassListPage(Pages pages) {
                     .filter(row -> row.entry().slot().equals(span))
                     .count();
             return page.join(
-                    page.text("timetable.booked", roster.atThisTime(), resource.capacity()),
+                    page.text(
+                            "timetable.booked",
+                            NoShows.headCount(roster.atThisTime(), seating.noShows(), resource.capacity()),
+                            resource.capacity()),
+                    page.text("group.noShows", seating.noShows()),
                     waitingText(inLine),
-                    held == 0 || closure().isPresent() ? "" : page.text("group.held", held),
+                    seating.held() == 0 || closure().isPresent() ? "" : page.text("group.held", seating.held()),
                     overlapping <= 0 ? "" : page.text("group.overlapping", overlapping));
         }
 
@@ -181,16 +186,26 @@ record ClassListPage(Pages pages) {
         }
 
         boolean includesSingleVisit() {
-            return resource != null && resource.requirements().pass() && !isFull() && !form().has("weekly");
+            return resource != null && resource.requirements().pass() && !seating.isFull() && !form().has("weekly");
         }
 
         /** Whether there is a seat, or else an open waitlist. */
         boolean takesNames() {
-            return !isFull
+            return !seating.isFull()
                     || (resource != null
                             && resource.rules()
                                     .objectionTo(span, form().page().now())
                                     .isEmpty());
+        }
+
+        /** Returns the reason that staff gave for cancelling this time, or an empty string. */
+        String reason() {
+            return rows.stream()
+                    .map(row -> row.booked().booking().state())
+                    .filter(state -> state.cancelledBy() == BookingState.Actor.OPERATOR && state.reason() != null)
+                    .max(Comparator.comparing(BookingState::fixedAt))
+                    .map(BookingState::reason)
+                    .orElse("");
         }
 
         String startValue() {
@@ -216,22 +231,16 @@ record ClassListPage(Pages pages) {
         Filter filter = new Filter(null, id, null, span.start(), span.end());
         Rosters.Roster roster = pages.rosters().read(reader, filter, ctx.queryParam("cursor"));
         boolean oneDay = span.length().compareTo(LONGEST_DAY) <= 0;
-        Optional<Occupancy> seats = Optional.ofNullable(oneDay ? resource : null)
-                .map(one -> useCases.resources().occupancy(one.id(), one.rules().withBreak(span)));
-        return new View(
-                new DeskForm(useCases, reader, form),
-                resource,
-                span,
-                roster,
-                pages.closedBookings().count(reader, id, span),
-                seats.filter(known -> !known.fits(span)).isPresent(),
-                (int) seats.stream()
-                        .flatMap(known -> known.taken().stream())
-                        .filter(Occupancy.Taken::isHeld)
-                        .count(),
-                rows(form, reader, roster.visits()),
-                oneDay ? useCases.waitlists().list(reader, filter) : List.of(),
-                oneDay && resource != null ? useCases.timetable().teacher(resource, span) : "");
+        Optional<Resource> single = Optional.ofNullable(oneDay ? resource : null);
+        DeskForm desk = new DeskForm(useCases, reader, form);
+        int closedBookings = pages.closedBookings().count(reader, id, span);
+        Rosters.Seating seating =
+                single.map(one -> pages.rosters().seating(reader, one, span)).orElse(Rosters.Seating.UNKNOWN);
+        List<Row> rows = rows(form, reader, roster.visits());
+        List<Waitlists.WaitingMember> waiting = oneDay ? useCases.waitlists().list(reader, filter) : List.of();
+        TeacherForm teacher =
+                single.map(one -> TeacherForm.of(pages, reader, one, span)).orElse(TeacherForm.NONE);
+        return new View(desk, resource, span, roster, closedBookings, seating, rows, waiting, teacher);
     }
 
     private List<Row> rows(Form form, Member reader, List<Visit> visits) {
@@ -278,6 +287,10 @@ record ClassListPage(Pages pages) {
             case "substitute" -> {
                 useCases.timetable().substitute(actor, resource.get(), span, form.typed("teacher"));
                 yield here + "&done=saved";
+            }
+            case "closeTimes" -> {
+                int cancelled = TeacherForm.closeTimes(pages, form);
+                yield here + "&done=timesClosed" + (cancelled == 0 ? "" : "&cancelled=" + cancelled);
             }
             case "cancelClosed" ->
                 here + "&cancelled="

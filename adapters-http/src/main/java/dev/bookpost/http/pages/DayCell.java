@@ -2,6 +2,7 @@ package dev.bookpost.http.pages;
 
 import dev.bookpost.application.booking.Agenda;
 import dev.bookpost.application.booking.Bookings.Visit;
+import dev.bookpost.application.booking.internal.NoShows;
 import dev.bookpost.application.waitlist.Waitlists.WaitingMember;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
@@ -36,10 +37,11 @@ record DayCell(Page page, Agenda agenda, Agenda.Piece piece, List<WaitingMember>
     }
 
     String title() {
+        int booked = NoShows.headCount(
+                piece.peak(), DayClass.noShows(page, piece.visits()), resource().capacity());
         return onlyVisit()
                 .map(visit -> page.name(visit.member()))
-                .orElseGet(() ->
-                        page.text("schedule.places", piece.peak(), resource().capacity()));
+                .orElseGet(() -> page.text("schedule.places", booked, resource().capacity()));
     }
 
     String details() {

@@ -3,6 +3,7 @@ package dev.bookpost.http.pages;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.booking.Bookings.Visit;
+import dev.bookpost.application.booking.internal.NoShows;
 import dev.bookpost.application.timetable.Timetable.Lesson;
 import dev.bookpost.application.waitlist.Waitlists.WaitingMember;
 import dev.bookpost.domain.booking.Closure;
@@ -77,22 +78,31 @@ record DayClass(Resource resource, Slot slot, String details, String status, Str
         boolean unconfirmed =
                 visits.stream().anyMatch(visit -> visit.booking().state().holdUntil() != null);
         String advice = page.text(resource.isCalledOff(slot) ? "schedule.stranded" : "schedule.stays");
+        int noShows = noShows(page, visits);
+        int booked = NoShows.headCount(visits.size(), noShows, resource.capacity());
         String notes = page.join(
-                stranded ? advice : seats(page, lesson, visits.size()),
+                stranded ? advice : seats(page, lesson, booked, visits.size() - noShows < booked),
+                page.text("group.noShows", noShows),
                 lesson.waiting() == 0 ? "" : page.text("waitlist.count", lesson.waiting()),
                 unconfirmed ? page.text("schedule.waits") : "");
         return new DayClass(
                 resource,
                 slot,
                 details,
-                page.text("schedule.places", visits.size(), resource.capacity()),
+                page.text("schedule.places", booked, resource.capacity()),
                 notes,
                 stranded || unconfirmed ? "wait" : "");
     }
 
-    private static String seats(Page page, Lesson lesson, int booked) {
+    static int noShows(Page page, List<Visit> visits) {
+        return (int) visits.stream()
+                .filter(visit -> NoShows.isVacant(visit.booking(), page.now()))
+                .count();
+    }
+
+    private static String seats(Page page, Lesson lesson, int booked, boolean hasVacantSeat) {
         return page.join(
-                lesson.free() == 0 ? page.text("full") : "",
+                lesson.free() == 0 && !hasVacantSeat ? page.text("full") : "",
                 lesson.booked() > booked ? page.text("schedule.taken", lesson.booked() - booked) : "");
     }
 

@@ -3,6 +3,7 @@ package dev.bookpost.application.attendance;
 import dev.bookpost.application.booking.BookingLifecycle;
 import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.Bookings;
+import dev.bookpost.application.booking.internal.NoShows;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
@@ -25,6 +26,9 @@ public record AttendanceRegister(Transactions transactions, BookingLifecycle lif
         return change(actor, id, (locks, booking) -> {
             if (!booking.takesAttendance(clock.instant())) {
                 throw Refusal.because(Code.WRONG_STATE, "fault.attendance");
+            }
+            if (attendance != Attendance.NO_SHOW) {
+                new NoShows(locks.tx(), clock.instant()).checkSeatIsFree(booking, locks.resource(booking.resourceId()));
             }
             return lifecycle.annotate(locks, booking, booking.details().withAttendance(attendance));
         });

@@ -103,7 +103,7 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
                 checks().checkTime(resource, slot, window);
             }
             Member member = locks.member(booking.memberId());
-            int unit = checks().unitFor(locks, resource, slot, id);
+            int unit = checks().unitFor(locks, actor, resource, slot, id);
             Booking moved = booking.movedTo(unit, slot, approvals.stateOfMoved(booking, resource, slot, member, actor));
             return lifecycle().apply(locks, new BookingEvent.Moved(booking, recordMover(locks, actor, booking, moved)));
         });

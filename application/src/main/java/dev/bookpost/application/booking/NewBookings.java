@@ -64,7 +64,7 @@ record NewBookings(Transactions transactions, Approvals approvals, Clock clock) 
             Member member = locks.member(wish.memberId());
             Instant now = clock.instant();
             checks().checkTime(resource, wish.slot(), window);
-            int unit = checks().unitFor(locks, resource, wish.slot(), id);
+            int unit = checks().unitFor(locks, actor, resource, wish.slot(), id);
             BookingState state = approvals.stateOfNew(tx, resource, wish.slot(), member, actor);
             Booking booking =
                     new Booking(id, resource.id(), unit, member.id(), note, wish.slot(), state, request, 0, now);

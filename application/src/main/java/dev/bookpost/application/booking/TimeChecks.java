@@ -1,5 +1,6 @@
 package dev.bookpost.application.booking;
 
+import dev.bookpost.application.booking.internal.NoShows;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
@@ -11,6 +12,7 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import java.time.Clock;
+import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
@@ -46,9 +48,12 @@ record TimeChecks(Transactions transactions, BookingLifecycle lifecycle, Clock c
         });
     }
 
-    int unitFor(BookingLocks locks, Resource resource, Slot slot, UUID bookingId) {
-        return lifecycle
-                .findUnit(locks, resource.id(), slot, bookingId)
-                .orElseThrow(() -> new TimeUnavailable(Code.SLOT_TAKEN, resource));
+    /** Staff can also give away the seat of a no-show. */
+    int unitFor(BookingLocks locks, Member actor, Resource resource, Slot slot, UUID bookingId) {
+        OptionalInt unit = lifecycle.findUnit(locks, resource.id(), slot, bookingId);
+        if (unit.isEmpty() && actor.role().runsDesk()) {
+            unit = new NoShows(locks.tx(), clock.instant()).findUnit(resource, slot, bookingId);
+        }
+        return unit.orElseThrow(() -> new TimeUnavailable(Code.SLOT_TAKEN, resource));
     }
 }

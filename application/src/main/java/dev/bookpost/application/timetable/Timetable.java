@@ -4,6 +4,7 @@ import dev.bookpost.application.booking.BookingLifecycle;
 import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.Bookings.Visit;
 import dev.bookpost.application.booking.Reminders;
+import dev.bookpost.application.booking.internal.NoShows;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.timetable.internal.OffSchedule;
 import dev.bookpost.domain.Faults;
@@ -77,13 +78,13 @@ public record Timetable(Transactions transactions, BookingLifecycle lifecycle, C
             List<WaitlistEntry> waiting =
                     StudioRepositories.of(tx).waitlists().list(new Filter(null, null, null, week.start(), week.end()));
             return tx.bookings().occupancies(classes, week).stream()
-                    .flatMap(occupancy -> lessons(occupancy, week, waiting))
+                    .flatMap(occupancy -> lessons(tx, occupancy, week, waiting))
                     .sorted(Comparator.comparing(lesson -> lesson.slot().start()))
                     .toList();
         });
     }
 
-    private Stream<Lesson> lessons(Occupancy occupancy, Slot week, List<WaitlistEntry> entries) {
+    private Stream<Lesson> lessons(Transaction tx, Occupancy occupancy, Slot week, List<WaitlistEntry> entries) {
         Resource resource = occupancy.resource();
         TimeRules rules = resource.rules();
         Overlaps booked = new Overlaps(
@@ -101,10 +102,18 @@ public record Timetable(Transactions transactions, BookingLifecycle lifecycle, C
                         resource,
                         slot,
                         occupancy.shared().teacherAt(resource, slot.start()),
-                        booked.peak(rules.withBreak(slot)),
+                        headCount(tx, resource, slot, booked.peak(rules.withBreak(slot))),
                         Collections.frequency(waiting, slot),
                         rules.objectionTo(slot, clock.instant()).isEmpty() && !occupancy.isBlocked(slot),
                         occupancy.shared().clashes(resource, slot)));
+    }
+
+    /** Only a class that has more bookings than seats needs the query. */
+    private int headCount(Transaction tx, Resource resource, Slot slot, int bookings) {
+        int noShows = bookings > resource.capacity()
+                ? new NoShows(tx, clock.instant()).during(resource, slot).size()
+                : 0;
+        return NoShows.headCount(bookings, noShows, resource.capacity());
     }
 
     public SharedSchedule sharedSchedule(Slot period) {

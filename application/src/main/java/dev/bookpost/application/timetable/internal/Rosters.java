@@ -1,6 +1,7 @@
 package dev.bookpost.application.timetable.internal;
 
 import dev.bookpost.application.booking.Bookings.Visit;
+import dev.bookpost.application.booking.internal.NoShows;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.Transaction;
@@ -8,6 +9,7 @@ import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.BookingState.Status;
+import dev.bookpost.domain.booking.Occupancy;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
@@ -58,6 +60,33 @@ public record Rosters(Transactions transactions, Clock clock) {
                     tx.bookings().countLive(filter),
                     tx.bookings().countLive(ahead),
                     countAtThisTime(tx, filter));
+        });
+    }
+
+    /**
+     * The seats of one time, as staff can fill them.
+     *
+     * @param held how many are held for people at the class's old time
+     * @param noShows how many are vacant, or were until a walk-in took them
+     */
+    public record Seating(boolean isFull, int held, int noShows) {
+        /** For a period of several days or resources. */
+        public static final Seating UNKNOWN = new Seating(false, 0, 0);
+    }
+
+    public Seating seating(Member reader, Resource resource, Slot slot) {
+        Access.toRead(reader);
+        return transactions.call(tx -> {
+            Occupancy occupancy =
+                    tx.bookings().occupancy(resource, resource.rules().withBreak(slot));
+            NoShows noShows = new NoShows(tx, clock.instant());
+            int vacant = noShows.during(resource, slot).size();
+            return new Seating(
+                    vacant == 0 ? !occupancy.fits(slot) : !noShows.leaveRoomFor(slot, occupancy),
+                    (int) occupancy.taken().stream()
+                            .filter(Occupancy.Taken::isHeld)
+                            .count(),
+                    vacant);
         });
     }
 

@@ -1,0 +1,71 @@
+package dev.bookpost.http.pages;
+
+import dev.bookpost.application.member.Access;
+import dev.bookpost.application.timetable.internal.TeacherTimes;
+import dev.bookpost.application.timetable.internal.TeacherTimes.OpenTime;
+import dev.bookpost.domain.Faults;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.text.Typed;
+import dev.bookpost.http.UseCases;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The teacher of a class list and, once the class is cancelled, the form that closes their other times.
+ *
+ * @param name empty if there is no teacher
+ */
+@NullMarked
+record TeacherForm(String name, List<OpenTime> otherTimes) {
+    static final TeacherForm NONE = new TeacherForm("", List.of());
+
+    /** The value of one checkbox. */
+    private record Selection(UUID resourceId, Slot period) {
+        static Selection parse(String value) {
+            String[] parts = value.split("/", 3);
+            return new Selection(UUID.fromString(parts[0]), new Slot(Typed.instant(parts[1]), Typed.instant(parts[2])));
+        }
+
+        String value() {
+            return resourceId + "/" + period.start() + "/" + period.end();
+        }
+    }
+
+    static TeacherForm of(Pages pages, Member reader, Resource resource, Slot session) {
+        UseCases useCases = pages.useCases();
+        TeacherTimes times = new TeacherTimes(useCases.bookings().transactions(), useCases.clock());
+        return new TeacherForm(
+                useCases.timetable().teacher(resource, session),
+                reader.role().runsDesk() ? times.besides(reader, resource, session) : List.of());
+    }
+
+    String value(OpenTime time) {
+        return new Selection(time.resource().id(), time.period()).value();
+    }
+
+    boolean isSelected(OpenTime time, Form form) {
+        return form.refusal() == null ? time.sameTime() : form.all("time").contains(value(time));
+    }
+
+    /** Closes the selected times, and returns how many bookings that cancelled. */
+    static int closeTimes(Pages pages, Form form) {
+        Member actor = pages.member(form.page());
+        Access.toRunDesk(actor);
+        Faults faults = new Faults().unless(!form.all("time").isEmpty(), "time", "fault.times.none");
+        List<Selection> selected = faults.read(
+                "time",
+                form.all("time"),
+                List.of(),
+                "fault.unreadable",
+                all -> all.stream().map(Selection::parse).toList());
+        faults.refuse();
+        return selected.stream()
+                .mapToInt(time -> pages.useCases()
+                        .bookings()
+                        .cancelAll(actor, time.resourceId(), time.period(), form.typed("reason")))
+                .sum();
+    }
+}
