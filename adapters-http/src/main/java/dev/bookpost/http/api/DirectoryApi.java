@@ -24,6 +24,7 @@ import io.javalin.http.Context;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -45,11 +46,13 @@ record DirectoryApi(UseCases useCases) {
         private static final int MAX_WARNINGS = 50;
 
         static Imported of(ImportPlan plan, Texts texts) {
-            List<String> warnings = plan.entries().stream()
+            Stream<String> aboutFile =
+                    plan.idlePasses() == 0 ? Stream.empty() : Stream.of(texts.get("import.idle", plan.idlePasses()));
+            Stream<String> aboutLines = plan.entries().stream()
                     .flatMap(entry -> entry.notes().stream()
-                            .map(note -> texts.get("import.warning", String.valueOf(entry.line()), texts.fault(note))))
-                    .limit(MAX_WARNINGS)
-                    .toList();
+                            .map(note -> texts.get("import.warning", String.valueOf(entry.line()), texts.fault(note))));
+            List<String> warnings =
+                    Stream.concat(aboutFile, aboutLines).limit(MAX_WARNINGS).toList();
             int updated = plan.with(ImportPlan.Status.UPDATED).size();
             return new Imported(
                     plan.created().size(),

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.member.Access;
+import dev.bookpost.application.pass.internal.PassTerms;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Transaction;
@@ -28,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 /** Issues, edits, lists and revokes passes. */
 @NullMarked
 public record Passes(Transactions transactions) {
-    private static final int MAX_VISITS = 10_000;
     private static final int FEW_VISITS = 2;
     private static final int FEW_DAYS = 14;
     /** A pass as staff enter it. Missing dates and resources mean no restriction. */
@@ -52,9 +52,9 @@ public record Passes(Transactions transactions) {
             Faults faults = new Faults();
             LocalDate from = faults.read("validFrom", terms.validFrom(), null, "fault.date", Typed::day);
             LocalDate until = faults.read("validUntil", terms.validUntil(), null, "fault.date", Typed::day);
-            faults.unless(terms.visits() > 0 && terms.visits() <= MAX_VISITS, "visits", "fault.visits")
+            faults.unless(PassTerms.isValidCount(terms.visits()), "visits", "fault.visits")
                     .unless(terms.visits() >= used, "visits", "fault.visits.used|" + used)
-                    .unless(from == null || until == null || !until.isBefore(from), "validUntil", "fault.end")
+                    .unless(PassTerms.isValidPeriod(from, until), "validUntil", "fault.end")
                     .refuse();
             return new CheckedTerms(terms.visits(), from, until);
         }

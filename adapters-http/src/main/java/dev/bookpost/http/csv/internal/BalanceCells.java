@@ -2,6 +2,7 @@ package dev.bookpost.http.csv.internal;
 
 import dev.bookpost.application.directory.internal.ImportLine.Balance;
 import dev.bookpost.application.directory.internal.LineErrors;
+import dev.bookpost.application.pass.internal.PassTerms;
 import java.math.BigDecimal;
 import java.text.Normalizer;
 import java.time.LocalDate;
@@ -25,7 +26,6 @@ import org.jspecify.annotations.Nullable;
 /** Reads remaining visits and their limits. A bar separates the values of several passes in one cell. All dates in a file must have their parts in the same order. */
 @NullMarked
 final class BalanceCells {
-    private static final int MAX_VISITS = 10_000;
     private static final Pattern NOTHING = Pattern.compile("(?i)(n/?a|none|null|없음)?");
     private static final Pattern UNLIMITED = Pattern.compile("(?i)unlimited|never|no expiry|무제한|무기한|기한 ?없음");
 
@@ -146,7 +146,7 @@ final class BalanceCells {
             return null;
         }
         int number = count(Normalizer.normalize(text, Normalizer.Form.NFKC));
-        if (number < 0 || number > MAX_VISITS) {
+        if (number != 0 && !PassTerms.isValidCount(number)) {
             errors.add(line, columns.applyAsInt(ColumnMeaning.VISITS), "fault.csv.visits", text);
         }
         return number;

@@ -30,7 +30,7 @@ final class PassLimits {
     private static final Pattern PERSON_HEADING = Pattern.compile(
             "(teacher|instructor|trainer|coach|guardian|parent)(name)?|(담당)?(강사|선생님|트레이너|코치|담당자?|보호자|추천인)(명|이름)?");
     private static final Pattern PAYMENT_HEADING =
-            Pattern.compile("(payment|billing)(status|state)?|paid|(결제|납부|수납|입금)(상태|여부)?");
+            Pattern.compile("payment(status|state)?|billing(status)?|paid|(결제|납부|수납|입금)(상태|여부)?");
 
     /** These columns may hold a means of payment instead of a status, and no list of those is complete. */
     private static final Pattern VAGUE_PAYMENT_HEADING = Pattern.compile("payment|billing|paid|결제|납부|수납|입금");
@@ -58,6 +58,13 @@ final class PassLimits {
     private static final Pattern PRODUCT_HEADING =
             Pattern.compile("(pass|package|plan|product|membership)(name|type)?|(이용권|수강권|회원권|상품)(명|이름|종류)?");
 
+    /** Part of a postal address, whose values can look like a date (12-3-15) or a status (Frozen Lake Road). */
+    private static final Pattern ADDRESS_HEADING = Pattern.compile(
+            ".*(addr(ess)?(line)?|street|city|town|suburb|province|region|county|country|zip(code)?|post(al)?code|주소|우편번호)");
+
+    /** Accounting programs put a state such as CA here, and subscription services a status such as "past due". */
+    private static final Pattern BILLING_STATE = Pattern.compile("(?i)billing\\P{L}*state\\P{L}*");
+
     private PassLimits() {}
 
     static boolean isStatus(String heading) {
@@ -69,8 +76,13 @@ final class PassLimits {
 
     /** Whether a cell in a column of free text has a word such as "refunded", whatever it refers to. */
     static boolean mentionsEnd(String heading, String cell) {
-        return MENTION.matcher(plain(cell)).find()
-                && !PERSON_HEADING.matcher(letters(heading)).matches();
+        if (!MENTION.matcher(plain(cell)).find()) {
+            return BILLING_STATE.matcher(heading).matches()
+                    && UNPAID.matcher(plain(cell)).find();
+        }
+        String letters = letters(heading);
+        return !PERSON_HEADING.matcher(letters).matches()
+                && !ADDRESS_HEADING.matcher(letters).matches();
     }
 
     /** Whether a name comes with a status word, as in "Bia Paz - cancelled". It is only ever a reason to ask. */
@@ -90,7 +102,9 @@ final class PassLimits {
             return !NO.matcher(cell).matches();
         }
         if (!isStatus(heading)) {
-            return mentionsEnd(heading, cell) && STATEMENT.matcher(cell).find();
+            return mentionsEnd(heading, cell)
+                    && (BILLING_STATE.matcher(heading).matches()
+                            || STATEMENT.matcher(cell).find());
         }
         if (VAGUE_PAYMENT_HEADING.matcher(letters).matches() && !saysUnpaid(cell)) {
             return false;
@@ -125,6 +139,7 @@ final class PassLimits {
                                 .isEmpty())
                 .count();
         return !samples.isEmpty()
+                && !ADDRESS_HEADING.matcher(letters(heading)).matches()
                 && (LIMIT_HEADING.matcher(heading).find()
                         || (2 * dates > samples.size()
                                 && !HARMLESS_DATE.matcher(heading).find()));

@@ -7,9 +7,13 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** What an import does, or would do, with each person in a file. */
+/**
+ * What an import does, or would do, with each person in a file.
+ *
+ * @param idlePasses how many of the new passes no booking would use, because nothing that they cover requires a pass
+ */
 @NullMarked
-public record ImportPlan(List<Entry> entries, int lines) {
+public record ImportPlan(List<Entry> entries, int lines, int idlePasses) {
 
     /** What happens to a person's account. */
     public enum Status {

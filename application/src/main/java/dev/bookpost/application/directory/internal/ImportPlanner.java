@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -52,14 +53,28 @@ final class ImportPlanner {
                         .flatMap(match ->
                                 Stream.concat(Stream.ofNullable(match.known()), Stream.ofNullable(match.namesake())))
                         .map(Member::id)
-                        .toList()));
+                        .toList()),
+                (line, balance) -> file.reportPeriod(line, balance, errors));
         Stream<ImportPlan.Entry> skipped =
                 file.lines().stream().filter(line -> !choices.includes(line)).map(this::skipped);
         List<ImportPlan.Entry> entries = Stream.concat(matches.stream().map(match -> entry(match, passes)), skipped)
                 .sorted(Comparator.comparingLong(ImportPlan.Entry::line))
                 .toList();
         errors.refuse();
-        return new ImportPlan(entries, file.lines().size());
+        return new ImportPlan(entries, file.lines().size(), countIdlePasses(entries, resources));
+    }
+
+    private static int countIdlePasses(List<ImportPlan.Entry> entries, List<Resource> resources) {
+        Set<UUID> charging = resources.stream()
+                .filter(resource -> resource.requirements().pass() && !resource.archived())
+                .map(Resource::id)
+                .collect(Collectors.toSet());
+        return (int) entries.stream()
+                .flatMap(entry -> entry.passes().stream())
+                .filter(pass -> pass.resourceIds().isEmpty()
+                        ? charging.isEmpty()
+                        : pass.resourceIds().stream().noneMatch(charging::contains))
+                .count();
     }
 
     private boolean ownsName(Member member) {

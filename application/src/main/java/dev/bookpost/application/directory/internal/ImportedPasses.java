@@ -3,6 +3,7 @@ package dev.bookpost.application.directory.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.bookpost.application.directory.internal.ImportLine.Balance;
+import dev.bookpost.application.pass.internal.PassTerms;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.pass.Pass;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
@@ -27,8 +29,10 @@ final class ImportedPasses {
     private final Map<UUID, List<Pass>> stored;
 
     private final Map<String, Set<UUID>> resources = new HashMap<>();
+    private final BiConsumer<ImportLine, Balance> reportPeriod;
 
-    ImportedPasses(List<Resource> known, List<Pass> passes) {
+    ImportedPasses(List<Resource> known, List<Pass> passes, BiConsumer<ImportLine, Balance> reportPeriod) {
+        this.reportPeriod = reportPeriod;
         known.forEach(resource -> resource.name()
                 .byLanguage()
                 .values()
@@ -47,7 +51,7 @@ final class ImportedPasses {
                 notes.add("import.note.repeated|" + line.number());
             } else if (isWanted(line, choices, notes)) {
                 line.balances()
-                        .forEach(balance -> toPass(id(memberId, passes.size()), memberId, balance, notes)
+                        .forEach(balance -> toPass(id(memberId, passes.size()), memberId, line, balance, notes)
                                 .ifPresent(passes::add));
             }
         }
@@ -83,7 +87,7 @@ final class ImportedPasses {
         return wanted;
     }
 
-    private Optional<Pass> toPass(UUID id, UUID memberId, Balance balance, List<String> notes) {
+    private Optional<Pass> toPass(UUID id, UUID memberId, ImportLine line, Balance balance, List<String> notes) {
         Integer visits = balance.visits();
         Optional<String> unknown = balance.resources().stream()
                 .filter(name -> resources.getOrDefault(key(name), Set.of()).size() != 1)
@@ -92,6 +96,8 @@ final class ImportedPasses {
             notes.add("import.note.unlimited");
         } else if (visits > 0 && unknown.isPresent()) {
             notes.add("import.note.resource|" + LineErrors.shown(unknown.get()));
+        } else if (visits > 0 && !PassTerms.isValidPeriod(balance.validFrom(), balance.validUntil())) {
+            reportPeriod.accept(line, balance);
         } else if (visits > 0) {
             List<UUID> ids = balance.resources().stream()
                     .flatMap(name -> resources.getOrDefault(key(name), Set.of()).stream())
