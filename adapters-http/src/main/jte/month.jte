@@ -30,7 +30,7 @@
     <table class="figures">
       <thead>
         <tr>
-          <th>${page.text("schedule.what")}</th><th>${page.text("month.bookings")}</th><th>${page.text("month.occupancy")}</th>
+          <th>${page.text("name")}</th><th>${page.text("month.bookings")}</th><th>${page.text("month.occupancy")}</th>
           <th>${page.text("month.noShows")}</th><th class="opt">${page.text("month.late")}</th>
         </tr>
       </thead>

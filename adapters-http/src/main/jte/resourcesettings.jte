@@ -39,7 +39,7 @@
     </label>
   </section>
   <section class="stack tight">
-    <h2>${page.text("settings.hours")}</h2>
+    <h2>${settings.hoursTitle()}</h2>
     <p class="soft small">${page.text("settings.hours.text", page.times(resource.rules().zone()).place())}</p>
     @template.hours(form = form)
   </section>

@@ -40,7 +40,7 @@
         <div class="panel bad line" role="alert"><p><strong>${page.text("settings.unsaved")}</strong> ${page.text("settings.correct", form.faults().size())}</p>
           @for(var field : form.invalidFields())
             !{var label = page.text("setting." + field);}
-            <a href="#${field}">${field.startsWith("hours.") ? page.text("setting.hours", label) : label}</a>
+            <a href="#${field}">${field.startsWith("hours.") ? page.text(settings.resources().getFirst().isClass() ? "setting.timetable" : "setting.hours", label) : label}</a>
           @endfor
         </div>
       @endif

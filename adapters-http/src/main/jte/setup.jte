@@ -20,7 +20,7 @@
           </div>
         @endif
         <button class="${view.testPassed() ? "full" : "go full"}">${page.text("relay.test")}</button>
-        <a class="${view.testPassed() ? "btn go full" : "btn full"}" href="${page.base()}/studio/day">${page.text("setup.finish")}</a>
+        <a class="${view.testPassed() ? "btn go full" : "btn full"}" href="${page.base()}/setup/done">${page.text("setup.finish")}</a>
       @else
         @template.field(id = "name", label = view.text(".name"), value = form.typed("name"), autocomplete = "off",
             fault = form.fault("name"))
@@ -30,6 +30,10 @@
           @template.field(id = "password", label = page.text("password.new"), type = "password",
               autocomplete = "new-password", hint = page.text("password.hint"), fault = form.fault("password"))
         @elseif(view.step() == Step.STUDIO)
+          @template.field(id = "address", label = page.text("setup.address"), value = form.typed("address"),
+              autocomplete = "street-address", fault = form.fault("address"))
+          @template.field(id = "phone", label = page.text("group.phone.optional"), type = "tel",
+              value = form.typed("phone"), autocomplete = "tel", fault = form.fault("phone"))
           @template.zone(page = page, value = form.typed("timeZone"), hint = page.text("settings.zone"),
               fault = form.fault("timeZone"))
         @else
@@ -38,7 +42,11 @@
           @template.field(id = "lengths", label = page.text("setup.length"), type = "number", css = "short-in",
               value = form.typed("lengths"), autocomplete = "off", fault = form.fault("lengths"))
           @template.setting(form = form, id = "everyMinutes")
-          <h2>${page.text("settings.hours")}</h2>
+          <label class="check">
+            <input type="checkbox" name="requiresPass" value="true" checked="${form.typed("requiresPass").equals("true")}">
+            <span>${page.text("setting.requiresPass")}<br><span class="soft small">${page.text("setup.pass")}</span></span>
+          </label>
+          <h2>${page.text("timetable")}</h2>
           @template.hours(form = form)
         @endif
         <button class="go full">${page.text("setup.next")}</button>

@@ -4,8 +4,8 @@
 !{var form = settings.form();}
 !{var page = form.page();}
 !{var path = page.base() + "/studio/resources/";}
-@template.settings(settings = settings, shown = StudioForm.of(page.studio()), title = page.text("nav.resources"), closures = page.text("settings.closures.all"), head = @`
-  <div class="line"><h1>${page.text("nav.resources")}</h1>@if(page.isForOperator())<a class="btn go end" href="${path}new">${page.text("settings.add")}</a>@endif</div>
+@template.settings(settings = settings, shown = StudioForm.of(page.studio()), title = page.text("settings.title"), closures = page.text("settings.closures.all"), head = @`
+  <div class="line"><h1>${page.text("settings.title")}</h1>@if(page.isForOperator())<a class="btn go end" href="${path}new">${page.text("settings.add")}</a>@endif</div>
   <p class="line"><a href="#studio">${page.text("settings.studio.link")}</a><a href="#closures">${page.text("setting.closures")}</a></p>
 `, list = @`
   @if("announced".equals(settings.saved()))<p class="panel" role="status">${page.text("done.announced")}</p>@endif

@@ -24,12 +24,10 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.text.Texts;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.time.Duration;
 import java.time.ZoneId;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -45,7 +43,6 @@ import java.util.stream.Stream;
 public record SettingsPages(Pages pages) {
 
     private static final String PATH = "/studio/resources";
-    private static final List<String> LANGUAGES = Texts.LANGUAGES.stream().map(Locale::getLanguage).toList();
 
     public void addTo(RoutesConfig routes) {
         routes.get(PATH, ctx -> showStudio(ctx, null));
@@ -94,6 +91,13 @@ public record SettingsPages(Pages pages) {
 
         String lengths() {
             return String.join(", ", form.all("lengths"));
+        }
+
+        /** Names the hours of the resource that is being edited, which are a timetable if it is a class. */
+        String hoursTitle() {
+            Resource edited = resources.getFirst();
+            return form.page().text(
+                    edited.id() == null ? "settings.hours.either" : edited.isClass() ? "timetable" : "settings.hours");
         }
 
         String approvalKey() {
@@ -156,7 +160,7 @@ public record SettingsPages(Pages pages) {
         Member operator = pages.member(form.page());
         Access.toChange(operator);
         UnaryOperator<StudioForm> edit = present -> new StudioForm(
-                parts(form, "names", LANGUAGES), parts(form, "intro", LANGUAGES), parts(form, "address", LANGUAGES),
+                form.translations("names"), form.translations("intro"), form.translations("address"),
                 form.typed("phone"), given(form, "privacyUrl"), given(form, "timeZone"),
                 new ClosureFields(form).applyTo(seen(form, present).closures()));
         new SaveWarnings(form).check(form.page().studio(), edit.apply(StudioForm.of(form.page().studio())));
@@ -168,12 +172,13 @@ public record SettingsPages(Pages pages) {
         Member operator = pages.member(form.page());
         Access.toChange(operator);
         Resource before = isNew(ctx) ? example(form.page().studio()) : resources().get(ResourcePages.id(ctx));
+        ResourceFields fields = new ResourceFields(form);
         new SaveWarnings(form).check(
-                before, read(form, isNew(ctx) ? List.of() : seen(form, ResourceForm.of(before)).closures()));
+                before, fields.read(isNew(ctx) ? List.of() : seen(form, ResourceForm.of(before)).closures()));
         Resource saved = isNew(ctx)
-                ? resources().add(operator, form.key(), read(form, List.of()))
+                ? resources().add(operator, form.key(), fields.read(List.of()))
                 : resources().change(
-                        operator, ResourcePages.id(ctx), present -> read(form, seen(form, present).closures()));
+                        operator, ResourcePages.id(ctx), present -> fields.read(seen(form, present).closures()));
         TimeRules rules = saved.ownRules();
         return afterSaving(form, PATH + "/" + saved.id(), saved.id(), rules.closures(), rules.zone());
     }
@@ -227,47 +232,12 @@ public record SettingsPages(Pages pages) {
         return form;
     }
 
-    /** What is left empty has its default. */
-    static ResourceForm read(Form form, List<ClosureForm> closures) {
-        return new ResourceForm(
-                parts(form, "names", LANGUAGES), parts(form, "section", LANGUAGES),
-                parts(form, "descriptions", LANGUAGES), parts(form, "locations", LANGUAGES), given(form, "timeZone"),
-                number(form.typed("capacity")), given(form, "approval"), duration(form.typed("holdTime")),
-                duration(form.typed("reminderLead")), !form.typed("archived").isEmpty(),
-                parts(form, "hours", OpeningHours.DAYS), new ClosureFields(form).applyTo(closures),
-                typedLengths(form).map(SettingsPages::number).distinct().sorted().toList(),
-                number(form.typed("everyMinutes")), number(form.typed("breakMinutes")),
-                number(form.typed("noticeHours")), number(form.typed("horizonDays")),
-                number(form.typed("freeCancelHours")), number(form.typed("maxPerMember")),
-                form.typed("requiresPass").equals("true"), form.typed("teacher"), form.typed("room"))
-                .withUsableHours(form.page().studio(), form.page().now());
-    }
-
-    private static Map<String, String> parts(Form form, String field, List<String> parts) {
-        return parts.stream().collect(toMap(part -> part, part -> form.typed(field + "." + part)));
-    }
-
-    /** The field takes several. */
-    private static Stream<String> typedLengths(Form form) {
-        return form.all("lengths").stream().flatMap(typed -> Arrays.stream(typed.strip().split("[,\\s]+")));
-    }
-
     private static String given(Form form, String field) {
         return form.typed(field).isBlank() ? null : form.typed(field);
-    }
-
-    /** What is no number becomes one that is refused. */
-    private static Integer number(String typed) {
-        return typed.isBlank() ? null : typed.matches("\\d{1,9}") ? Integer.valueOf(typed) : -1;
     }
 
     /** {@code 24} or {@code 0.5} */
     private static String hours(Duration time) {
         return String.valueOf(time.toSeconds() / 3600.0).replaceFirst("\\.0$", "");
-    }
-
-    private static String duration(String hours) {
-        return hours.isBlank() ? null : !hours.matches("\\d{1,4}(\\.\\d+)?") ? hours
-                : Duration.ofSeconds(Math.round(Double.parseDouble(hours) * 3600)).toString();
     }
 }

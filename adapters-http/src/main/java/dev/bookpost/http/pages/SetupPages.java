@@ -45,7 +45,17 @@ public record SetupPages(Pages pages) {
         }
     }
 
+    /** The last page, with the link to give to members. */
+    record Finished(Page page, String link) {}
+
     public void addTo(RoutesConfig routes) {
+        routes.get(
+                "/setup/done",
+                ctx -> pages.render(
+                        ctx,
+                        "setupdone.jte",
+                        new Finished(
+                                authorize(ctx, Step.EMAIL), pages.settings().publicUrl() + "/")));
         for (Step step : Step.values()) {
             routes.get(step.path, ctx -> show(ctx, step));
             routes.post(step.path, ctx -> submit(ctx, step));
@@ -92,24 +102,35 @@ public record SetupPages(Pages pages) {
         pages.go(ctx, Step.STUDIO.path);
     }
 
+    /** The details that setup asks for. The texts are in the language of the page. */
+    private record StudioDetails(Map<String, String> name, Map<String, String> address, String phone, String timeZone) {
+        static StudioDetails read(Form form) {
+            return new StudioDetails(
+                    Map.of(language(form), form.typed("name")),
+                    Map.of(language(form), form.typed("address")),
+                    form.typed("phone"),
+                    form.typed("timeZone"));
+        }
+
+        /** An empty address or phone number keeps the saved one, in case this step is repeated. */
+        StudioForm applyTo(StudioForm saved) {
+            return new StudioForm(
+                    name,
+                    saved.intro(),
+                    address.values().stream().allMatch(String::isBlank) ? saved.address() : address,
+                    phone.isBlank() ? saved.phone() : phone,
+                    saved.privacyUrl(),
+                    timeZone,
+                    saved.closures());
+        }
+    }
+
     private void saveStudio(Context ctx, Form form) {
         Member operator = pages.member(form.page());
-        String zone = form.typed("timeZone");
-        Map<String, String> names = Map.of(language(form), form.typed("name"));
-        pages.useCases()
-                .resources()
-                .changeStudio(
-                        operator,
-                        old -> new StudioForm(
-                                names,
-                                old.intro(),
-                                old.address(),
-                                old.phone(),
-                                old.privacyUrl(),
-                                zone,
-                                old.closures()));
+        StudioDetails details = StudioDetails.read(form);
+        pages.useCases().resources().changeStudio(operator, details::applyTo);
         // The operator's account was created before the time zone was known.
-        pages.useCases().accounts().change(operator, new Profile(null, null, null, zone, null));
+        pages.useCases().accounts().change(operator, new Profile(null, null, null, details.timeZone(), null));
         pages.go(ctx, Step.RESOURCE.path);
     }
 
@@ -119,7 +140,7 @@ public record SetupPages(Pages pages) {
         complete.fields().put("names." + language(form), List.of(form.typed("name")));
         pages.useCases()
                 .resources()
-                .add(pages.member(form.page()), form.key(), SettingsPages.read(complete, List.of()));
+                .add(pages.member(form.page()), form.key(), new ResourceFields(complete).read(List.of()));
         pages.go(ctx, Step.EMAIL.path);
     }
 

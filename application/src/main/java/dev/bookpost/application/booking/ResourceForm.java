@@ -68,11 +68,12 @@ public record ResourceForm(
     Resource toResource(UUID id, Studio studio, Instant now) {
         Faults faults = new Faults();
         ZoneId zone = faults.read("timeZone", timeZone, studio.zone(), "fault.zone", ZoneId::of);
+        List<Integer> minutes = faults.read("lengths", lengths, List.of(), "fault.lengths", ResourceForm::readLengths);
         TimeRules rules = new TimeRules(
                 zone,
-                readHours(faults),
+                readHours(faults, minutes.stream().min(Integer::compare).orElse(0)),
                 faults.read("closures", closures, List.of(), "fault.closures", all -> ClosureForm.read(all, zone, now)),
-                faults.read("lengths", lengths, List.of(), "fault.lengths", ResourceForm::readLengths),
+                minutes,
                 number(faults, "everyMinutes", everyMinutes, 0), number(faults, "breakMinutes", breakMinutes, 0),
                 number(faults, "noticeHours", noticeHours, 0), number(faults, "horizonDays", horizonDays, 730));
         Resource resource = new Resource(
@@ -101,14 +102,15 @@ public record ResourceForm(
     }
 
     /** Names each day that cannot be read. */
-    private OpeningHours readHours(Faults faults) {
+    private OpeningHours readHours(Faults faults, int sessionMinutes) {
         Map<String, String> neverOpen = Map.of("mon", ""); // opening hours without any day are always open
         Map<String, String> readable = new HashMap<>(
                 hours == null ? Map.of() : hours.isEmpty() ? neverOpen : hours);
         readable.keySet().forEach(
                 day -> faults.unless(OpeningHours.DAYS.contains(day), "hours." + day, "fault.unknown"));
         readable.entrySet().removeIf(day -> null == faults.read(
-                "hours." + day.getKey(), day, null, "fault.hours", one -> new OpeningHours(Map.ofEntries(one))));
+                "hours." + day.getKey(), day, null, "fault.hours",
+                one -> new OpeningHours(Map.ofEntries(one), sessionMinutes)));
         return new OpeningHours(readable);
     }
 

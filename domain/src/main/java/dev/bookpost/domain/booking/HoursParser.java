@@ -28,6 +28,7 @@ final class HoursParser {
     private static final Set<String> CLOSED = Set.of("", "closed", "휴무");
     private static final LocalTime DAWN = LocalTime.of(6, 0);
     private static final int MAX_SPANS = 24;
+    private static final int LONGEST_SESSION_MINUTES = 12 * 60;
 
     private enum Notation {
         /** Such as {@code 7pm}. */
@@ -55,7 +56,8 @@ final class HoursParser {
 
     private HoursParser() {}
 
-    static List<Span> parse(String typed) {
+    /** @param sessionMinutes the length to suggest for a start without an end, or 0 if there is none */
+    static List<Span> parse(String typed, int sessionMinutes) {
         String hours = Normalizer.normalize(typed, Normalizer.Form.NFKC)
                 .strip()
                 .toLowerCase(Locale.ROOT)
@@ -74,7 +76,7 @@ final class HoursParser {
                     .filter(DAWN::isBefore)
                     .max(Comparator.naturalOrder())
                     .orElse(DAWN);
-            spans.addAll(parseSpan(part, uses24Hours, earliest));
+            spans.addAll(parseSpan(part, uses24Hours, earliest, sessionMinutes));
         }
         if (spans.size() > MAX_SPANS) {
             throw new IllegalArgumentException("Too many openings in one day");
@@ -82,11 +84,11 @@ final class HoursParser {
         return spans;
     }
 
-    private static List<Span> parseSpan(String typed, boolean uses24Hours, LocalTime earliest) {
+    private static List<Span> parseSpan(String typed, boolean uses24Hours, LocalTime earliest, int sessionMinutes) {
         String[] ends = typed.split("[\\p{Pd}~∼−]|부터|to", 2);
         TypedTime from = parseTime(ends[0]);
         if (ends.length == 1) {
-            throw ask("fault.hours.end|" + from.literal() + "|" + from.literal().plusHours(1));
+            throw askForEnd(from.literal(), sessionMinutes);
         }
         TypedTime to = parseTime(ends[1]);
         Span literal = new Span(from.literal(), to.literal());
@@ -106,6 +108,12 @@ final class HoursParser {
             return List.of(literal);
         }
         throw ask("fault.hours.unclear|" + Span.write(likely));
+    }
+
+    private static Refusal askForEnd(LocalTime start, int sessionMinutes) {
+        return sessionMinutes > 0 && sessionMinutes <= LONGEST_SESSION_MINUTES
+                ? ask("fault.hours.session|" + start + "|" + start.plusMinutes(sessionMinutes))
+                : ask("fault.hours.end|" + start + "|" + start.plusHours(1));
     }
 
     /** Such as {@code 6:00-10:00}, which is read as morning only where it stands in order. */

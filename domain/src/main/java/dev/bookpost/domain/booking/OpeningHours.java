@@ -66,7 +66,13 @@ public final class OpeningHours {
      * @throws RuntimeException if it cannot be read; a {@link Refusal} says why
      */
     public OpeningHours(Map<String, String> typed) {
-        typed.forEach((day, hours) -> spans.put(DayOfWeek.of(DAYS.indexOf(day) + 1), HoursParser.parse(hours)));
+        this(typed, 0);
+    }
+
+    /** @param sessionMinutes the length that a refusal suggests for a start without an end, or 0 if there is none */
+    public OpeningHours(Map<String, String> typed, int sessionMinutes) {
+        typed.forEach((day, hours) ->
+                spans.put(DayOfWeek.of(DAYS.indexOf(day) + 1), HoursParser.parse(hours, sessionMinutes)));
     }
 
     /** In the one form that is stored and shown, such as {@code mon: 07:00-13:00, 14:00-22:00}. */

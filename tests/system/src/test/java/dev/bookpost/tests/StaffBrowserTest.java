@@ -77,7 +77,7 @@ class StaffBrowserTest {
         for (String path : List.of(
                 "/studio/resources", "/studio/resources/new", "/studio/resources/" + lesson, "/studio/mails",
                 "/studio/bookings?from=2027-01-01T00:00:00Z&to=2028-01-01T00:00:00Z", "/console/mails/" + mail)) {
-            assertThat(page.open(path).text()).contains("Resources", "Outbox");
+            assertThat(page.open(path).text()).contains("Classes", "Outbox");
         }
         assertThat(page.press("Menu").text()).contains("Email templates", "Sign out");
     }

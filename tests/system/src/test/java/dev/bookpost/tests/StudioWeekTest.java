@@ -51,7 +51,7 @@ class StudioWeekTest {
         click("Continue");
         finished("set up", 4, "Send me a test");
 
-        click("Resources", "Add a resource")
+        click("Classes", "Add a class or room")
                 .type("name", "Reformer")
                 .type("capacity", "3")
                 .type("teacher", "Yu-na");
@@ -133,7 +133,7 @@ class StudioWeekTest {
     }
 
     private void manage() {
-        click("Resources").set("from", now.toLocalDate().plusDays(3).toString()).type("reason", "Holiday");
+        click("Classes").set("from", now.toLocalDate().plusDays(3).toString()).type("reason", "Holiday");
         click("Save changes");
         finished("close for a holiday", 2, "Holiday");
 

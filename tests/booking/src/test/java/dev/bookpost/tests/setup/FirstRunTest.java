@@ -25,23 +25,33 @@ class FirstRunTest {
             empty.visitor.sendForm(empty.setupLink, stranger).expect(403);
             assertThat(owner.send("/setup/studio", "name=River Yoga", "timeZone="))
                     .contains("Enter a time zone", "River Yoga");
-            assertThat(owner.send("/setup/studio", "name=River Yoga", "timeZone=Europe/Berlin"))
+            assertThat(owner.send(
+                            "/setup/studio",
+                            "name=River Yoga",
+                            "timeZone=Europe/Berlin",
+                            "address=1 River Road",
+                            "phone=030-000-1170"))
                     .contains("Step 3 of 4");
             assertThat(owner.send("/setup/resource", "name=Hatha", "hours.mon=1-5"))
-                    .contains("ambiguous", "Hatha");
-            assertThat(owner.send("/setup/resource", "name=Hatha", "capacity=8"))
+                    .contains("ambiguous", "Hatha", "Requires a pass");
+            assertThat(owner.send("/setup/resource", "name=Hatha", "capacity=8", "requiresPass=true"))
                     .contains("Step 4 of 4");
-            assertThat(owner.send("/setup/email")).contains("It works");
+            assertThat(owner.send("/setup/email")).contains("It works", "/setup/done");
+            assertThat(owner.open("/setup/done")).contains("value=\"https://hangang.example/\"");
+            assertThat(empty.visitor.get("/api/resources").json().findValuesAsText("requiresPass"))
+                    .containsExactly("true");
             assertThat(owner.open("/console")).containsOnlyOnce("Test email requested by");
 
             assertThat(empty.inbox.mails()).map(mail -> mail.recipient()).containsExactly("ann@mail.example");
-            assertThat(owner.open("/")).contains("River Yoga", "Hatha", "8 of 8 spots left");
+            assertThat(owner.open("/"))
+                    .contains("River Yoga", "Hatha", "8 of 8 spots left", "1 River Road", "030-000-1170");
+            new Browser(empty.visitor).send("/sign-in?language=ko", "email=ann@mail.example", "password=long enough");
             assertThat(empty.visitor
                             .post("/api/sessions", "{'email': 'ann@mail.example', 'password': 'long enough'}")
                             .json()
                             .path("member")
                             .toString())
-                    .contains("operator", "Europe/Berlin");
+                    .contains("operator", "Europe/Berlin", "\"locale\":\"en\"");
         }
     }
 }
