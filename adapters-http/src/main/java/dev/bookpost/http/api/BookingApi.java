@@ -55,6 +55,8 @@ public record BookingApi(UseCases useCases, Limits limits) {
         }
     }
 
+    /** A slot can be sent as it was listed. */
+    @JsonIgnoreProperties("free")
     record NewTime(Instant start, Instant end, boolean override) {}
 
     record BookingJson(

@@ -27,7 +27,7 @@ public record MemberApi(Members members, Accounts accounts, LimitedMembers limit
 
     record Reset(String token, String password) {}
 
-    record Changes(String name, String locale, String timeZone, Boolean reminders) {}
+    record Changes(String name, String phone, String locale, String timeZone, Boolean reminders) {}
 
     record NewPassword(String password, String newPassword) {}
 
@@ -67,7 +67,7 @@ public record MemberApi(Members members, Accounts accounts, LimitedMembers limit
             ctx.status(204);
         });
 
-        routes.get("/api/members/me", ctx -> ctx.json(MemberJson.of(caller(ctx), null)));
+        routes.get("/api/members/me", ctx -> ctx.json(own(caller(ctx))));
         routes.patch("/api/members/me", this::change);
         routes.delete("/api/members/me", ctx -> {
             limited.erase(ctx, caller(ctx), requireNonNullElse(new Request(ctx).body(SignIn.class).password(), ""));
@@ -120,8 +120,12 @@ public record MemberApi(Members members, Accounts accounts, LimitedMembers limit
     private void change(Context ctx) {
         Member member = caller(ctx);
         Changes body = new Request(ctx).body(Changes.class);
-        Profile profile = new Profile(body.name(), null, body.locale(), body.timeZone(), body.reminders());
-        ctx.json(MemberJson.of(limited.change(ctx, member, profile), null));
+        Profile profile = new Profile(body.name(), body.phone(), body.locale(), body.timeZone(), body.reminders());
+        ctx.json(own(limited.change(ctx, member, profile)));
+    }
+
+    private static MemberJson own(Member member) {
+        return MemberJson.of(member, member.phone());
     }
 
     private void changeEmail(Context ctx) {

@@ -18,6 +18,7 @@ public record StudioApi(UseCases useCases, Limits limits, String publicUrl) {
         new SeriesApi(useCases, bookings).addTo(routes);
         new PassApi(useCases).addTo(routes);
         new TimetableApi(useCases).addTo(routes);
+        new CallApi(useCases).addTo(routes);
         new UpdatesApi(useCases, publicUrl).addTo(routes);
     }
 }

@@ -4,8 +4,10 @@ import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.bookpost.application.timetable.Timetable;
+import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.text.Typed;
 import dev.bookpost.http.UseCases;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
@@ -41,7 +43,15 @@ record TimetableApi(UseCases useCases) {
 
     record Substitute(Instant start, Instant end, @Nullable String teacher) {}
 
+    record Cancellation(
+            @Nullable String start,
+            @Nullable String end,
+            @Nullable String reason) {}
+
+    record Cancelled(int cancelled) {}
+
     void addTo(RoutesConfig routes) {
+        routes.post("/api/resources/{id}/cancel", this::cancel);
         routes.get("/api/timetable", this::week);
         routes.put("/api/resources/{id}/substitute", this::substitute);
     }
@@ -52,6 +62,17 @@ record TimetableApi(UseCases useCases) {
         List<Timetable.Lesson> lessons = useCases.timetable()
                 .week(ctx.queryParamAsClass("from", LocalDate.class).getOrDefault(today));
         ctx.json(Map.of("items", lessons.stream().map(LessonJson::of).toList()));
+    }
+
+    private void cancel(Context ctx) {
+        Request request = new Request(ctx);
+        Member actor = request.member(useCases.members());
+        Cancellation body = request.body(Cancellation.class);
+        Instant start = Faults.readOne("start", body.start(), null, "fault.unreadable", Typed::instant);
+        Instant end = Faults.readOne("end", body.end(), null, "fault.unreadable", Typed::instant);
+        BookingApi.faultsOf(start, end).refuse();
+        ctx.json(new Cancelled(
+                useCases.bookings().cancelAll(actor, Request.id(ctx), new Slot(start, end), body.reason())));
     }
 
     private void substitute(Context ctx) {

@@ -37,6 +37,23 @@ class OpenApiDocumentTest {
         assertThat(schema.path("required").valueStream().map(JsonNode::asText)).contains("id");
     }
 
+    @Test
+    void hours_are_nullable_so_that_generated_clients_do_not_default_to_an_empty_object() {
+        assertThat(FILE.at("/components/schemas/ResourceForm/properties/hours/type")
+                        .valueStream()
+                        .map(JsonNode::asText))
+                .contains("null");
+    }
+
+    @Test
+    void a_new_booking_offers_only_the_fields_that_the_service_accepts() {
+        assertThat(FILE.at("/components/schemas/BookingForm/properties")
+                        .propertyStream()
+                        .filter(field -> !field.getValue().path("readOnly").asBoolean())
+                        .map(field -> field.getKey()))
+                .containsExactly("resourceId", "memberId", "override", "note", "title", "start", "end");
+    }
+
     @ParameterizedTest
     @CsvSource({"ResourceForm,ResourceChange", "Studio,StudioChange"})
     void every_field_can_be_reset_with_null(String form, String change) {
