@@ -62,6 +62,7 @@ final class Chromium {
         this.scripts = scripts;
         DRIVER.get("about:blank");
         DRIVER.executeCdpCommand("Network.clearBrowserCookies", Map.of());
+        sendHeaders(Map.of());
         DRIVER.manage().logs().get(LogType.BROWSER); // what came too late for the visitor before
         resize(width, HEIGHT);
         allowScripts(scripts);
@@ -105,6 +106,27 @@ final class Chromium {
         DRIVER.executeCdpCommand(
                 "Network.setCookie", Map.of("name", "session", "value", member.token(), "url", member.url()));
         return this;
+    }
+
+    /** Returns the cookies, so that this visitor can come back after another has used the browser. */
+    Object cookies() {
+        return DRIVER.executeCdpCommand("Network.getAllCookies", Map.of()).get("cookies");
+    }
+
+    Chromium withCookies(Object cookies) {
+        DRIVER.executeCdpCommand("Network.setCookies", Map.of("cookies", cookies));
+        return this;
+    }
+
+    /** Asks for pages in this language, until the next visitor comes. */
+    Chromium speaking(String language) {
+        DRIVER.executeCdpCommand("Network.enable", Map.of());
+        sendHeaders(Map.of("Accept-Language", language));
+        return this;
+    }
+
+    private static void sendHeaders(Map<String, String> headers) {
+        DRIVER.executeCdpCommand("Network.setExtraHTTPHeaders", Map.of("headers", headers));
     }
 
     /** Keeps the page as it is, although it would refresh itself every few seconds. */
