@@ -49,7 +49,7 @@ class BouncesTest {
 
     @BeforeEach
     void book() {
-        String room = OPERATOR.post("/api/resources", "{'name': 'Room of " + address + "'}")
+        String room = OPERATOR.post("/api/resources", "{'name': 'Room " + UUID.randomUUID() + "'}")
                 .text("id");
         booking = member.post("/api/bookings", Program.booking(room, Program.slot(9)))
                 .expect(201)
