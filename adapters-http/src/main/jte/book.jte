@@ -18,6 +18,7 @@
 @template.layout(page = page, title = title, content = @`
   <div class="stack loose">
     <h1>${title}</h1>
+    @if(choice.followsRefusedJoin())<p class="panel wait" role="status">${page.text("confirm.notJoined")}</p>@endif
     @if(lacksPass && !gone)
       <div class="panel wait stack tight">
         <p>${page.text(page.member().isEmpty() ? "book.pass.visitor" : "book.pass.none")}</p>

@@ -30,7 +30,7 @@
             <div><dt>${page.text("import.UNCHANGED")}</dt><dd>${page.text("number", view.untouched())}</dd></div>
             <div><dt>${page.text("import.passes")}</dt><dd>${page.text("number", plan.passes().size())}</dd></div>
           </dl>
-          @if(plan.idlePasses() > 0)<p class="panel wait">${page.text("import.idle", plan.idlePasses())}</p>@endif
+          @if(plan.unusablePasses() > 0)<p class="panel wait">${page.text("import.idle", plan.unusablePasses())}</p>@endif
           @if(view.toCheck() > 0)<p class="state wait">${page.text("import.check", view.toCheck())}</p>@endif
           <p class="soft">${page.text("import.sample")}</p>
           <div class="line">

@@ -17,6 +17,6 @@
     @if(form.fault(field) != null)<p class="err" role="alert">${form.fault(field)}</p>@endif
   @endfor
   @template.field(id = "absence-reason", name = "reason", label = page.text("group.cancel.reason"), css = "mid",
-      value = form.typedOr("reason", group.reason()), autocomplete = "off", fault = form.fault("reason"))
+      value = form.typed("reason"), autocomplete = "off", fault = form.fault("reason"))
   <div><button class="danger" name="action" value="closeTimes">${page.text("absence.close")}</button></div>
 </form>

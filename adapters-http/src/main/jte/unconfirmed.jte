@@ -1,10 +1,10 @@
 @param Page page
 !{var visitor = Unconfirmed.visitorOf(page);}
 @if(visitor.isPresent())
-  !{var awaited = visitor.get().awaitedTime();}
+  !{var awaited = visitor.get().awaited();}
   <div class="panel wait stack tight">
     <p>${page.text("unconfirmed.sent")}<br><strong>${visitor.get().member().email().value()}</strong></p>
-    @if(awaited.isPresent())<p>${page.text("unconfirmed.waitlist")}<br><strong>${awaited.get()}</strong></p>@endif
+    @if(awaited.isPresent())<p>${page.text("unconfirmed.waitlist")}<br><strong>${awaited.get().text()}</strong></p>@endif
     <p><a href="${page.base()}/account#part-email">${page.text("unconfirmed.correct")}</a></p>
   </div>
 @endif

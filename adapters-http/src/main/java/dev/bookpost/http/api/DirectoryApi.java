@@ -46,8 +46,9 @@ record DirectoryApi(UseCases useCases) {
         private static final int MAX_WARNINGS = 50;
 
         static Imported of(ImportPlan plan, Texts texts) {
-            Stream<String> aboutFile =
-                    plan.idlePasses() == 0 ? Stream.empty() : Stream.of(texts.get("import.idle", plan.idlePasses()));
+            Stream<String> aboutFile = plan.unusablePasses() == 0
+                    ? Stream.empty()
+                    : Stream.of(texts.get("import.idle", plan.unusablePasses()));
             Stream<String> aboutLines = plan.entries().stream()
                     .flatMap(entry -> entry.notes().stream()
                             .map(note -> texts.get("import.warning", String.valueOf(entry.line()), texts.fault(note))));

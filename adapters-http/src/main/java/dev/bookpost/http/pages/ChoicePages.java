@@ -33,7 +33,7 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
      */
     record Choice(
             Form form, Resource resource, Wish wish, Booked moving, Optional<Booking> held, boolean full,
-            BookingSummaries summaries) {
+            BookingSummaries summaries, boolean followsRefusedJoin) {
 
         boolean needsPass() {
             return moving == null && resource.requirements().pass();
@@ -94,7 +94,8 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
         boolean willBeShown = form.fields().isEmpty() || form.refusal() != null;
         Slot needed = resource.rules().withBreak(wish.slot());
         boolean full = willBeShown && !pages.useCases().resources().occupancy(resource.id(), needed).fits(wish.slot());
-        return new Choice(form, resource, wish, moving, held, full, BookingPages.summariesOf(pages));
+        boolean followsRefusedJoin = form.fields().isEmpty() && ctx.queryParam(Destination.NOT_JOINED) != null;
+        return new Choice(form, resource, wish, moving, held, full, BookingPages.summariesOf(pages), followsRefusedJoin);
     }
 
     /** The buttons for other times are part of a form. */
@@ -109,7 +110,7 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
             return;
         }
         Form form = Form.of(pages.page(ctx), ctx);
-        Member owedLink = null;
+        Member needsWelcome = null;
         try {
             boolean isKnown = form.page().member().isPresent() || ctx.queryParam("move") != null;
             boolean needsConfirmation = pages.useCases().approvals().confirmedEmailOnly();
@@ -117,7 +118,7 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
                     ? new Arrival(pages.member(form.page()), false)
                     : signIn.enter(ctx, form, needsConfirmation ? pages.newcomers().postponedWelcome() : null);
             Member member = arrival.member();
-            owedLink = arrival.signedUp() && needsConfirmation ? member : null;
+            needsWelcome = arrival.signedUp() && needsConfirmation ? member : null;
             form = new Form(form.page().with(member), form.fields(), null);
             Choice choice = choice(ctx, form);
             if (choice.held().isPresent() && form.typed("again").isEmpty()) {
@@ -131,7 +132,7 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
                 Waitlists waitlists = pages.useCases().waitlists();
                 if (unconfirmed && !member.role().runsDesk()) {
                     waitlists.joinOnceConfirmed(member, wish.resourceId(), wish.slot(), wish.note());
-                    owedLink = member;
+                    needsWelcome = member;
                 } else {
                     waitlists.join(member, member.id(), wish.resourceId(), wish.slot(), wish.note());
                 }
@@ -147,8 +148,8 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
             boolean aboutTime = refusal.code() == Code.SLOT_TAKEN || !refusal.alternatives().isEmpty();
             Booked.change(pages, ctx, choice.moving(), aboutTime ? "taken.jte" : "book.jte", choice);
         } finally {
-            if (owedLink != null) {
-                pages.newcomers().sendOneLink(owedLink);
+            if (needsWelcome != null) {
+                pages.newcomers().sendWelcomeUnlessHeld(needsWelcome);
             }
         }
     }

@@ -10,7 +10,6 @@ import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.booking.Attendance;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
-import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.booking.BookingWindow;
 import dev.bookpost.domain.booking.Closure;
 import dev.bookpost.domain.booking.Resource;
@@ -27,7 +26,6 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -196,16 +194,6 @@ record ClassListPage(Pages pages) {
                             && resource.rules()
                                     .objectionTo(span, form().page().now())
                                     .isEmpty());
-        }
-
-        /** Returns the reason that staff gave for cancelling this time, or an empty string. */
-        String reason() {
-            return rows.stream()
-                    .map(row -> row.booked().booking().state())
-                    .filter(state -> state.cancelledBy() == BookingState.Actor.OPERATOR && state.reason() != null)
-                    .max(Comparator.comparing(BookingState::fixedAt))
-                    .map(BookingState::reason)
-                    .orElse("");
         }
 
         String startValue() {

@@ -4,6 +4,7 @@ import dev.bookpost.application.member.internal.Newcomers;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
+import dev.bookpost.domain.studio.internal.WaitlistRequestRepository.WaitlistRequest;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
@@ -11,6 +12,8 @@ import org.jspecify.annotations.NullMarked;
 /** Finds the page on which a member continues after following an emailed link. */
 @NullMarked
 record Destination(Newcomers newcomers) {
+    static final String NOT_JOINED = "notJoined";
+
     private static final String CONFIRMED = "?done=confirmed";
 
     /** Returns the page on which a time is booked. */
@@ -25,16 +28,14 @@ record Destination(Newcomers newcomers) {
     }
 
     /** Call it before the address is confirmed, while the booking can still be told from the member's others. */
-    Optional<String> heldBooking(Member member) {
-        return newcomers.heldBooking(member).map(booking -> "/bookings/" + booking.id() + CONFIRMED);
+    Optional<String> bookingAwaitingConfirmation(Member member) {
+        return newcomers.bookingAwaitingConfirmation(member).map(booking -> "/bookings/" + booking.id() + CONFIRMED);
     }
 
-    /** Joins the waitlist that the member asked for. If that fails, the time's own page shows what is possible now. */
-    Optional<String> joinWaitlist(Member confirmed) {
-        return newcomers
-                .waitlistRequest(confirmed)
-                .map(request -> newcomers.join(confirmed, request)
-                        ? "/bookings" + CONFIRMED
-                        : choice(request.resourceId(), request.slot()));
+    /** If joining was refused, the time's own page says so, and shows what is possible now. */
+    static String afterJoining(WaitlistRequest request, boolean hasJoined) {
+        return hasJoined
+                ? "/bookings" + CONFIRMED
+                : choice(request.resourceId(), request.slot()) + "&" + NOT_JOINED + "=1";
     }
 }

@@ -50,8 +50,8 @@ public record MailLinkPages(Pages pages) {
             return about == Link.CONFIRM && asksForPassword() && !firstPassword;
         }
 
-        Optional<String> awaitedTime() {
-            return about == Link.UNSUBSCRIBE ? Optional.empty() : new Unconfirmed(form.page(), proof.member()).awaitedTime();
+        Optional<RequestedWaitlist> awaited() {
+            return about == Link.UNSUBSCRIBE ? Optional.empty() : new Unconfirmed(form.page(), proof.member()).awaited();
         }
 
         boolean asksForCurrentPassword() {
@@ -74,7 +74,7 @@ public record MailLinkPages(Pages pages) {
         if (link == Link.CONFIRM && proof.member().hasConfirmed(proof.address())) {
             thank(ctx, link, pages.page(ctx));
         } else {
-            Form form = new Form(pages.page(ctx), Map.of(), refusal);
+            Form form = new Form(pages.page(ctx), refusal == null ? Map.of() : ctx.formParamMap(), refusal);
             boolean firstPassword = pages.useCases().members().hasNoPassword(proof.member().email().value());
             pages.render(ctx, "question.jte", new Question(form, link, proof, firstPassword));
         }
@@ -91,7 +91,9 @@ public record MailLinkPages(Pages pages) {
         Members members = pages.useCases().members();
         Proof proof = members.read(Purpose.valueOf(link.name()), token);
         Destination destination = new Destination(pages.newcomers());
-        Optional<String> planned = members.returnPath(token).or(() -> destination.heldBooking(proof.member()));
+        Optional<String> planned = members.returnPath(token).or(() -> destination.bookingAwaitingConfirmation(proof.member()));
+        Form form = Form.of(pages.page(ctx), ctx);
+        Optional<RequestedWaitlist> awaited = new Unconfirmed(form.page(), proof.member()).awaited();
         try {
             if (link == Link.CONFIRM) {
                 pages.limited().confirm(ctx, token, pages.session(ctx), password, ctx.formParam("currentPassword"));
@@ -106,17 +108,25 @@ public record MailLinkPages(Pages pages) {
             return;
         }
         Member member = proof.member().withConfirmed(requireNonNullElse(proof.address(), proof.member().email()));
-        Optional<String> next = destination.joinWaitlist(member)
+        boolean usedBefore = link == Link.CONFIRM && proof.member().hasConfirmed(proof.address());
+        boolean isSignedIn = signIn(ctx, member, usedBefore); // first, because the link is used up
+        Optional<String> next = awaited.flatMap(waitlist -> joinIfAccepted(member, waitlist, form))
                 .or(() -> planned)
                 .or(() -> link == Link.CONFIRM ? Optional.of(Destination.start(member)) : Optional.empty());
-        boolean usedBefore = link == Link.CONFIRM && proof.member().hasConfirmed(proof.address());
-        if (!signIn(ctx, member, usedBefore)) {
+        if (!isSignedIn) {
             thank(ctx, link, pages.page(ctx));
         } else if (next.isPresent()) {
             pages.go(ctx, next.get());
         } else {
             thank(ctx, link, pages.page(ctx).with(member));
         }
+    }
+
+    /** Returns the page that shows the result, or nothing if the member has declined. */
+    private Optional<String> joinIfAccepted(Member member, RequestedWaitlist waitlist, Form form) {
+        pages.newcomers().dropWaitlistRequest(member);
+        return waitlist.acceptedIn(form)
+                .map(request -> Destination.afterJoining(request, pages.newcomers().join(member, request)));
     }
 
     /**

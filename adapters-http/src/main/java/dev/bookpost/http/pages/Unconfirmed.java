@@ -1,7 +1,6 @@
 package dev.bookpost.http.pages;
 
 import dev.bookpost.application.member.internal.Newcomers;
-import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.http.UseCases;
 import java.util.Optional;
@@ -21,17 +20,8 @@ record Unconfirmed(Page page, Member member) {
         return new Newcomers(useCases.members().transactions(), useCases.waitlists(), useCases.clock());
     }
 
-    /** Names the class and time whose waitlist the member joins by confirming. It reads the database. */
-    Optional<String> awaitedTime() {
-        return newcomers(page.useCases())
-                .waitlistRequest(member)
-                .filter(request -> request.slot().start().isAfter(page.now()))
-                .map(request -> {
-                    Resource resource = page.useCases().resources().get(request.resourceId());
-                    return page.join(
-                            page.text(resource.name()),
-                            page.times(resource.rules().zone())
-                                    .dayAndClock(request.slot().start()));
-                });
+    /** Returns the waitlist that the member has asked to join. It reads the database. */
+    Optional<RequestedWaitlist> awaited() {
+        return newcomers(page.useCases()).waitlistRequest(member).map(request -> new RequestedWaitlist(page, request));
     }
 }

@@ -5,6 +5,7 @@ import static dev.bookpost.persistence.generated.Tables.WAITLIST_REQUEST;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.studio.internal.WaitlistRequestRepository;
 import dev.bookpost.persistence.generated.tables.records.WaitlistRequestRecord;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 import org.jooq.DSLContext;
@@ -33,6 +34,13 @@ record JooqWaitlistRequestRepository(DSLContext db) implements WaitlistRequestRe
         return db.fetchOptional(WAITLIST_REQUEST, WAITLIST_REQUEST.MEMBER_ID.eq(memberId))
                 .map(row -> new WaitlistRequest(
                         row.getResourceId(), new Slot(row.getStartsAt(), row.getEndsAt()), row.getNote()));
+    }
+
+    @Override
+    public void removePast(Instant now) {
+        db.deleteFrom(WAITLIST_REQUEST)
+                .where(WAITLIST_REQUEST.STARTS_AT.le(now))
+                .execute();
     }
 
     @Override

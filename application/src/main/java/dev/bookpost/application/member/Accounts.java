@@ -23,6 +23,7 @@ import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.studio.internal.WaitlistRequestRepository;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -62,8 +63,8 @@ public record Accounts(
 
     /** Gives this language to an account that was created without one. Any other account keeps its own. */
     public Member adoptLanguage(Member member, Locale language) {
-        boolean unchosen = transactions.call(tx -> tx.members().setLanguageChosen(member, true));
-        return unchosen && member.locale().equals(Locale.ENGLISH) // another language was set through the API
+        boolean wasUnchosen = transactions.call(tx -> tx.members().setLanguageChosen(member, true));
+        return wasUnchosen && member.locale().equals(Locale.ENGLISH) // another language was set through the API
                 ? change(member, new Profile(null, null, language.toLanguageTag(), null, null))
                 : member;
     }
@@ -188,6 +189,7 @@ public record Accounts(
     public void forget() {
         Instant now = clock.instant();
         transactions.run(tx -> tx.members().removeExpiredTokens(now));
+        transactions.run(tx -> WaitlistRequestRepository.of(tx).ifPresent(requests -> requests.removePast(now)));
         int erased = 0;
         while (erased < MOST_AT_ONCE && transactions.call(tx -> forgetOne(tx, now))) {
             erased++;

@@ -1,5 +1,6 @@
 package dev.bookpost.application.report;
 
+import dev.bookpost.application.booking.internal.NoShows;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Resource;
@@ -19,6 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /** The monthly figures of a studio. */
@@ -40,7 +42,11 @@ public record MonthlyReports(Transactions transactions) {
         return transactions.call(tx -> {
             ZoneId zone = tx.resources().studio().zone();
             Slot period = Slot.ofDays(month.atDay(1), next, zone);
-            List<Totals> all = StudioRepositories.of(tx).reports().startingIn(period);
+            Map<UUID, Integer> capacities =
+                    tx.resources().all().stream().collect(Collectors.toMap(Resource::id, Resource::capacity));
+            List<Totals> all = StudioRepositories.of(tx).reports().startingIn(period).stream()
+                    .map(row -> countingSeatsOnce(row, capacities.getOrDefault(row.resourceId(), row.bookings())))
+                    .toList();
             Map<UUID, Instant> archiveDates = TermsRepository.of(tx).archiveDates();
             List<ResourceFigures> resources = new ArrayList<>();
             long offeredInAll = 0;
@@ -63,6 +69,14 @@ public record MonthlyReports(Transactions transactions) {
                     resources,
                     days.stream().map(day -> day(all, day, zone)).toList());
         });
+    }
+
+    /** A walk-in and the no-show whose seat she took are two bookings, but use the time of one seat. */
+    private static Totals countingSeatsOnce(Totals row, int capacity) {
+        int seats = NoShows.headCount(row.bookings(), row.noShows(), capacity);
+        long minutes = row.bookings() == 0 ? 0 : row.minutes() / row.bookings() * seats;
+        return new Totals(
+                row.resourceId(), row.start(), row.bookings(), minutes, row.noShows(), row.lateCancellations());
     }
 
     private static DayFigures day(List<Totals> all, LocalDate day, ZoneId zone) {

@@ -111,7 +111,9 @@ public record Timetable(Transactions transactions, BookingLifecycle lifecycle, C
     /** Only a class that has more bookings than seats needs the query. */
     private int headCount(Transaction tx, Resource resource, Slot slot, int bookings) {
         int noShows = bookings > resource.capacity()
-                ? new NoShows(tx, clock.instant()).during(resource, slot).size()
+                ? new NoShows(tx, clock.instant())
+                        .vacantBookingIds(resource, slot)
+                        .size()
                 : 0;
         return NoShows.headCount(bookings, noShows, resource.capacity());
     }

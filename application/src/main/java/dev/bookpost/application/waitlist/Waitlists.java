@@ -69,7 +69,7 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
         });
     }
     /**
-     * Remembers that a member wants to join once their address is confirmed, and refuses what {@link #join} would. The
+     * Remembers that a member wants to join once their address is confirmed, and refuses a time that cannot be waited for. The
      * request holds no place in line, so made-up addresses cannot fill a waitlist.
      */
     public void joinOnceConfirmed(Member member, UUID resourceId, Slot slot, String typedNote) {

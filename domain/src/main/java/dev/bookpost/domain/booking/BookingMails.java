@@ -147,8 +147,10 @@ public final class BookingMails {
         MailWords words = resource.studio().words(cause == null ? text : text + "." + cause, locale);
         Texts texts = new Texts(locale);
         if (fromWaitlist) {
-            words = words.withRemark(texts.get("waitlist.promoted"))
-                    .withSubject(texts.get("waitlist.promoted.subject", "{when}", "{what}"));
+            words = words.withRemark(texts.get("waitlist.promoted"));
+        }
+        if (fromWaitlist && state.status() == BookingState.Status.CONFIRMED) {
+            words = words.withSubject(texts.get("waitlist.promoted.subject", "{when}", "{what}"));
         }
         if (state.cancelledBy() == Actor.MEMBER) {
             state = BookingState.cancelled(Actor.MEMBER, null, state.fixedAt()); // a stranger may have typed the reason

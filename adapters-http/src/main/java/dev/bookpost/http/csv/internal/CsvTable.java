@@ -92,6 +92,11 @@ public final class CsvTable {
         return mayLimit.contains(column.number());
     }
 
+    private boolean suggestsStatus(String heading, String cell) {
+        return PassLimits.mentionsEnd(heading, cell)
+                || PassLimits.isBillingStatus(heading, cell, headings().cells());
+    }
+
     /** A column with an unknown heading is checked for a status if any row says something like "refunded" in it. */
     private List<Column> withEndedPasses(List<Column> found) {
         Set<Integer> unknown = found.stream()
@@ -101,7 +106,7 @@ public final class CsvTable {
         read(new LineErrors(), line -> {
             IntStream.rangeClosed(1, Math.min(line.cells().size(), MAX_COLUMNS))
                     .filter(number -> unknown.contains(number)
-                            && PassLimits.mentionsEnd(headings().cell(number), line.cell(number)))
+                            && suggestsStatus(headings().cell(number), line.cell(number)))
                     .forEach(unknown::remove);
             return !unknown.isEmpty();
         });

@@ -76,13 +76,20 @@ final class PassLimits {
 
     /** Whether a cell in a column of free text has a word such as "refunded", whatever it refers to. */
     static boolean mentionsEnd(String heading, String cell) {
-        if (!MENTION.matcher(plain(cell)).find()) {
-            return BILLING_STATE.matcher(heading).matches()
-                    && UNPAID.matcher(plain(cell)).find();
-        }
         String letters = letters(heading);
-        return !PERSON_HEADING.matcher(letters).matches()
+        return MENTION.matcher(plain(cell)).find()
+                && !PERSON_HEADING.matcher(letters).matches()
                 && !ADDRESS_HEADING.matcher(letters).matches();
+    }
+
+    /** Whether a "Billing State" is a subscription's status, because the file has no billing address that it could be part of. */
+    static boolean isBillingStatus(String heading, String cell, List<String> allHeadings) {
+        return BILLING_STATE.matcher(heading).matches()
+                && !cell.matches("[A-Z]{0,3}")
+                && allHeadings.stream()
+                        .map(PassLimits::letters)
+                        .noneMatch(other -> other.startsWith("billing")
+                                && ADDRESS_HEADING.matcher(other).matches());
     }
 
     /** Whether a name comes with a status word, as in "Bia Paz - cancelled". It is only ever a reason to ask. */
@@ -101,10 +108,11 @@ final class PassLimits {
         if (ENDED_HEADING.matcher(letters).matches()) {
             return !NO.matcher(cell).matches();
         }
+        if (BILLING_STATE.matcher(heading).matches()) {
+            return !saysUsable("billing", cell);
+        }
         if (!isStatus(heading)) {
-            return mentionsEnd(heading, cell)
-                    && (BILLING_STATE.matcher(heading).matches()
-                            || STATEMENT.matcher(cell).find());
+            return mentionsEnd(heading, cell) && STATEMENT.matcher(cell).find();
         }
         if (VAGUE_PAYMENT_HEADING.matcher(letters).matches() && !saysUnpaid(cell)) {
             return false;

@@ -36,7 +36,7 @@ public record NoShows(Transaction tx, Instant now) {
     }
 
     /** Returns the bookings in a period whose seats are vacant. */
-    public Set<UUID> during(Resource resource, Slot period) {
+    public Set<UUID> vacantBookingIds(Resource resource, Slot period) {
         return overlapping(resource, period).stream()
                 .filter(booking -> isVacant(booking, now))
                 .map(Booking::id)
@@ -44,9 +44,9 @@ public record NoShows(Transaction tx, Instant now) {
     }
 
     /** Whether one more person fits if the no-shows are not counted. */
-    public boolean leaveRoomFor(Slot slot, Occupancy occupancy) {
+    public boolean hasRoomFor(Slot slot, Occupancy occupancy) {
         Resource resource = occupancy.resource();
-        Set<UUID> vacant = during(resource, resource.rules().withBreak(slot));
+        Set<UUID> vacant = vacantBookingIds(resource, resource.rules().withBreak(slot));
         List<Occupancy.Taken> seated = occupancy.taken().stream()
                 .filter(seat -> !vacant.contains(seat.bookingId()))
                 .toList();
@@ -56,7 +56,7 @@ public record NoShows(Transaction tx, Instant now) {
     /** Returns a unit for a booking that fits only in place of a no-show. The resource must be locked. */
     public OptionalInt findUnit(Resource resource, Slot slot, UUID bookingId) {
         Occupancy occupancy = occupancy(resource, slot).without(bookingId);
-        if (occupancy.isBlocked(slot) || !leaveRoomFor(slot, occupancy)) {
+        if (occupancy.isBlocked(slot) || !hasRoomFor(slot, occupancy)) {
             return OptionalInt.empty();
         }
         Set<Integer> busy =
@@ -73,7 +73,7 @@ public record NoShows(Transaction tx, Instant now) {
     public void checkSeatIsFree(Booking noShow, Resource resource) {
         Slot slot = noShow.slot();
         boolean givenAway = isVacant(noShow, now)
-                && !leaveRoomFor(slot, occupancy(resource, slot))
+                && !hasRoomFor(slot, occupancy(resource, slot))
                 && overlapping(resource, resource.rules().withBreak(slot)).stream()
                         .filter(other -> other.state().isLive() && !isVacant(other, now))
                         .anyMatch(other -> !other.state().fixedAt().isBefore(slot.start())

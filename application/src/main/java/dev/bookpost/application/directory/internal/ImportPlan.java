@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * What an import does, or would do, with each person in a file.
  *
- * @param idlePasses how many of the new passes no booking would use, because nothing that they cover requires a pass
+ * @param unusablePasses how many of the new passes no booking would use, because nothing that they cover requires a pass
  */
 @NullMarked
-public record ImportPlan(List<Entry> entries, int lines, int idlePasses) {
+public record ImportPlan(List<Entry> entries, int lines, int unusablePasses) {
 
     /** What happens to a person's account. */
     public enum Status {

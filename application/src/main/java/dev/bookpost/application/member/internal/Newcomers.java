@@ -24,7 +24,7 @@ public record Newcomers(Transactions transactions, Waitlists waitlists, Clock cl
     private static final Duration WELCOME_DELAY = Duration.ofMinutes(1);
 
     /**
-     * Returns when the welcome email of someone who signs up while booking is due. {@link #sendOneLink} replaces it right
+     * Returns when the welcome email of someone who signs up while booking is due. {@link #sendWelcomeUnlessHeld} replaces it right
      * away, so it is sent only if the process stops between the sign-up and the booking.
      */
     public Instant postponedWelcome() {
@@ -32,7 +32,7 @@ public record Newcomers(Transactions transactions, Waitlists waitlists, Clock cl
     }
 
     /** Sends the welcome email now, unless the email about a held booking already has a confirmation link. */
-    public void sendOneLink(Member newcomer) {
+    public void sendWelcomeUnlessHeld(Member newcomer) {
         transactions.run(tx -> tx.members()
                 .lock(newcomer.id())
                 .filter(member -> !member.emailConfirmed())
@@ -52,7 +52,7 @@ public record Newcomers(Transactions transactions, Waitlists waitlists, Clock cl
     }
 
     /** Returns the booking that is waiting for this member's confirmation, or else the one that expired without it. */
-    public Optional<Booking> heldBooking(Member member) {
+    public Optional<Booking> bookingAwaitingConfirmation(Member member) {
         if (member.emailConfirmed()) {
             return Optional.empty();
         }
@@ -74,19 +74,23 @@ public record Newcomers(Transactions transactions, Waitlists waitlists, Clock cl
         return booking.state().holdUntil() != null;
     }
 
-    /** Returns what {@link Waitlists#joinOnceConfirmed} has stored for this member. */
+    /** Returns what {@link Waitlists#joinOnceConfirmed} has stored, while the member is unconfirmed and the time is to come. */
     public Optional<WaitlistRequest> waitlistRequest(Member member) {
-        return transactions.call(tx -> WaitlistRequestRepository.of(tx).flatMap(stored -> stored.find(member.id())));
+        if (member.emailConfirmed()) {
+            return Optional.empty();
+        }
+        return transactions
+                .call(tx -> WaitlistRequestRepository.of(tx).flatMap(stored -> stored.find(member.id())))
+                .filter(request -> request.slot().start().isAfter(clock.instant()));
     }
 
-    /** Uses up the request of a member who is now confirmed. Returns false if the time can no longer be waited for. */
-    public boolean join(Member member, WaitlistRequest request) {
-        boolean joined = tryToJoin(member, request);
+    /** Deletes the request of a member who has accepted or declined it. */
+    public void dropWaitlistRequest(Member member) {
         transactions.run(tx -> WaitlistRequestRepository.of(tx).ifPresent(stored -> stored.remove(member.id())));
-        return joined;
     }
 
-    private boolean tryToJoin(Member member, WaitlistRequest request) {
+    /** Puts a member who is now confirmed on the waitlist. Returns false if joining is refused. */
+    public boolean join(Member member, WaitlistRequest request) {
         try {
             waitlists.join(member, member.id(), request.resourceId(), request.slot(), request.note());
             return true;

@@ -80,9 +80,9 @@ public record Rosters(Transactions transactions, Clock clock) {
             Occupancy occupancy =
                     tx.bookings().occupancy(resource, resource.rules().withBreak(slot));
             NoShows noShows = new NoShows(tx, clock.instant());
-            int vacant = noShows.during(resource, slot).size();
+            int vacant = noShows.vacantBookingIds(resource, slot).size();
             return new Seating(
-                    vacant == 0 ? !occupancy.fits(slot) : !noShows.leaveRoomFor(slot, occupancy),
+                    vacant == 0 ? !occupancy.fits(slot) : !noShows.hasRoomFor(slot, occupancy),
                     (int) occupancy.taken().stream()
                             .filter(Occupancy.Taken::isHeld)
                             .count(),

@@ -3,6 +3,7 @@ package dev.bookpost.domain.studio.internal;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.studio.StudioRepositories;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
@@ -31,4 +32,7 @@ public interface WaitlistRequestRepository {
     Optional<WaitlistRequest> find(UUID memberId);
 
     void remove(UUID memberId);
+
+    /** Deletes the requests for times that have begun, including those of members who confirmed in another way. */
+    void removePast(Instant now);
 }

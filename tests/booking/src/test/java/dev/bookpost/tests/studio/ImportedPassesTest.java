@@ -58,7 +58,14 @@ class ImportedPassesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"Billing state,Past due", "Billing state,Refunded", "Payment state,Unknown", "State,Frozen"})
+    @CsvSource({
+        "Billing state,Past due",
+        "Billing state,Refunded",
+        "Billing state,past_due",
+        "billing_state,Delinquent",
+        "Payment state,Unknown",
+        "State,Frozen"
+    })
     void a_state_that_is_a_status_still_withholds_the_pass(String heading, String cell) {
         assertThat(preview(file(heading, cell)).expect(200).text("passes")).isEqualTo("0");
     }

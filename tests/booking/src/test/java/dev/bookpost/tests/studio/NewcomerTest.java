@@ -18,6 +18,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An emailed link leaves its reader signed in and where she was going, in whichever browser she opens it. */
 class NewcomerTest {
@@ -127,8 +128,7 @@ class NewcomerTest {
         fill();
         signUp("again=");
 
-        assertThat(STUDIO.column(
-                        "select kind from email_outbox where recipient = ? and next_attempt_at <= now()", email))
+        assertThat(STUDIO.column("select kind from email_outbox where recipient = ? and due_at = enqueued_at", email))
                 .containsExactly("member-welcome")
                 .isEqualTo(queued());
     }
@@ -143,8 +143,53 @@ class NewcomerTest {
             mailApp.send("/sign-in", "forgot=1", "email=" + email);
         }
 
-        assertThat(mailApp.send(link(page), OWN_PASSWORD)).contains("Number 1 in line");
-        assertThat(waiting()).containsExactly("Knee");
+        String question = mailApp.open(link(page));
+        assertThat(question).contains(">Knee</textarea>");
+
+        assertThat(mailApp.send(
+                        link(page),
+                        OWN_PASSWORD,
+                        "offered=1",
+                        "waitlist=" + Browser.valueOf("waitlist", question),
+                        "note=Left knee"))
+                .contains("Number 1 in line");
+        assertThat(waiting()).containsExactly("Left knee");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"other=", "waitlist=a time that she saw earlier"})
+    void the_owner_of_the_address_can_decline_a_strangers_waitlist_request(String answer) {
+        fill();
+        signUp("waitlist=1");
+
+        mailApp.send(link("confirm"), OWN_PASSWORD, "offered=1", answer);
+
+        assertThat(isSignedIn(mailApp)).isTrue();
+        assertThat(waiting()).isEmpty();
+        assertThat(requests()).isEmpty();
+    }
+
+    @Test
+    void a_request_that_the_api_left_behind_is_never_carried_out_and_is_deleted_after_its_time() {
+        fill();
+        signUp("waitlist=1");
+        STUDIO.visitor
+                .post(
+                        "/api/members/confirm",
+                        "{'token': '%s', 'password': 'only mine, now'}".formatted(STUDIO.token(email)))
+                .expect(204);
+        mailApp.send("/sign-in", "forgot=1", "email=" + email);
+
+        mailApp.send(link("reset"), OWN_PASSWORD);
+        assertThat(waiting()).isEmpty();
+
+        CLOCK.now = CLOCK.now.plus(Duration.ofHours(41));
+        STUDIO.useCases.accounts().forget();
+        assertThat(requests()).isEmpty();
+    }
+
+    private List<String> requests() {
+        return STUDIO.column("select note from waitlist_request where resource_id = ?", room);
     }
 
     @Test
@@ -153,7 +198,8 @@ class NewcomerTest {
         signUp("waitlist=1");
         OWNER.post("/api/bookings/" + early + "/cancel", "").expect(200);
 
-        assertThat(mailApp.send(link("confirm"), OWN_PASSWORD)).contains("Confirm your booking", "16:00 – 17:00");
+        assertThat(mailApp.send(link("confirm"), OWN_PASSWORD))
+                .contains("not on the waitlist", "Confirm your booking", "16:00 – 17:00");
         assertThat(waiting()).isEmpty();
     }
 
@@ -171,8 +217,7 @@ class NewcomerTest {
         signUp("waitlist=1");
         first.send("/account", "part=erase", "password=typed by anyone");
 
-        assertThat(STUDIO.column("select note from waitlist_request where resource_id = ?", room))
-                .isEmpty();
+        assertThat(requests()).isEmpty();
     }
 
     @Test
@@ -183,7 +228,7 @@ class NewcomerTest {
         OWNER.post("/api/bookings/" + early + "/cancel", "").expect(200);
 
         assertThat(QueuedEmails.of(STUDIO, next, "booking-confirmed").getLast().getSubject())
-                .isEqualTo("You’re off the waitlist: Tuesday 2 March, 16:00 · Room");
+                .isEqualTo("You got a spot: Tuesday 2 March, 16:00 · Room");
     }
 
     @Test

@@ -2,9 +2,13 @@ package dev.bookpost.tests.studio;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bookpost.application.report.MonthlyReports;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.booking.TestStudio;
 import dev.bookpost.tests.booking.TestStudio.Person;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
+import java.util.Locale;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -36,6 +40,31 @@ class WalkInTest extends StudioFixture {
         seat(group, 10).expect(201);
         assertThat(seat(group, 10).problem()).isEqualTo("slot-taken");
         assertThat(OWNER.get("/api/bookings/" + absent).json().toString()).contains("NO_SHOW", "CONFIRMED");
+    }
+
+    @Test
+    void the_monthly_occupancy_counts_the_seat_once() {
+        mark(absent, "NO_SHOW");
+        long before = occupancy();
+
+        seat(group, 10).expect(201);
+
+        assertThat(occupancy()).isPositive().isEqualTo(before);
+    }
+
+    private long occupancy() {
+        return new MonthlyReports(STUDIO.transactions)
+                        .month(
+                                STUDIO.operator.member(),
+                                YearMonth.from(TestStudio.NOW.atZone(ZoneOffset.UTC)),
+                                Locale.ENGLISH)
+                        .resources()
+                        .stream()
+                        .filter(row -> row.resourceId().equals(group))
+                        .findAny()
+                        .orElseThrow()
+                        .figures()
+                        .occupancy();
     }
 
     @Test

@@ -1,0 +1,45 @@
+package dev.bookpost.http.pages;
+
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.studio.internal.WaitlistRequestRepository.WaitlistRequest;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Shows a waitlist request to the owner of the address, who can decline it or change its note. Whoever signed up may have been
+ * a stranger, so only what the owner has seen and sent back is carried out.
+ */
+@NullMarked
+record RequestedWaitlist(Page page, WaitlistRequest request) {
+    /** Names the class and time. It reads the database. */
+    String text() {
+        Resource resource = page.useCases().resources().get(request.resourceId());
+        return page.join(
+                page.text(resource.name()),
+                page.times(resource.rules().zone()).dayAndClock(request.slot().start()));
+    }
+
+    /** Identifies the request in the form, because it can be replaced while the page is open. */
+    String key() {
+        return request.resourceId() + "/" + request.slot().start() + "/"
+                + request.slot().end();
+    }
+
+    boolean isSelected(Form form) {
+        return !form.has("offered") || form.typed("waitlist").equals(key());
+    }
+
+    /** Returns the form for the note's field: as it was sent, or else with the stored note. */
+    Form withNote(Form form) {
+        return form.has("offered") ? form : new Form(page, Map.of("note", List.of(request.note())), null);
+    }
+
+    /** Returns the request with the form's note, unless it was declined. */
+    Optional<WaitlistRequest> acceptedIn(Form form) {
+        return isSelected(form)
+                ? Optional.of(new WaitlistRequest(request.resourceId(), request.slot(), form.typed("note")))
+                : Optional.empty();
+    }
+}
