@@ -28,6 +28,8 @@
     @endif
     @if(!lacksPass || page.member().isEmpty())
       @template.problem(form = form)
+    @else
+      @template.unconfirmed(page = page)
     @endif
     @if(held.isPresent())
       <p class="panel wait">${page.text(moving == null || moving.isOwn() ? "book.held" : "book.held.member")} <a href="${page.base()}/bookings/${held.get().id().toString()}">${page.text("booking-changed.button")}</a></p>

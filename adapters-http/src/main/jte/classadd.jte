@@ -42,6 +42,9 @@
     </div>
     @if(group.takesNames())
       <button class="go">${page.text(group.seating().isFull() ? "waitlist.add" : "group.add")}</button>
+    @else
+      <%-- Otherwise Enter would press the next button, which starts a weekly series. --%>
+      <button hidden disabled></button>
     @endif
     <button name="weekly" value="1">${page.text("series")}</button>
   </form>
@@ -51,7 +54,7 @@
       <p class="err">${form.fault("who")}</p>
     @elseif(form.has("who") && !asking && (group.takesNames() || form.has("weekly")))
       !{var matches = desk.matches();}
-      <p>${page.text(matches.isEmpty() ? "group.matches.none" : group.seating().isFull() ? "group.matches.waitlist" : "group.matches")}</p>
+      <p>${page.text(matches.isEmpty() ? "group.matches.none" : group.addsToWaitlist() ? "group.matches.waitlist" : "group.matches")}</p>
       @if(!matches.isEmpty())
         <form class="line" method="post" action="${group.link()}">
           ${choice}
@@ -68,7 +71,7 @@
           @template.input(form = form, id = "email", label = page.text("group.email.optional"), type = "email")
         </div>
         <div class="line">
-          <button name="walkIn" value="1">${page.text("schedule.walkIn")}</button>
+          <button name="walkIn" value="1">${page.text(group.addsToWaitlist() ? "waitlist.add" : "schedule.walkIn")}</button>
           @if(group.includesSingleVisit())<span class="soft small">${page.text("pass.single.walkIn")}</span>@endif
         </div>
       </form>

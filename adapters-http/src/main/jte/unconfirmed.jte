@@ -3,7 +3,7 @@
 @if(visitor.isPresent())
   !{var awaited = visitor.get().awaited();}
   <div class="panel wait stack tight">
-    <p>${page.text("unconfirmed.sent")}<br><strong>${visitor.get().member().email().value()}</strong></p>
+    <p>${page.text("unconfirmed.sent")}<br><strong>${visitor.get().address()}</strong></p>
     @if(awaited.isPresent())<p>${page.text("unconfirmed.waitlist")}<br><strong>${awaited.get().text()}</strong></p>@endif
     <p><a href="${page.base()}/account#part-email">${page.text("unconfirmed.correct")}</a></p>
   </div>

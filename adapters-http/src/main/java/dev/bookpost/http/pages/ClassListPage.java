@@ -196,6 +196,10 @@ record ClassListPage(Pages pages) {
                                     .isEmpty());
         }
 
+        boolean addsToWaitlist() {
+            return seating.isFull() && !form().has("weekly");
+        }
+
         String startValue() {
             return new LocalTimeField("start", form().page().studio().zone()).write(span.start());
         }

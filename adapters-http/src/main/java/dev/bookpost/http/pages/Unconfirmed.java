@@ -20,6 +20,11 @@ record Unconfirmed(Page page, Member member) {
         return new Newcomers(useCases.members().transactions(), useCases.waitlists(), useCases.clock());
     }
 
+    /** It reads the database. */
+    String address() {
+        return newcomers(page.useCases()).addressToConfirm(member).value();
+    }
+
     /** Returns the waitlist that the member has asked to join. It reads the database. */
     Optional<RequestedWaitlist> awaited() {
         return newcomers(page.useCases()).waitlistRequest(member).map(request -> new RequestedWaitlist(page, request));

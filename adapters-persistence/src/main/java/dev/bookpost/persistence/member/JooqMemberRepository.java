@@ -273,6 +273,17 @@ public record JooqMemberRepository(DSLContext db) implements MemberRepository {
     }
 
     @Override
+    public Optional<EmailAddress> requestedAddress(Member member, Instant now) {
+        return db.select(MEMBER_TOKEN.ABOUT)
+                .from(MEMBER_TOKEN)
+                .where(MEMBER_TOKEN.MEMBER_ID.eq(member.id()), MEMBER_TOKEN.PURPOSE.eq(Purpose.CONFIRM.name()))
+                .and(MEMBER_TOKEN.ABOUT.ne(member.email().value()))
+                .and(MEMBER_TOKEN.EXPIRES_AT.gt(now))
+                .limit(1)
+                .fetchOptional(row -> new EmailAddress(row.value1()));
+    }
+
+    @Override
     public void removeToken(String token) {
         db.deleteFrom(MEMBER_TOKEN).where(MEMBER_TOKEN.DIGEST.eq(Token.digest(token))).execute();
     }

@@ -130,6 +130,11 @@ public interface MemberRepository {
         return Optional.empty();
     }
 
+    /** Returns the address that the member has asked to change to, if its link is valid and this store reads it. */
+    default Optional<EmailAddress> requestedAddress(Member member, Instant now) {
+        return Optional.empty();
+    }
+
     /** Records whether anyone has chosen the member's language, if this store can. Returns whether that has changed. */
     default boolean setLanguageChosen(Member member, boolean chosen) {
         return false;

@@ -46,6 +46,8 @@ class FirstHourPagesTest {
             importPassesThatNothingUses();
             enterStartWithoutEnd();
             cancelForIllTeacher(group, lesson);
+            findSeatFreeAfterConfirming();
+            signUpWithoutPass();
         }
     }
 
@@ -102,6 +104,32 @@ class FirstHourPagesTest {
 
         assertThat(page.press(texts.get("absence.close")).text()).contains(texts.get("done.timesClosed"));
         assertThat(member.book(lesson, 40, 41).problem()).isEqualTo("outside-hours");
+    }
+
+    private void findSeatFreeAfterConfirming() throws IOException {
+        UUID room = studio.resource("'capacity': 1");
+        String early = studio.member("Early").book(room, 40, 41).expect(201).text("id");
+        fillInSignUp(room, "noa@mail.example").enter();
+        studio.operator.client().post("/api/bookings/" + early + "/cancel", "").expect(200);
+
+        page = phone().open(studio.visitor, "/confirm?token=" + studio.token("noa@mail.example"));
+        shows("waitlist-choice", texts.get("confirm.waitlist"));
+        page.type("password", TestStudio.PASSWORD).press(texts.get("confirm.button"));
+        shows("not-joined", texts.get("confirm.notJoined"));
+    }
+
+    private void signUpWithoutPass() throws IOException {
+        page = fillInSignUp(studio.resource("'requiresPass': true"), "mia@mail.example");
+        page.expecting(409).enter();
+        shows("no-pass", texts.get("book.pass.none"), texts.get("unconfirmed.sent"), "mia@mail.example");
+    }
+
+    private Chromium fillInSignUp(UUID resource, String address) {
+        return phone().open(
+                        studio.visitor, "/resources/%s/book?minutes=60&start=%s".formatted(resource, TestStudio.at(40)))
+                .type("name", "Guest")
+                .type("email", address)
+                .type("newPassword", TestStudio.PASSWORD);
     }
 
     private Chromium phone() {

@@ -9,6 +9,7 @@ import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.MemberMails;
 import dev.bookpost.domain.member.Token;
+import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.studio.internal.WaitlistRequestRepository;
 import dev.bookpost.domain.studio.internal.WaitlistRequestRepository.WaitlistRequest;
 import java.time.Clock;
@@ -64,6 +65,13 @@ public record Newcomers(Transactions transactions, Waitlists waitlists, Clock cl
                             .findFirst()
                     : upcoming.stream().filter(Newcomers::isHeld).findFirst();
         });
+    }
+
+    /** Returns where the latest confirmation link went: the account's address, or its correction. */
+    public EmailAddress addressToConfirm(Member member) {
+        return transactions
+                .call(tx -> tx.members().requestedAddress(member, clock.instant()))
+                .orElse(member.email());
     }
 
     private List<Booking> upcoming(Transaction tx, Member member) {

@@ -208,7 +208,7 @@ class NewcomerTest {
         fill();
         OWNER.send("PATCH", "/api/resources/" + room, "{'requiresPass': true}").expect(200);
 
-        assertThat(signUp("waitlist=1")).contains("You need a pass");
+        assertThat(signUp("waitlist=1")).contains("You need a pass", "We emailed a confirmation link");
     }
 
     @Test
@@ -238,6 +238,7 @@ class NewcomerTest {
         assertThat(first.send(choice.replace("T16", "T18"), "key=second")).contains("/account#part-email");
         String corrected = TestStudio.newEmail();
         first.send("/account", "part=email", "email=" + corrected, "password=typed by anyone");
+        assertThat(first.open(booking)).contains(corrected).doesNotContain(email);
 
         assertThat(mailApp.send("/confirm?token=" + STUDIO.token(corrected), "currentPassword=typed by anyone"))
                 .contains("See you then");
