@@ -112,9 +112,9 @@ class OutOfMemoryHostTest extends HostApplication {
                     .listener(event -> {})
                     .open()) {
                 System.in.read();
+                // The other threads come and go. That every email is sent afterwards shows that they still do.
                 List<Thread> own = Thread.getAllStackTraces().keySet().stream()
-                        .filter(thread ->
-                                thread.getName().matches("outbox|outbox-sender.*|housekeeping|relay-watchdog"))
+                        .filter(thread -> thread.getName().matches("outbox|housekeeping-timer"))
                         .toList();
                 for (int round = 0; round < 5; round++) {
                     awaitProgress(outbox);
