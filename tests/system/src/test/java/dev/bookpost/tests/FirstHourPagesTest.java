@@ -102,6 +102,7 @@ class FirstHourPagesTest {
         page.press(texts.get("group.cancel.button", 1));
         shows("teacher", texts.get("absence.title", "Yu-na"), texts.get("absence.bookings", 1));
 
+        page.type("absence-reason", "The teacher is ill");
         assertThat(page.press(texts.get("absence.close")).text()).contains(texts.get("done.timesClosed"));
         assertThat(member.book(lesson, 40, 41).problem()).isEqualTo("outside-hours");
     }
@@ -119,7 +120,12 @@ class FirstHourPagesTest {
     }
 
     private void signUpWithoutPass() throws IOException {
-        page = fillInSignUp(studio.resource("'requiresPass': true"), "mia@mail.example");
+        UUID room = studio.resource("'capacity': 2");
+        page = fillInSignUp(room, "mia@mail.example");
+        studio.operator
+                .client()
+                .send("PATCH", "/api/resources/" + room, "{'requiresPass': true}")
+                .expect(200);
         page.expecting(409).enter();
         shows("no-pass", texts.get("book.pass.none"), texts.get("unconfirmed.sent"), "mia@mail.example");
     }
