@@ -157,13 +157,18 @@ public final class AlertOperatorUseCase {
                 .forEach(alert -> announce(alert.kind(), alert.active(), alert.message()));
         new DelayAlerts(alerts, this::post).check(delayed.get(), activity, stopped && stableAfter.isPositive(), now);
         checkedAt = now;
+        calmUntil = endOfCalm(activity, now, nextChange);
+    }
+
+    private Instant endOfCalm(OutboxActivity activity, Instant now, Instant nextChange) {
         MailDesk.Stats stats = activity.stats();
         boolean hasProblem = !stats.paused() && (stopped || stats.due() + stats.sending() + stats.published() > 0);
         boolean hasUnsentAlert = now.isBefore(postFailedAt.plus(REPOST_WITHIN));
-        if (!hasProblem && !hasUnsentAlert && !isConfirmingChange && !failover.isConfirmingChange()) {
-            boolean mayBecomeDelayed = !stats.paused() && activity.waiting() > 0;
-            calmUntil = mayBecomeDelayed ? now.plus(STABLE_AFTER) : nextChange;
+        if (hasProblem || hasUnsentAlert || isConfirmingChange || failover.isConfirmingChange()) {
+            return Instant.MIN;
         }
+        boolean mayBecomeDelayed = !stats.paused() && activity.waiting() > 0;
+        return mayBecomeDelayed ? now.plus(STABLE_AFTER) : nextChange;
     }
 
     /** Needs no reservation, because it is about one process, and the database may be refusing writes. */
