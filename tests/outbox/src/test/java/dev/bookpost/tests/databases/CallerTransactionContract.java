@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import com.atomikos.datasource.xa.XID;
 import com.atomikos.icatch.jta.UserTransactionManager;
 import com.atomikos.jdbc.AtomikosDataSourceBean;
 import dev.bookpost.domain.outbox.MailState;
@@ -33,10 +32,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
-import javax.sql.XAConnection;
-import javax.sql.XADataSource;
-import javax.transaction.xa.XAResource;
-import javax.transaction.xa.Xid;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.hibernate.Session;
 import org.hibernate.SessionFactory;
@@ -50,8 +45,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aop.support.AopUtils;
-import org.springframework.beans.BeanUtils;
-import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.boot.jdbc.DatabaseDriver;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -325,33 +318,6 @@ abstract class CallerTransactionContract extends StoreFixture {
         Injection breaking = new Injection(Failure.DISCONNECT, 1);
 
         assertThat(breaking.during(() -> send(Kind.JDBC))).rootCause().hasMessage("The server has gone away");
-    }
-
-    /** Several drivers leave auto-commit on during an XA transaction. */
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void enqueue_joins_an_xa_transaction_whatever_auto_commit_says(boolean commits) throws Exception {
-        XADataSource driver = BeanUtils.instantiateClass(
-                Class.forName(DatabaseDriver.fromJdbcUrl(database.url).getXaDataSourceClassName()), XADataSource.class);
-        new BeanWrapperImpl(driver).setPropertyValue("url", database.url);
-        XAConnection xa = driver.getXAConnection();
-        Xid id = new XID(UUID.randomUUID().toString(), "branch", "shop");
-        try (Connection connection = xa.getConnection()) {
-            assertThatThrownBy(() -> outbox.enqueue(connection, welcome(ANN))).hasMessageContaining("auto-commit mode");
-
-            xa.getXAResource().start(id, XAResource.TMNOFLAGS);
-            outbox.enqueue(connection, welcome(ANN));
-            xa.getXAResource().end(id, XAResource.TMSUCCESS);
-            if (commits) {
-                xa.getXAResource().commit(id, true);
-            } else {
-                xa.getXAResource().rollback(id);
-            }
-        } finally {
-            xa.close();
-        }
-
-        assertThat(database.emailsTo(ANN)).isEqualTo(commits ? 1 : 0);
     }
 
     /** Runs the work from both kinds of callback, as when a listener calls a {@code @Transactional} mail service. */

@@ -48,6 +48,14 @@ class H2Test {
     }
 
     @Nested
+    class XaTransaction extends XaTransactionContract {
+        @Override
+        String createDatabase() {
+            return inMemory("");
+        }
+    }
+
+    @Nested
     class Rest extends RestContract {
         @Override
         String createDatabase() {

@@ -48,6 +48,14 @@ abstract class MysqlContracts {
     }
 
     @Nested
+    class XaTransaction extends XaTransactionContract {
+        @Override
+        String createDatabase() {
+            return server().createDatabase();
+        }
+    }
+
+    @Nested
     class Rest extends RestContract {
         @Override
         String createDatabase() {

@@ -39,6 +39,14 @@ class PostgresStoreTest {
     }
 
     @Nested
+    class XaTransaction extends XaTransactionContract {
+        @Override
+        String createDatabase() {
+            return TestDatabase.createEmpty("xa_transaction");
+        }
+    }
+
+    @Nested
     class Rest extends RestContract {
         @Override
         String createDatabase() {
