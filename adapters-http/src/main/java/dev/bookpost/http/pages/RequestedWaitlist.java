@@ -8,8 +8,8 @@ import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Shows a waitlist request to the owner of the address, who can decline it or change its note. Whoever signed up may have been
- * a stranger, so only what the owner has seen and sent back is carried out.
+ * Shows a waitlist request to the owner of the address, who can decline it or change its note. Someone else may have signed up with
+ * the address, so the request takes effect only after the owner has reviewed and submitted it.
  */
 @NullMarked
 record RequestedWaitlist(Page page, WaitlistRequest request) {

@@ -79,7 +79,7 @@ class NewcomerTest {
     }
 
     @Test
-    void another_browser_explains_the_password_shows_the_booking_and_locks_out_whoever_signed_up() {
+    void another_browser_explains_the_password_shows_the_booking_and_locks_out_the_first_browser() {
         signUp("again=");
         String booking = first.path();
         String link = link("confirm");
