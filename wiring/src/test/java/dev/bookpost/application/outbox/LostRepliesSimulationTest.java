@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bookpost.application.outbox.InjectedFault.Stage;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.SendOutcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
@@ -53,6 +54,50 @@ class LostRepliesSimulationTest extends SimulationFixture {
         assertThat(first.tries)
                 .filteredOn(attempt -> attempt.at().toSeconds() < 10)
                 .hasSize(2);
+    }
+
+    @Test
+    void acceptances_by_the_fallback_cause_no_extra_probes_of_the_primary() {
+        simulation.hasFallback = true;
+        List<SimulatedEmail> emails = enqueue(3_000);
+        simulation.latency = Duration.ofMillis(200);
+
+        run(InjectedFault.outage(Stage.NO_REPLY, 0, Duration.ofMinutes(5)));
+
+        assertThat(lostRepliesAfter(Duration.ofSeconds(30), emails)).isLessThanOrEqualTo(4);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void a_sender_that_has_lost_no_reply_yet_starts_with_one_probe(boolean hasFallback) {
+        simulation.hasFallback = hasFallback;
+        enqueue(3);
+        List<SimulatedEmail> others = enqueue(20, i -> Duration.ofMinutes(2));
+        others.forEach(email -> email.sender = 1);
+
+        run(InjectedFault.outage(Stage.NO_REPLY, 0, Duration.ofSeconds(130)));
+
+        assertThat(lostRepliesAfter(Duration.ZERO, others)).isLessThanOrEqualTo(1);
+        assertSentBy(others, Duration.ofMinutes(5));
+    }
+
+    @Test
+    void lost_replies_of_one_sender_delay_another_only_until_its_first_email_is_accepted() {
+        enqueue(30);
+        List<SimulatedEmail> others = enqueue(20, i -> Duration.ofMinutes(2));
+        others.forEach(email -> email.sender = 1);
+
+        runFailing(Stage.NO_REPLY, 0, (email, second) -> email.sender == 0);
+
+        assertSentWithin(others, Duration.ofSeconds(3));
+    }
+
+    private static long lostRepliesAfter(Duration time, List<SimulatedEmail> emails) {
+        return emails.stream()
+                .flatMap(email -> email.tries.stream())
+                .filter(attempt -> attempt.at().compareTo(time) > 0)
+                .filter(attempt -> attempt.outcome() instanceof SendOutcome.Rejected)
+                .count();
     }
 
     @Test

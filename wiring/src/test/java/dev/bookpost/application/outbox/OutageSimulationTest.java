@@ -32,6 +32,17 @@ class OutageSimulationTest extends SimulationFixture {
         assertThat(emails).noneMatch(email -> email.endedAt.toSeconds() < 30);
     }
 
+    @Test
+    void a_provider_that_greylists_every_message_for_an_hour_is_replaced_by_the_fallback() {
+        simulation.hasFallback = true;
+        List<SimulatedEmail> emails = enqueue(8);
+
+        run(InjectedFault.outage(Stage.MESSAGE, "450 4.2.0 Greylisted", InjectedFault.FOREVER));
+
+        assertSentBy(emails, Duration.ofMinutes(70));
+        assertThat(emails).noneMatch(email -> email.endedAt.toMinutes() < 60);
+    }
+
     @ParameterizedTest
     @CsvSource({"MAIL, 451", "MAIL, 550", "MESSAGE, 450", "MESSAGE, 554", "RCPT, 554"})
     void without_a_fallback_they_wait_for_three_days(Stage stage, int code) {

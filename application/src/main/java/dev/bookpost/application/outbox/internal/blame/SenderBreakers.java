@@ -69,7 +69,8 @@ final class SenderBreakers {
         return closesAll || closesItsOwn;
     }
 
-    private void openAll(FailedEmail email, Backoff probes) {
+    /** Opens the breakers that hold any of the sender's emails. */
+    void openAll(FailedEmail email, Backoff probes) {
         Failure failure = email.failure();
         Failure earlier = all.cause();
         if (earlier == null || earlier.kind() != failure.kind()) {
