@@ -155,6 +155,20 @@ class LostRepliesSimulationTest extends SimulationFixture {
         assertThat(emails).allMatch(email -> email.tries.size() == 3 && email.endedAt.toMinutes() >= sentMinute);
     }
 
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void a_last_attempt_takes_the_fallback_once_its_hour_is_over(boolean restarts) {
+        simulation.hasFallback = true;
+        List<SimulatedEmail> emails = enqueue(1);
+        if (restarts) {
+            simulation.restartAt(Duration.ofMinutes(30), Duration.ofSeconds(10));
+        }
+
+        run(InjectedFault.outage(Stage.NO_REPLY, 500, Duration.ofDays(1)));
+
+        assertSentBy(emails, Duration.ofMinutes(63));
+    }
+
     @Test
     void a_key_is_trusted_for_23_hours() {
         simulation.primary.hasKeys = true;

@@ -33,6 +33,15 @@ class OutageSimulationTest extends SimulationFixture {
     }
 
     @Test
+    void a_rate_limit_in_the_words_of_greylisting_slows_the_pace() {
+        List<SimulatedEmail> emails = enqueue(1_000);
+
+        run(InjectedFault.of(InjectedFault.Scope.RATE, Stage.MESSAGE, "450 4.2.0 Greylisted", email -> true));
+
+        assertSentBy(emails, Duration.ofMinutes(10));
+    }
+
+    @Test
     void a_provider_that_greylists_every_message_for_an_hour_is_replaced_by_the_fallback() {
         simulation.hasFallback = true;
         List<SimulatedEmail> emails = enqueue(8);
