@@ -6,5 +6,5 @@
 @param List<Attempt> attempts
 @for(var attempt : attempts)
   !{var step = EmailPage.stepOf(attempt);}
-  <li class="${step.tone()}">@template.outbox.icon(name = step.icon())<strong>${words.text("attempt." + step.key())}</strong> <span class="soft small">${words.exact(attempt.at())}</span><pre>${attempt.text()}</pre></li>
+  <li class="${step.tone()}">@template.outbox.icon(name = step.icon())<strong>${words.text("attempt." + step.key())}</strong> <span class="soft small">${words.timeWithSeconds(attempt.at())}</span><pre>${attempt.text()}</pre></li>
 @endfor

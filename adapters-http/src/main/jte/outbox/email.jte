@@ -39,18 +39,18 @@
         <ol class="steps">
           @if(mail.bounce() != null)
             <li class="bad">@template.outbox.icon(name = "alert")<strong>${words.text(failure != null ? "mail.failed" : "bounce." + mail.bounce().type())}</strong>
-              <span class="soft small">${words.exact(mail.bounce().at())}</span>
+              <span class="soft small">${words.timeWithSeconds(mail.bounce().at())}</span>
               @if(failure != null)<pre>${failure}</pre>@elseif(mail.bounce().status() != null)<pre>${mail.bounce().status()}</pre>@endif</li>
           @endif
           @if(delivery != null && delivery.deliveredAt() != null)
-            <li class="ok">@template.outbox.icon(name = "ok")<strong>${words.text("mail.delivered")}</strong> <span class="soft small">${words.exact(delivery.deliveredAt())}</span></li>
+            <li class="ok">@template.outbox.icon(name = "ok")<strong>${words.text("mail.delivered")}</strong> <span class="soft small">${words.timeWithSeconds(delivery.deliveredAt())}</span></li>
           @endif
           @template.outbox.attempts(words = words, attempts = shown.attempts(true))
           @if(act != null)
-            <li class="off">@template.outbox.icon(name = "user")<strong>@template.outbox.act(words = words, act = act)</strong> <span class="soft small">${words.exact(act.at())}</span></li>
+            <li class="off">@template.outbox.icon(name = "user")<strong>@template.outbox.act(words = words, act = act)</strong> <span class="soft small">${words.timeWithSeconds(act.at())}</span></li>
           @endif
           @template.outbox.attempts(words = words, attempts = shown.attempts(false))
-          <li class="off">@template.outbox.icon(name = "mail")<strong>${words.text("attempt.written")}</strong> <span class="soft small">${words.exact(mail.enqueuedAt())}</span></li>
+          <li class="off">@template.outbox.icon(name = "mail")<strong>${words.text("attempt.written")}</strong> <span class="soft small">${words.timeWithSeconds(mail.enqueuedAt())}</span></li>
       </ol></section>
       <section class="stack"><h2>${words.text("mail.facts")}</h2><dl class="facts">
         @if(shown.subject() != null)

@@ -14,6 +14,9 @@
   @if(list.done() != null)
     <p class="panel ok" role="status">${list.done()}</p>
   @endif
+  @if(ListPage.ignoredField(visit).isPresent())
+    <p class="panel wait">${words.text("console.ignored", ListPage.ignoredField(visit).get())}</p>
+  @endif
   <form class="stack" method="get" role="search">
     <input type="hidden" name="state" value="${list.tab().name()}">
     <input type="hidden" name="reason" value="${fields.get("reason")}">
@@ -56,11 +59,11 @@
   @endif
   @if(list.rows().isEmpty())
     <div class="empty"><p>${words.text("console.none")}</p>
-      @if(list.subjectSearch().isPresent())<p><a class="btn" href="${list.subjectSearch().get()}">${words.text("console.subject.offer")}</a></p>@endif
+      @if(list.subjectSearchLink().isPresent())<p><a class="btn" href="${list.subjectSearchLink().get()}">${words.text("console.subject.offer")}</a></p>@endif
       <p class="soft">${words.text(list.isBySubject() ? "console.subject.help" : "console.search.help")}</p></div>
   @else
     <form class="stack" method="post" action="${visit.link("/check")}">@template.outbox.hidden(visit = visit)
-      @template.outbox.searchfields(visit = visit)
+      @for(var field : (list.isBySubject() ? list.searchOfShownPart() : search).fields().entrySet())<input type="hidden" name="${field.getKey()}" value="${field.getValue()}">@endfor
       @if(acts)
         !{var discard = list.tab() == Tab.DEAD ? "discard" : "discard-queued";}
         <div class="line">
@@ -82,7 +85,7 @@
             <tr>@if(acts)<td class="tick"><input type="checkbox" name="id" value="${mail.id().toString()}" aria-label="${words.text("console.choose.one", mail.recipient())}"></td>@endif<td>@template.outbox.recipient(visit = visit, mail = mail, name = name, subject = list.subjects().get(mail.id()))</td><td>@template.outbox.state(words = words, email = email)</td><td class="num opt">${ListPage.countedAttempts(mail)}</td><td class="num opt">${mail.log().isEmpty() ? "" : words.recent(mail.log().getLast().at())}</td><td class="num">${words.recent(mail.enqueuedAt())}</td></tr>
           @endfor
       </tbody></table>
-      <p class="line"><a href="${list.export()}">${words.text("console.export")}</a> <span class="soft small">${list.isBySubject() ? words.text("console.export.subject") : words.text("console.export.limit", EmailExport.MAX_ROWS)}</span></p>
+      <p class="line"><a href="${list.exportLink()}">${words.text("console.export")}</a> <span class="soft small">${list.isBySubject() ? words.text("console.export.subject") : words.text("console.export.limit", EmailExport.MAX_ROWS)}</span></p>
       @if(list.next() != null)
         <p><a href="${search.with("cursor", list.next()).queryString()}">${words.text("console.older")}</a></p>
       @endif

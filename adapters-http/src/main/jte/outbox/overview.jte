@@ -49,7 +49,7 @@
           <p>${words.text("flow.waiting", words.number(now.waiting()), now.waiting())} ${words.text("flow." + flow + ".do")}</p>
         @endif
         @if(!figures.losses().isEmpty())
-          <div id="losses"><p><strong>${words.text("flow.lost")}</strong></p>@for(String line : overview.losses())<p>${line}</p>@endfor</div>
+          <div id="losses"><p><strong>${words.text("flow.lost")}</strong></p>@for(var line : overview.losses())<p>@if(line.link() == null)${line.text()}@else<a href="${line.link()}">${line.text()}</a>@endif</p>@endfor</div>
         @endif
         @for(String note : overview.notes())
           <p>${note}</p>

@@ -53,7 +53,7 @@ final class ClaimQueries {
 
     static final Condition IS_IN_BATCH = EMAIL_OUTBOX.ID.eq(DSL.any(IDS));
     static final Condition IS_DUE = EMAIL_OUTBOX.NEXT_ATTEMPT_AT.le(currentInstant());
-    private static final Condition HAS_KNOWN_VERSION = EMAIL_OUTBOX.VERSION.le(NewMail.VERSION);
+    static final Condition HAS_KNOWN_VERSION = EMAIL_OUTBOX.VERSION.le(NewMail.VERSION);
 
     /** It does not matter which email has which lease, because all of them belong to publishers. */
     private static final Condition IS_PUBLISHED = IS_IN_BATCH.and(

@@ -3,6 +3,7 @@ package dev.bookpost.persistence.outbox;
 import static dev.bookpost.persistence.generated.Tables.EMAIL;
 import static dev.bookpost.persistence.generated.Tables.EMAIL_HISTORY;
 import static dev.bookpost.persistence.generated.Tables.EMAIL_OUTBOX;
+import static dev.bookpost.persistence.generated.Tables.OUTBOX_ACT;
 import static org.jooq.impl.DSL.currentInstant;
 
 import dev.bookpost.domain.outbox.Attempt;
@@ -17,9 +18,11 @@ import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
+import org.jooq.Record1;
 import org.jooq.Records;
 import org.jooq.SelectField;
 import org.jooq.Table;
@@ -37,19 +40,14 @@ record JooqProblems(DSLContext db) implements ProblemRepository {
         return db.fetchValue(currentInstant());
     }
 
-    /** The index has dead emails in the order of enqueueing, so only the newest of those are searched. */
     @Override
     public List<Death> deadAfter(Instant time) {
-        Table<?> dead = DSL.select(EMAIL_OUTBOX.ID, EMAIL_OUTBOX.REASON, EMAIL_OUTBOX.NEXT_ATTEMPT_AT)
-                .from(EMAIL_OUTBOX)
-                .where(EMAIL_OUTBOX.STATE.eq(DSL.inline(MailState.DEAD.name())))
-                .orderBy(EMAIL_OUTBOX.SEQ.desc())
-                .limit(MailDesk.MOST_COUNTED)
-                .asTable(EMAIL_OUTBOX);
         return db.select(
                         EMAIL_OUTBOX.ID, EMAIL_OUTBOX.REASON.convertFrom(Reason::valueOf), EMAIL_OUTBOX.NEXT_ATTEMPT_AT)
-                .from(dead)
-                .where(EMAIL_OUTBOX.NEXT_ATTEMPT_AT.gt(time))
+                .from(EMAIL_OUTBOX)
+                .where(DSL.condition(EMAIL_OUTBOX.DEAD), EMAIL_OUTBOX.NEXT_ATTEMPT_AT.gt(time))
+                .orderBy(EMAIL_OUTBOX.NEXT_ATTEMPT_AT.desc())
+                .limit(MailDesk.MOST_COUNTED)
                 .fetch(Records.mapping(Death::new));
     }
 
@@ -59,13 +57,32 @@ record JooqProblems(DSLContext db) implements ProblemRepository {
     }
 
     @Override
-    public List<UUID> sentLateAfter(Instant time) {
+    public int countQueuedButExpiredAfter(Instant time) {
+        return db.fetchCount(DSL.selectOne()
+                .from(EMAIL_OUTBOX)
+                .where(JooqWaits.HAS_EXPIRED, EMAIL_OUTBOX.EXPIRES_AT.gt(time))
+                .orderBy(EMAIL_OUTBOX.EXPIRES_AT)
+                .limit(MailDesk.MOST_COUNTED));
+    }
+
+    @Override
+    public int countResentOrDiscardedAfter(Instant time, MailDesk.Act.Kind kind) {
+        return db.select(OUTBOX_ACT.MAILS)
+                .from(OUTBOX_ACT)
+                .where(OUTBOX_ACT.AT.gt(time), OUTBOX_ACT.KIND.eq(kind.name()))
+                .limit(MailDesk.MOST_COUNTED)
+                .collect(Collectors.summingInt(Record1::value1));
+    }
+
+    @Override
+    public List<UUID> sentLate(Instant dueAfter, Instant sentAfter) {
         return finishedAfter(
-                time,
+                sentAfter,
                 EMAIL_HISTORY.ID,
                 EMAIL_HISTORY
                         .STATE
                         .eq(MailState.SENT.name())
+                        .and(EMAIL_HISTORY.DUE_AT.gt(dueAfter))
                         .and(EMAIL_HISTORY.FINISHED_AT.gt(EMAIL_HISTORY.DUE_AT.add(DELAY))));
     }
 

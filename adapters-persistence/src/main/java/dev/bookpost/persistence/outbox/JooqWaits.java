@@ -35,6 +35,13 @@ record JooqWaits(DSLContext db) implements WaitRepository, DelayRule.Source {
     /** A requeue makes the email due anew, which outdates its mark. */
     static final Condition HAS_CURRENT_MARK = EMAIL_OUTBOX.WAITING_SINCE.ge(EMAIL_OUTBOX.DUE_AT);
 
+    /** Only the index of expiries may serve it. */
+    static final Condition HAS_EXPIRED = EMAIL_OUTBOX
+            .EXPIRES_AT
+            .lt(currentInstant())
+            .andNot(EMAIL_OUTBOX.DEAD)
+            .and(ClaimQueries.hiddenFromPlanner(EMAIL_OUTBOX.LEASE.isNull()));
+
     private static final Field<Instant> LONG_AGO = ago(DelayedEmails.AFTER);
 
     private static Field<Instant> ago(Duration time) {
@@ -77,6 +84,19 @@ record JooqWaits(DSLContext db) implements WaitRepository, DelayRule.Source {
                         .forUpdate()
                         .skipLocked()))))
                 .execute();
+    }
+
+    @Override
+    public List<Mail> lockExpired(int limit) {
+        return db.select(MailRows.COLUMNS)
+                .select(ClaimQueries.READ_AT)
+                .from(EMAIL_OUTBOX)
+                .where(HAS_EXPIRED, ClaimQueries.HAS_KNOWN_VERSION)
+                .orderBy(EMAIL_OUTBOX.EXPIRES_AT)
+                .limit(limit)
+                .forUpdate()
+                .skipLocked()
+                .fetch(row -> MailRows.toMail(row::get, "", row.get(ClaimQueries.READ_AT), false));
     }
 
     @Override

@@ -31,11 +31,11 @@ public final class AlertOperatorUseCase {
     private final BooleanSupplier isStalled;
     private final InstantSource clock;
     private final Instant startedAt;
-    private final AlertLog told;
+    private final AlertLog alertLog;
     private final StopAlerts stops;
     private final FailoverAlerts failover = new FailoverAlerts();
     private final ProblemReports reports;
-    private @Nullable Instant databaseFailingSince;
+    private volatile @Nullable Instant databaseFailingSince;
     private volatile Instant calmUntil = Instant.MIN;
     private volatile Instant reportDueAt = Instant.MAX;
     private boolean databaseAlertSent;
@@ -84,13 +84,13 @@ public final class AlertOperatorUseCase {
         this.isStalled = isStalled;
         this.clock = clock;
         startedAt = clock.instant();
-        told = new AlertLog(alerts, channel, clock);
+        alertLog = new AlertLog(alerts, channel, clock);
         stops = new StopAlerts(
-                told,
+                alertLog,
                 since -> Optional.ofNullable(store)
-                        .flatMap(all -> all.readProblems(problems -> Losses.between(problems, since, Instant.MAX))),
+                        .flatMap(all -> all.readProblems(problems -> Losses.since(problems, since))),
                 startedAt);
-        reports = new ProblemReports(told);
+        reports = new ProblemReports(alertLog);
     }
 
     /** Sends the alerts that are due. One that cannot be delivered is tried again by a later call. */
@@ -110,12 +110,17 @@ public final class AlertOperatorUseCase {
         return clock.instant().isBefore(calmUntil);
     }
 
+    /** Whether the last check could not read the database. */
+    public boolean isDatabaseFailing() {
+        return databaseFailingSince != null;
+    }
+
     /** Whether a report that the last check had to hold back can now be made. */
     public boolean isReportDue() {
         return !clock.instant().isBefore(reportDueAt);
     }
 
-    private void check(Duration stableAfter, boolean isLast) {
+    private void check(Duration stableAfter, boolean isExiting) {
         calmUntil = Instant.MIN;
         Instant now = clock.instant();
         OutboxActivity activity = readActivity(now);
@@ -124,13 +129,13 @@ public final class AlertOperatorUseCase {
         }
         reportDueAt = Instant.MAX; // if the channel throws, the usual checks follow
         checkThisProcess();
-        told.refresh();
+        alertLog.refresh();
         stops.check(activity, now, stableAfter);
         if (store != null) {
             failover.check(store.providers(), activity.sent() > 0, now)
-                    .forEach(alert -> told.announce(alert.kind(), alert.active(), alert::message));
+                    .forEach(alert -> alertLog.announce(alert.kind(), alert.active(), alert::message));
         }
-        checkProblems(activity, now, isLast);
+        checkProblems(activity, now, isExiting);
         calmUntil = endOfCalm(activity, now);
     }
 
@@ -140,24 +145,31 @@ public final class AlertOperatorUseCase {
         try {
             activity = activitySince.apply(now.minus(StopAlerts.SENT_RECENTLY));
         } catch (RuntimeException e) {
-            databaseFailingSince = requireNonNullElse(databaseFailingSince, now);
-            if (!databaseAlertSent && !now.isBefore(databaseFailingSince.plus(StopAlerts.STABLE_AFTER))) {
-                databaseAlertSent = told.post("Email sending has stopped: the database is unavailable.");
+            Instant since = requireNonNullElse(databaseFailingSince, now);
+            databaseFailingSince = since;
+            if (!databaseAlertSent && !now.isBefore(since.plus(StopAlerts.STABLE_AFTER))) {
+                databaseAlertSent = alertLog.post("Email sending has stopped: the database is unavailable.");
             }
             return null;
         }
         databaseFailingSince = null;
         if (databaseAlertSent) {
-            databaseAlertSent = !told.post("The database is available again.");
+            databaseAlertSent = !alertLog.post("The database is available again.");
         }
         return activity;
     }
 
-    private void checkProblems(OutboxActivity activity, Instant now, boolean isLast) {
+    private void checkProblems(OutboxActivity activity, Instant now, boolean isExiting) {
+        stops.outdatedRecovery()
+                .ifPresent(reports::repeatDelaysUnlessReportedSince); // "recovered" must not be the last word
         DelayedEmails delayed = store == null ? DelayedEmails.NONE : store.delayed();
+        if (activity.sent() > 0
+                || delayed.count() == 0) { // in an outage, the count dips whenever an email gets its first try
+            reports.limitKnownDelays(delayed.count());
+        }
         Optional<Instant> storeTime = store == null ? Optional.empty() : store.readProblems(ProblemRepository::now);
         Optional<Duration> wait = store != null && storeTime.isPresent()
-                ? reports.check(store, storeTime.get(), delayed, stops.isRecentlyAnnounced(now), isLast)
+                ? reports.check(store, storeTime.get(), delayed, stops.isRecentlyAnnounced(now), isExiting)
                 : reports.checkTotals(activity, delayed, now);
         reportDueAt = wait.map(now::plus).orElse(Instant.MAX);
     }
@@ -166,7 +178,7 @@ public final class AlertOperatorUseCase {
         MailDesk.Stats stats = activity.stats();
         boolean hasProblem =
                 !stats.paused() && (stops.isStopped() || stats.due() + stats.sending() + stats.published() > 0);
-        if (hasProblem || told.hasFailedLately() || stops.isConfirmingChange() || failover.isConfirmingChange()) {
+        if (hasProblem || alertLog.hasFailedLately() || stops.isConfirmingChange() || failover.isConfirmingChange()) {
             return Instant.MIN;
         }
         boolean mayBecomeDelayed = !stats.paused() && activity.waiting() > 0;
@@ -179,7 +191,7 @@ public final class AlertOperatorUseCase {
         String message = stalled
                 ? "A dispatcher has made no progress for a minute, although emails are waiting. See its log."
                 : "The dispatcher is no longer stalled.";
-        if (stalled != stallAlertSent && told.post(message)) {
+        if (stalled != stallAlertSent && alertLog.post(message)) {
             stallAlertSent = stalled;
         }
     }

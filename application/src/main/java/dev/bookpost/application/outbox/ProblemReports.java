@@ -40,13 +40,16 @@ final class ProblemReports {
     private static final String MADE_AT = "report:made-at";
     private static final String LOSSES_UP_TO = "report:losses-up-to";
 
-    /** How many emails were delayed at the last report. An old mark can start to count, as when greylisting never ends. */
+    /** How many reported emails can still be delayed. Any more are new, even with old marks, as when greylisting never ends. */
     private static final String KNOWN_DELAYS = "report:known-delays";
 
     /** When a process first saw an unreported delay, which may be over by the next report. */
     private static final String DELAY_SEEN_AT = "report:delay-seen-at";
 
-    private final AlertLog told;
+    /** The most unreported delays that a check has seen at once. */
+    private static final String MOST_NEW_DELAYS = "report:most-new-delays";
+
+    private final AlertLog alertLog;
 
     // With these, a check reads only the losses since the check before it.
     private Instant seenUpTo = Instant.EPOCH;
@@ -58,19 +61,19 @@ final class ProblemReports {
 
     private record Report(ReportText text, Losses losses, boolean isRoutine) {}
 
-    ProblemReports(AlertLog told) {
-        this.told = told;
+    ProblemReports(AlertLog alertLog) {
+        this.alertLog = alertLog;
     }
 
     /**
      * Makes the report if it is due, and returns how long it is until one will be.
      *
      * @param isDelayExplained whether the operator has just been told that sending has stopped
-     * @param isLast whether this process is ending, and cannot come back for the losses of the last seconds
+     * @param isExiting whether this process is ending, and cannot come back for the losses of the last seconds
      */
     Optional<Duration> check(
-            OutboxStore store, Instant now, DelayedEmails delayed, boolean isDelayExplained, boolean isLast) {
-        Instant upTo = isLast ? now : now.minus(TIME_TO_COMMIT);
+            OutboxStore store, Instant now, DelayedEmails delayed, boolean isDelayExplained, boolean isExiting) {
+        Instant upTo = isExiting ? now : now.minus(TIME_TO_COMMIT);
         startIfNew(now);
         boolean hasVeryRecentLoss =
                 store.readProblems(all -> noteLosses(all, upTo)).orElseThrow();
@@ -96,7 +99,7 @@ final class ProblemReports {
         }
         String text = "Some emails failed. Dead emails: %d. Delayed emails: %d. %s"
                 .formatted(activity.stats().dead(), delayed.count(), delayed.reply());
-        if (told.reserve(REPORT) && told.post(text.strip())) {
+        if (alertLog.reserve(REPORT) && alertLog.post(text.strip())) {
             remember(now, latest(lastLoss, now), delayed);
         }
         return Optional.empty();
@@ -104,15 +107,15 @@ final class ProblemReports {
 
     /** It also starts again if the database's clock was set back, which would otherwise silence the reports. */
     private void startIfNew(Instant now) {
-        if (told.value(LOSSES_UP_TO) == 0 || told.time(MADE_AT).isAfter(now.plus(TIME_TO_COMMIT))) {
-            told.set(Map.of(LOSSES_UP_TO, AlertLog.asValue(now.minus(FIRST_PERIOD)), MADE_AT, 0L));
+        if (alertLog.value(LOSSES_UP_TO) == 0 || alertLog.time(MADE_AT).isAfter(now.plus(TIME_TO_COMMIT))) {
+            alertLog.set(Map.of(LOSSES_UP_TO, AlertLog.asValue(now.minus(FIRST_PERIOD)), MADE_AT, 0L));
             seenUpTo = Instant.EPOCH;
         }
     }
 
     /** Returns whether there are losses after that time too. */
     private boolean noteLosses(ProblemRepository all, Instant upTo) {
-        Instant after = latest(seenUpTo, told.time(LOSSES_UP_TO));
+        Instant after = latest(seenUpTo, alertLog.time(LOSSES_UP_TO));
         List<Instant> routine = new ArrayList<>();
         List<Instant> others = new ArrayList<>(all.expiredAfter(after));
         all.deadAfter(after)
@@ -124,30 +127,45 @@ final class ProblemReports {
         return Stream.concat(routine.stream(), others.stream()).anyMatch(upTo::isBefore);
     }
 
-    private void noteDelays(OutboxStore store, DelayedEmails delayed, Instant now) {
-        if (delayed.count() == 0 || hasSeenDelay()) {
-            return;
+    /** Makes the next report count every delayed email again, if none was made since this time. */
+    void repeatDelaysUnlessReportedSince(Instant time) {
+        if (alertLog.time(MADE_AT).isBefore(time)) {
+            limitKnownDelays(0);
         }
-        DelayedEmails unreported =
-                store.readProblems(all -> newDelays(all, delayed)).orElseThrow();
-        if (unreported.count() > 0) {
-            told.set(DELAY_SEEN_AT, now);
+    }
+
+    /** Forgets reported delays that are over, so that they hide no new ones. */
+    void limitKnownDelays(long most) {
+        if (alertLog.value(KNOWN_DELAYS) > most) {
+            alertLog.set(Map.of(KNOWN_DELAYS, most));
+        }
+    }
+
+    private void noteDelays(OutboxStore store, DelayedEmails delayed, Instant now) {
+        long unreported = delayed.count() == 0
+                ? 0
+                : store.readProblems(all -> newDelays(all, delayed))
+                        .orElseThrow()
+                        .count();
+        if (unreported > alertLog.value(MOST_NEW_DELAYS)) {
+            long seenAt = hasSeenDelay() ? alertLog.value(DELAY_SEEN_AT) : AlertLog.asValue(now);
+            alertLog.set(Map.of(DELAY_SEEN_AT, seenAt, MOST_NEW_DELAYS, unreported));
         }
     }
 
     private boolean hasSeenDelay() {
-        return told.value(DELAY_SEEN_AT) != 0;
+        return alertLog.value(DELAY_SEEN_AT) != 0;
     }
 
     private DelayedEmails newDelays(ProblemRepository all, DelayedEmails delayed) {
-        DelayedEmails recent = all.delayedAfter(told.time(MADE_AT));
-        int increase = delayed.count() - (int) told.value(KNOWN_DELAYS);
+        DelayedEmails recent = all.delayedAfter(alertLog.time(MADE_AT));
+        int increase = delayed.count() - (int) alertLog.value(KNOWN_DELAYS);
         return increase > recent.count() ? new DelayedEmails(increase, delayed.causes()) : recent;
     }
 
     private Optional<Duration> timeUntilDue(Instant now, boolean hasDelay) {
-        Instant reportedUpTo = told.time(LOSSES_UP_TO);
-        Duration sinceLast = Duration.between(told.time(MADE_AT), now);
+        Instant reportedUpTo = alertLog.time(LOSSES_UP_TO);
+        Duration sinceLast = Duration.between(alertLog.time(MADE_AT), now);
         if (hasDelay || lastLoss.isAfter(reportedUpTo)) {
             return Optional.of(INTERVAL.minus(sinceLast));
         }
@@ -158,33 +176,33 @@ final class ProblemReports {
 
     /** Returns when to look again, if another process may be reporting. A failed post is repeated by the usual checks. */
     private Optional<Duration> report(OutboxStore store, DelayedEmails delayed, Instant now, Instant upTo) {
-        Instant last = told.time(MADE_AT);
-        if (!told.reserve(REPORT)) {
+        Instant last = alertLog.time(MADE_AT);
+        if (!alertLog.reserve(REPORT)) {
             return Optional.of(RESERVED_FOR);
         }
-        told.refresh();
-        if (!told.time(MADE_AT).equals(last)) {
+        alertLog.refresh();
+        if (!alertLog.time(MADE_AT).equals(last)) {
             return Optional.of(RESERVED_FOR);
         }
-        Instant since = told.time(LOSSES_UP_TO);
+        Instant since = alertLog.time(LOSSES_UP_TO);
         Report report =
                 store.readProblems(all -> compose(all, delayed, since, upTo)).orElseThrow();
         if (report.text().isEmpty() || (report.isRoutine() && now.isBefore(last.plus(ROUTINE_INTERVAL)))) {
             // An operator has already resent or discarded the emails that made it due.
             lastLoss = Instant.EPOCH;
             lastRoutineLoss = report.losses().latest();
-            told.set(DELAY_SEEN_AT, Instant.EPOCH);
-            told.release(REPORT);
+            alertLog.set(Map.of(DELAY_SEEN_AT, 0L, MOST_NEW_DELAYS, 0L));
+            alertLog.release(REPORT);
             return timeUntilDue(now, false);
         }
-        if (told.post(report.text().since(since))) {
+        if (alertLog.post(report.text().sentence(since))) {
             remember(now, latest(report.losses().latest(), now.minus(TIME_TO_COMMIT)), delayed);
         }
         return Optional.empty();
     }
 
     private void remember(Instant now, Instant lossesUpTo, DelayedEmails delayed) {
-        told.set(Map.of(
+        alertLog.set(Map.of(
                 MADE_AT,
                 AlertLog.asValue(now),
                 LOSSES_UP_TO,
@@ -192,17 +210,34 @@ final class ProblemReports {
                 KNOWN_DELAYS,
                 (long) delayed.count(),
                 DELAY_SEEN_AT,
+                0L,
+                MOST_NEW_DELAYS,
                 0L));
     }
 
     private Report compose(ProblemRepository all, DelayedEmails delayed, Instant since, Instant upTo) {
-        List<UUID> late = hasSeenDelay() ? all.sentLateAfter(told.time(DELAY_SEEN_AT)) : List.of();
-        ReportText text = new ReportText()
-                .delayed(newDelays(all, delayed))
-                .sentLate(late.size(), CommonReplies.commonest(late, all::logsOf));
+        DelayedEmails current = newDelays(all, delayed);
         Losses losses = Losses.between(all, since, upTo);
+        List<UUID> late = hasSeenDelay()
+                ? sentLate(all, current.count() + (losses.isRoutine() ? 0 : losses.lostCount()))
+                : List.of();
+        ReportText text =
+                new ReportText().delayed(current).sentLate(late.size(), CommonReplies.commonest(late, all::logsOf));
         boolean isRoutine = text.isEmpty() && losses.isRoutine();
         return new Report(text.lost(losses), losses, isRoutine);
+    }
+
+    /**
+     * Returns the late emails that no report has counted. Those that were waiting at the last report probably were in it, so they
+     * count only as far as checks have seen more new delays than this report accounts for.
+     */
+    private List<UUID> sentLate(ProblemRepository all, int otherwiseReported) {
+        Instant seenAt = alertLog.time(DELAY_SEEN_AT);
+        List<UUID> recent = all.sentLate(alertLog.time(MADE_AT).minus(DelayedEmails.AFTER), seenAt);
+        long over = alertLog.value(MOST_NEW_DELAYS) - otherwiseReported;
+        return over <= recent.size()
+                ? recent
+                : all.sentLate(Instant.EPOCH, seenAt).stream().limit(over).toList();
     }
 
     private static Instant latest(Instant one, Instant other) {

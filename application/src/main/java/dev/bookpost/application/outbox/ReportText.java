@@ -37,7 +37,9 @@ final class ReportText {
             String why = describe(group.reason()) + (group.reply().isEmpty() ? "" : ": " + group.reply());
             add(group.emails(), "is dead", "are dead", Stream.of(why));
         }
-        return add(losses.expired(), "has expired", "have expired", Stream.empty());
+        return add(losses.expired(), "has expired", "have expired", Stream.empty())
+                .add(losses.discarded(), "was discarded", "were discarded", Stream.empty())
+                .add(losses.resent(), "was resent", "were resent", Stream.empty());
     }
 
     private ReportText add(int emails, String singular, String plural, Stream<String> details) {
@@ -73,8 +75,8 @@ final class ReportText {
         return parts.isEmpty();
     }
 
-    String since(Instant time) {
-        return "Since " + TIME.format(time) + ", " + (isEmpty() ? "no email has died or expired" : list()) + ".";
+    String sentence(Instant since) {
+        return "Since " + TIME.format(since) + ", " + (isEmpty() ? "no email has died or expired" : list()) + ".";
     }
 
     private String list() {

@@ -36,15 +36,16 @@ final class StopAlerts {
     private static final String STOPPED_AT = "stopped:since";
     private static final String RECOVERED_AT = "stopped:recovered-at";
 
-    private final AlertLog told;
+    private final AlertLog alertLog;
     private final Function<Instant, Optional<Losses>> lossesAfter;
     private boolean isStopped;
+    private boolean isHidingStop;
     private boolean mayConcernOneParty;
     private Instant changedAt;
     private boolean isConfirmingChange;
 
-    StopAlerts(AlertLog told, Function<Instant, Optional<Losses>> lossesAfter, Instant now) {
-        this.told = told;
+    StopAlerts(AlertLog alertLog, Function<Instant, Optional<Losses>> lossesAfter, Instant now) {
+        this.alertLog = alertLog;
         this.lossesAfter = lossesAfter;
         changedAt = now;
     }
@@ -60,7 +61,13 @@ final class StopAlerts {
 
     /** Whether the operator knows of a stop that began within the last hour. */
     boolean isRecentlyAnnounced(Instant now) {
-        return told.isActive(STOPPED) && now.isBefore(told.time(STOPPED_AT).plus(HOUR));
+        return alertLog.isActive(STOPPED)
+                && now.isBefore(alertLog.time(STOPPED_AT).plus(HOUR));
+    }
+
+    /** Returns when the last recovery was announced, if its limit is back and is not called a stop. */
+    Optional<Instant> outdatedRecovery() {
+        return isHidingStop ? Optional.of(alertLog.time(RECOVERED_AT)) : Optional.empty();
     }
 
     void check(OutboxActivity activity, Instant now, Duration stableAfter) {
@@ -69,8 +76,9 @@ final class StopAlerts {
             checkPause(activity, now);
             return;
         }
-        told.forget(PAUSED);
-        String cause = isSameLimitAgain(activity, now) ? null : causeOfStop(activity);
+        alertLog.forget(PAUSED);
+        isHidingStop = isSameLimitAgain(activity, now) && causeOfStop(activity) != null;
+        String cause = isHidingStop ? null : causeOfStop(activity);
         if (isStopped != (cause != null)) {
             isStopped = cause != null;
             changedAt = now;
@@ -83,7 +91,7 @@ final class StopAlerts {
         } else if (cause != null) {
             mayConcernOneParty = MAY_CONCERN_ONE_PARTY.contains(state);
             announceStop(cause + "." + queued(activity));
-        } else if (activity.sent() > 0 && told.announce(STOPPED, false, () -> recovery(activity))) {
+        } else if (activity.sent() > 0 && alertLog.announce(STOPPED, false, () -> recovery(activity))) {
             // Only after a send, because an idle sender has not shown that it works.
             noteRecovery(now);
         }
@@ -91,7 +99,7 @@ final class StopAlerts {
 
     /** A limit that follows another kind of stop, as when the backlog of an outage uses up the quota, is a new stop. */
     private void noteRecovery(Instant now) {
-        told.set(Map.of(RECOVERED_AT, mayConcernOneParty ? AlertLog.asValue(now) : 0L, STOPPED_AT, 0L));
+        alertLog.set(Map.of(RECOVERED_AT, mayConcernOneParty ? AlertLog.asValue(now) : 0L, STOPPED_AT, 0L));
     }
 
     private void checkPause(OutboxActivity activity, Instant now) {
@@ -99,15 +107,15 @@ final class StopAlerts {
         if (activity.waiting() == 0 || length.compareTo(HOUR) < 0) {
             return;
         }
-        told.announce(PAUSED, true, () -> "Email sending has been paused for over an hour." + queued(activity));
-        if (told.ageOf(PAUSED).compareTo(DAY) >= 0) {
-            told.postAtMostEvery(DAY, REMINDER, "Email sending is still paused." + queued(activity));
+        alertLog.announce(PAUSED, true, () -> "Email sending has been paused for over an hour." + queued(activity));
+        if (alertLog.ageOf(PAUSED).compareTo(DAY) >= 0) {
+            alertLog.postAtMostEvery(DAY, REMINDER, "Email sending is still paused." + queued(activity));
         }
     }
 
     /** Emails that are refused before and after others were accepted have a problem of their own, which the reports cover. */
     private boolean isSameLimitAgain(OutboxActivity activity, Instant now) {
-        Duration sinceRecovery = Duration.between(told.time(RECOVERED_AT), now);
+        Duration sinceRecovery = Duration.between(alertLog.time(RECOVERED_AT), now);
         return MAY_CONCERN_ONE_PARTY.contains(activity.stats().relay().state())
                 && sinceRecovery.compareTo(DAY) < 0
                 && activity.oldestWaitingSeconds() >= sinceRecovery.toSeconds();
@@ -115,25 +123,25 @@ final class StopAlerts {
 
     /** The first emails can die before the failure is recognised as a stop. An earlier release may have announced it. */
     private void noteStart(Instant now) {
-        if (!isStopped && !told.isActive(STOPPED)) {
-            told.set(STOPPED_AT, Instant.EPOCH);
-        } else if (told.value(STOPPED_AT) == 0) {
-            told.set(STOPPED_AT, now.minus(SENT_RECENTLY).minus(told.ageOf(STOPPED)));
+        if (!isStopped && !alertLog.isActive(STOPPED)) {
+            alertLog.set(STOPPED_AT, Instant.EPOCH);
+        } else if (alertLog.value(STOPPED_AT) == 0) {
+            alertLog.set(STOPPED_AT, now.minus(SENT_RECENTLY).minus(alertLog.ageOf(STOPPED)));
         }
     }
 
     private void announceStop(String cause) {
-        told.announce(STOPPED, true, () -> "Email sending has stopped: " + cause);
-        if (told.ageOf(STOPPED).compareTo(DAY) >= 0) {
-            told.postAtMostEvery(DAY, REMINDER, "Email sending is still stopped: " + cause);
+        alertLog.announce(STOPPED, true, () -> "Email sending has stopped: " + cause);
+        if (alertLog.ageOf(STOPPED).compareTo(DAY) >= 0) {
+            alertLog.postAtMostEvery(DAY, REMINDER, "Email sending is still stopped: " + cause);
         }
     }
 
     private String recovery(OutboxActivity activity) {
-        Instant since = told.time(STOPPED_AT);
+        Instant since = alertLog.time(STOPPED_AT);
         Optional<Losses> losses = since.equals(Instant.EPOCH) ? Optional.empty() : lossesAfter.apply(since);
         return "Email sending has recovered."
-                + losses.map(lost -> " " + new ReportText().lost(lost).since(since))
+                + losses.map(lost -> " " + new ReportText().lost(lost).sentence(since))
                         .orElse("")
                 + (activity.waiting() > 0 ? queued(activity) : "");
     }

@@ -23,11 +23,17 @@ public interface ProblemRepository {
     /** Returns the emails that died after this time, and have been neither resent nor discarded. */
     List<Death> deadAfter(Instant time);
 
-    /** Returns when each email expired that did so after this time. */
+    /** Returns when each email was ended as expired, if that was after this time. */
     List<Instant> expiredAfter(Instant time);
 
-    /** Returns the emails that were sent after this time, and more than {@link DelayedEmails#AFTER} after they were due. */
-    List<UUID> sentLateAfter(Instant time);
+    /** Counts the emails that expired after this time, but are still {@link WaitRepository#lockExpired queued}. */
+    int countQueuedButExpiredAfter(Instant time);
+
+    /** Counts the emails that operators have resent, or discarded, after this time. */
+    int countResentOrDiscardedAfter(Instant time, MailDesk.Act.Kind kind);
+
+    /** Returns the emails that were due after one time, and were sent after another, more than {@link DelayedEmails#AFTER} late. */
+    List<UUID> sentLate(Instant dueAfter, Instant sentAfter);
 
     /** Returns those of the {@link WaitRepository#delayed delayed} emails that were not delayed yet at this time. */
     DelayedEmails delayedAfter(Instant time);

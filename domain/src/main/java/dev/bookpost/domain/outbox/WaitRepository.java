@@ -1,6 +1,7 @@
 package dev.bookpost.domain.outbox;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
@@ -58,4 +59,12 @@ public interface WaitRepository {
 
     /** Counts the delayed emails, up to {@link MailDesk#MOST_COUNTED}. */
     DelayedEmails delayed();
+
+    /**
+     * Locks queued emails whose time has run out, without their contents, whether or not they could be claimed. It skips those that
+     * are locked or have a lease, because their send may still succeed. By default, an email expires only when it is claimed.
+     */
+    default List<Mail> lockExpired(int limit) {
+        return List.of();
+    }
 }

@@ -50,6 +50,8 @@ final class ReportPromises {
         checkFrequency();
         checkLosses(MailState.DEAD, DEAD);
         checkLosses(MailState.EXPIRED, EXPIRED);
+        emails().forEach(this::checkIsReportedIfLost);
+        violations.addAll(webhook.headlines.violations);
         reports.forEach(this::checkDelays);
         emails().forEach(this::checkIsReportedIfDelayed);
         webhook.received.stream()
@@ -103,7 +105,7 @@ final class ReportPromises {
         }
     }
 
-    /** Each loss is counted exactly once, and in time. */
+    /** Each loss is counted exactly once. */
     private void checkLosses(MailState state, String verb) {
         int reported = 0;
         for (Alert report : reports) {
@@ -115,14 +117,22 @@ final class ReportPromises {
                     state,
                     report);
         }
-        emails().filter(email -> email.state() == state).forEach(email -> {
-            boolean isMistyped = email.stored.progress().reason() == Reason.NO_SUCH_ADDRESS;
-            Duration deadline = deadline(email.endedAt.plus(isMistyped ? DAY : HOUR));
-            require(
-                    deadline == null || isBetween(report -> numberIn(report, verb) > 0, email.endedAt, deadline),
-                    "Not reported in time: %s",
-                    email);
-        });
+    }
+
+    /** The time limit of an expired email starts when its lifetime ends, not when the outbox notices that. */
+    private void checkIsReportedIfLost(SimulatedEmail email) {
+        boolean isDead = email.state() == MailState.DEAD;
+        boolean isMistyped = isDead && email.stored.progress().reason() == Reason.NO_SUCH_ADDRESS;
+        email.lostAt()
+                .map(time -> deadline(time.plus(isMistyped ? DAY : HOUR).plus(isDead ? Duration.ZERO : webhook.poll)))
+                .ifPresent(deadline -> require(
+                        email.endedAt != null
+                                && isBetween(
+                                        report -> numberIn(report, isDead ? DEAD : EXPIRED) > 0,
+                                        email.endedAt,
+                                        deadline),
+                        "Not reported in time: %s",
+                        email));
     }
 
     private boolean isBetween(Predicate<Alert> which, Duration from, Duration to) {
@@ -131,7 +141,7 @@ final class ReportPromises {
                         report.at().compareTo(from) >= 0 && report.at().compareTo(to) <= 0 && which.test(report));
     }
 
-    private static boolean waitedAt(SimulatedEmail email, Duration time) {
+    static boolean waitedAt(SimulatedEmail email, Duration time) {
         return email.enqueuedAt.plus(DELAYED_AFTER).compareTo(time) <= 0
                 && (email.endedAt == null || email.endedAt.compareTo(time) >= 0);
     }
@@ -181,7 +191,7 @@ final class ReportPromises {
         }
     }
 
-    private static boolean isNoMatterOfPace(SimulatedEmail.Try attempt) {
+    static boolean isNoMatterOfPace(SimulatedEmail.Try attempt) {
         return attempt.outcome() instanceof SendOutcome.Unreachable
                 || (attempt.outcome() instanceof SendOutcome.Rejected rejected
                         && !rejected.cause().name().matches("GREYLISTING|RATE_LIMIT|CONNECTION_LIMIT"));
@@ -199,7 +209,37 @@ final class ReportPromises {
         return isStopped;
     }
 
+    /** If every attempt of the next hour fails, "recovered" must not stay the last word. */
+    private void checkIsCorrectedIfFalse(Alert recovery) {
+        List<SimulatedEmail.Try> later = emails().flatMap(email -> email.tries.stream())
+                .filter(attempt -> attempt.at().compareTo(recovery.at()) > 0)
+                .toList();
+        Duration lastSent = later.stream()
+                .filter(SimulatedEmail.Try::isDelivered)
+                .map(SimulatedEmail.Try::at)
+                .filter(time -> time.compareTo(recovery.at().plus(HOUR)) < 0)
+                .reduce(recovery.at(), (one, other) -> one.compareTo(other) > 0 ? one : other);
+        Duration deadline = deadline(lastSent.plus(HOUR).plus(DELAYED_AFTER));
+        if (deadline == null || count(email -> waitedAt(email, lastSent) && waitedAt(email, deadline)) == 0) {
+            return;
+        }
+        List<SimulatedEmail.Try> tries = later.stream()
+                .filter(attempt ->
+                        attempt.at().compareTo(lastSent) > 0 && attempt.at().compareTo(deadline) < 0)
+                .toList();
+        require(
+                tries.isEmpty()
+                        || !tries.stream().allMatch(ReportPromises::isNoMatterOfPace)
+                        || webhook.received.stream()
+                                .dropWhile(alert -> !alert.equals(recovery))
+                                .skip(1)
+                                .anyMatch(alert -> alert.at().compareTo(deadline) <= 0),
+                "Nothing corrected %s",
+                recovery);
+    }
+
     private void checkRecovery(Alert recovery) {
+        checkIsCorrectedIfFalse(recovery);
         Duration since = sinceOf(recovery);
         for (MailState state : List.of(MailState.DEAD, MailState.EXPIRED)) {
             int told = numberIn(recovery, state == MailState.DEAD ? DEAD : EXPIRED);

@@ -78,15 +78,12 @@ class ReportSimulationTest extends SimulationFixture {
                 2d 20:02 Since 3 Jan 03:02 UTC, 10 emails are delayed (Cannot sign in to mail.example:25: 535 5.7.8 Bad credentials).
                 3d 00:00 Email sending is still stopped: the mail server rejects the credentials. Queued emails: 50.
                 3d 13:02 Since 3 Jan 20:02 UTC, 10 emails are delayed (Cannot sign in to mail.example:25: 535 5.7.8 Bad credentials).
-                4d 00:00 Email sending is still stopped: the mail server rejects the credentials. Queued emails: 60.
-                4d 00:18 Since 4 Jan 13:02 UTC, 1 email has expired.
-                4d 02:48 Since 5 Jan 00:18 UTC, 9 emails have expired.
-                4d 06:02 Since 5 Jan 02:48 UTC, 10 emails are delayed (Cannot sign in to mail.example:25: 535 5.7.8 Bad credentials).
-                4d 17:48 Since 5 Jan 06:02 UTC, 3 emails have expired.
-                4d 18:48 Since 5 Jan 17:48 UTC, 2 emails have expired.
-                4d 19:48 Since 5 Jan 18:48 UTC, 5 emails have expired.
+                4d 00:00 Since 4 Jan 13:02 UTC, 10 emails have expired.
+                4d 00:00 Email sending is still stopped: the mail server rejects the credentials. Queued emails: 50.
+                4d 06:02 Since 5 Jan 00:00 UTC, 10 emails are delayed (Cannot sign in to mail.example:25: 535 5.7.8 Bad credentials).
+                4d 17:00 Since 5 Jan 06:02 UTC, 10 emails have expired.
                 5d 00:00 Email sending is still stopped: the mail server rejects the credentials. Queued emails: 50.
-                5d 12:33 Since 5 Jan 19:48 UTC, 10 emails have expired.
+                5d 10:00 Since 5 Jan 17:00 UTC, 10 emails have expired.
                 6d 00:00 Email sending is still stopped: the mail server rejects the credentials. Queued emails: 40.
                 6d 00:04 Email sending has recovered. Since 31 Dec 23:59 UTC, 30 emails have expired.
                 """);
@@ -161,6 +158,44 @@ class ReportSimulationTest extends SimulationFixture {
 
         assertThat(webhook.timeline()).anyMatch(text -> text.contains("has recovered"));
         assertThat(webhook.timeline()).anyMatch(text -> text.contains("has stopped: the sending quota is used up"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 0.2", "100, 0.02", "1000, 0.2"})
+    void a_quota_that_returns_after_a_recovery_is_reported(int emails, double perSecond) {
+        enqueue(emails);
+        simulation.settings = simulation.settings.withMaxPerSecond(perSecond);
+        InjectedFault quota = InjectedFault.outage(Stage.MESSAGE, QUOTA, ofHours(3));
+
+        watch(ofHours(6), quota, quota.againAfter(ofMinutes(8)));
+
+        assertThat(webhook.timeline()).anyMatch(text -> text.contains("has recovered"));
+        assertThat(webhook.timeline()).last().asString().contains("delayed", QUOTA);
+    }
+
+    @Test
+    void a_quota_that_frees_one_slot_does_not_end_with_the_recovery() {
+        enqueue(20);
+        List<SimulatedEmail> lucky = enqueue(1, i -> ofMinutes(150));
+
+        watch(ofHours(5), InjectedFault.of(Scope.PROVIDER, Stage.MESSAGE, QUOTA, email -> !lucky.contains(email)));
+
+        assertThat(webhook.timeline()).anyMatch(text -> text.contains("has recovered"));
+        assertThat(webhook.timeline()).last().asString().contains("20 emails are delayed", QUOTA);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 3_600})
+    void emails_that_expire_during_a_pause_are_reported(long pollSeconds) {
+        webhook.poll = ofSeconds(pollSeconds);
+        simulation.store.pausedSince = simulation.store.now();
+        List<SimulatedEmail> emails = enqueue(3);
+        emails.forEach(email -> email.group = 1);
+        emails.subList(1, 3).forEach(email -> email.lifetime = ofMinutes(90));
+
+        watch(ofHours(5));
+
+        assertThat(webhook.timeline()).last().asString().endsWith("2 emails have expired.");
     }
 
     @Test

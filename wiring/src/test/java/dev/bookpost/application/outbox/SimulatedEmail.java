@@ -6,6 +6,7 @@ import dev.bookpost.domain.outbox.SendOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
@@ -62,6 +63,16 @@ final class SimulatedEmail {
 
     MailState state() {
         return stored.progress().state();
+    }
+
+    /** Returns when it died, or when its lifetime ended if it was never sent, whether or not anyone has noticed. */
+    Optional<Duration> lostAt() {
+        if (state() == MailState.DEAD) {
+            return Optional.of(endedAt);
+        }
+        return lifetime != null && (endedAt == null || state() == MailState.EXPIRED)
+                ? Optional.of(Simulation.timeOf(stored.expiresAt()))
+                : Optional.empty();
     }
 
     long copiesDelivered() {

@@ -2,6 +2,7 @@ package dev.bookpost.application.outbox;
 
 import dev.bookpost.domain.outbox.Attempt;
 import dev.bookpost.domain.outbox.DelayedEmails;
+import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.internal.DelayRule;
@@ -54,8 +55,21 @@ final class SimulatedProblems implements ProblemRepository {
     }
 
     @Override
-    public List<UUID> sentLateAfter(Instant time) {
-        return endedAfter(time, MailState.SENT)
+    public int countQueuedButExpiredAfter(Instant time) {
+        return (int)
+                store.expired().filter(mail -> mail.expiresAt().isAfter(time)).count();
+    }
+
+    /** The simulation has no operator. */
+    @Override
+    public int countResentOrDiscardedAfter(Instant time, MailDesk.Act.Kind kind) {
+        return 0;
+    }
+
+    @Override
+    public List<UUID> sentLate(Instant dueAfter, Instant sentAfter) {
+        return endedAfter(sentAfter, MailState.SENT)
+                .filter(end -> end.email().stored.dueAt().isAfter(dueAfter))
                 .filter(end -> end.at().isAfter(end.email().stored.dueAt().plus(DelayedEmails.AFTER)))
                 .map(end -> end.email().id)
                 .toList();

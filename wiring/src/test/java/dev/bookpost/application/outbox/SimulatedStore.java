@@ -27,6 +27,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -50,6 +51,7 @@ final class SimulatedStore implements OutboxStore, OutboxRepository, DeliveryRep
 
     private final Supplier<Instant> clock;
     private final Map<UUID, Row> rows = new HashMap<>();
+    private final Map<UUID, SimulatedEmail> expiring = new LinkedHashMap<>();
     private final NavigableSet<Row> urgent = new TreeSet<>(ORDER);
     private final NavigableSet<Row> bulk = new TreeSet<>(ORDER);
     private final NavigableSet<Row> leased = new TreeSet<>(ORDER);
@@ -100,6 +102,9 @@ final class SimulatedStore implements OutboxStore, OutboxRepository, DeliveryRep
                 now,
                 fresh,
                 List.of());
+        if (email.lifetime != null) {
+            expiring.put(email.id, email);
+        }
         if (email.group != null) {
             groups.computeIfAbsent(email.group, group -> new ArrayDeque<>()).add(email);
         }
@@ -138,13 +143,16 @@ final class SimulatedStore implements OutboxStore, OutboxRepository, DeliveryRep
         MailProgress progress = email.stored.progress();
         if (progress.state() == MailState.DEAD || IsolatedWrites.isFinished(email.stored)) {
             waits.forget(email.id);
+            expiring.remove(email.id);
             email.endedAt = Simulation.timeOf(clock.get());
             problems.onEnd(email);
             lastSent = progress.state() == MailState.SENT ? now() : lastSent;
             lastDeath = progress.state() == MailState.DEAD ? now() : lastDeath;
             if (email.group != null) {
-                groups.get(email.group).remove();
-                Optional.ofNullable(groups.get(email.group).peek()).ifPresent(this::index);
+                groups.get(email.group).remove(email);
+                Optional.ofNullable(groups.get(email.group).peek())
+                        .filter(first -> !rows.containsKey(first.id))
+                        .ifPresent(this::index);
             }
             return;
         }
@@ -258,9 +266,13 @@ final class SimulatedStore implements OutboxStore, OutboxRepository, DeliveryRep
         for (Mail mail : mails) {
             writes++;
             Row row = rows.remove(mail.id());
-            indexOf(row.email()).remove(row);
-            row.email().stored = mail;
-            index(row.email());
+            SimulatedEmail email =
+                    row == null ? expiring.get(mail.id()) : row.email(); // behind its group, it has no row
+            if (row != null) {
+                indexOf(email).remove(row);
+            }
+            email.stored = mail;
+            index(email);
         }
     }
 
@@ -332,6 +344,13 @@ final class SimulatedStore implements OutboxStore, OutboxRepository, DeliveryRep
 
     Mail stored(UUID id) {
         return emailOf(id).stored;
+    }
+
+    /** Returns the queued emails whose time has run out. */
+    Stream<Mail> expired() {
+        return expiring.values().stream()
+                .map(email -> email.stored)
+                .filter(mail -> !mail.isLeased() && mail.expiresAt().isBefore(now()));
     }
 
     Stream<Mail> queued() {

@@ -96,6 +96,11 @@ final class SimulatedWaits implements WaitRepository, DelayRule.Source {
     }
 
     @Override
+    public List<Mail> lockExpired(int limit) {
+        return store.expired().limit(store.isLockedByAnother ? 0 : limit).toList();
+    }
+
+    @Override
     public DelayedEmails delayed() {
         return DelayRule.apply(this);
     }

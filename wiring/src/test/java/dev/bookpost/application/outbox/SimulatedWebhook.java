@@ -20,10 +20,14 @@ final class SimulatedWebhook {
     /** Lets the dispatchers report their state first, because the simulation skips their idle polls. */
     private static final Duration AFTER_POLL = Duration.ofMillis(100);
 
+    private static final int TICKS_BETWEEN_LOOKS = 11;
+
     final List<Simulation.Alert> received = new ArrayList<>();
 
     /** The times at which a process ran, and both its database and the webhook worked. */
     final TreeSet<Duration> reachableAt = new TreeSet<>();
+
+    final HeadlinePromises headlines;
 
     Predicate<Duration> isRunning = time -> true;
     Predicate<Duration> isFailing = time -> false;
@@ -41,6 +45,7 @@ final class SimulatedWebhook {
 
     SimulatedWebhook(Simulation simulation) {
         this.simulation = simulation;
+        headlines = new HeadlinePromises(simulation);
         AlertRepository alerts = new SimulatedAlerts(simulation.store::now);
         store = (OutboxStore) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {OutboxStore.class}, (self, method, arguments) -> {
@@ -85,6 +90,9 @@ final class SimulatedWebhook {
     private void tick() {
         Duration now = simulation.now();
         simulation.at(now.plus(tick), this::tick);
+        if (now.dividedBy(tick) % TICKS_BETWEEN_LOOKS == 0) {
+            headlines.check();
+        }
         if (!isRunning.test(now)) {
             processes.forEach(AlertingProcess::exit);
             processes = List.of();

@@ -58,6 +58,9 @@ final class Simulation {
     boolean usesKafka;
     int sendingDispatcher;
 
+    /** The end of the latest gap in which no process runs. */
+    Duration stoppedUntil = Duration.ofDays(-1);
+
     private final Queue<Event> events =
             new PriorityQueue<>(Comparator.comparingLong(Event::at).thenComparingLong(Event::order));
     private final List<Node> nodes = new ArrayList<>();
@@ -127,7 +130,10 @@ final class Simulation {
 
     /** Stops every process cleanly, and starts new ones after the gap. */
     void restartAt(Duration time, Duration gap) {
-        at(time, () -> nodes.forEach(Node::stop));
+        at(time, () -> {
+            stoppedUntil = time.plus(gap);
+            nodes.forEach(Node::stop);
+        });
         at(time.plus(gap), () -> IntStream.range(0, processes).forEach(this::start));
     }
 

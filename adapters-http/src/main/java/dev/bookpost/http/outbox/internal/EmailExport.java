@@ -44,9 +44,16 @@ public final class EmailExport implements Iterator<byte[]> {
         if (visit.operations().count(query, MAX_ROWS + 1) > MAX_ROWS) {
             throw ConsoleError.invalid("console.export.large");
         }
-        return ConsoleResponse.download("emails.csv", HEADER.getBytes(UTF_8))
+        return ConsoleResponse.download(fileName(visit), HEADER.getBytes(UTF_8))
                 .with("Content-Type", "text/csv; charset=utf-8")
                 .followedBy(new EmailExport(visit, query));
+    }
+
+    /** Unknown parameters have always been accepted, so only the name can say that a misspelled filter was not applied. */
+    private static String fileName(Visit visit) {
+        return ListPage.ignoredField(visit)
+                .map(field -> "emails-ignoring-" + field.replaceAll("\\W", "").replaceFirst("(.{30}).+", "$1") + ".csv")
+                .orElse("emails.csv");
     }
 
     @Override

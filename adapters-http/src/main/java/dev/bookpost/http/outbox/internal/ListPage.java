@@ -13,6 +13,7 @@ import dev.bookpost.domain.outbox.internal.KeptSubjects;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.temporal.ChronoUnit;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,17 +64,30 @@ public record ListPage(
                 new ListPage(
                         visit,
                         query,
-                        text.hasExactMatch(visit)
-                                && BulkPage.unknownField(visit, PAGE_FIELDS).isEmpty(),
+                        text.hasExactMatch(visit) && ignoredField(visit).isEmpty(),
                         tab,
-                        query.reason() == null
-                                ? operations.count(query)
-                                : Map.of(tab, operations.count(query.in(tab.states()), MailDesk.MOST_COUNTED)),
+                        counts(operations, query, tab),
                         operations.withStatus(found.items()),
                         found.next(),
                         visit.host().names(found.items()),
                         visit.subjectsOf(found.items()),
                         done(visit)));
+    }
+
+    private static Map<Tab, Integer> counts(Operations operations, EmailQuery query, Tab open) {
+        if (query.reason() == null && open != Tab.EXPIRED) {
+            return operations.count(query);
+        }
+        Map<Tab, Integer> counts = new EnumMap<>(Tab.class);
+        for (Tab tab : query.reason() == null ? List.of(Tab.ALL, open) : List.of(open)) {
+            counts.put(tab, operations.count(query.in(tab.states()), MailDesk.MOST_COUNTED));
+        }
+        return counts;
+    }
+
+    /** Returns a parameter that is not a filter, such as a misspelled one. */
+    public static Optional<String> ignoredField(Visit visit) {
+        return BulkPage.unknownField(visit, PAGE_FIELDS);
     }
 
     private static EmailQuery bounded(Visit visit, SearchText text, EmailQuery query) {
@@ -88,7 +102,7 @@ public record ListPage(
         if (query.ids() != null) {
             return false;
         }
-        if (text.isDomain()) {
+        if (text.isDomain() || Search.tab(visit.parameters()) == Tab.EXPIRED) {
             return true;
         }
         if (filter.recipients() == null && filter.reference() == null) {
@@ -129,7 +143,7 @@ public record ListPage(
     }
 
     /** Returns the link that looks for the text of the search box in subjects, unless it cannot be one. */
-    public Optional<String> subjectSearch() {
+    public Optional<String> subjectSearchLink() {
         String text = visit.parameters().first("q");
         return text.isEmpty() || text.length() > KeptSubjects.MAX_CHARACTERS || isBySubject()
                 ? Optional.empty()
@@ -140,12 +154,14 @@ public record ListPage(
                         .queryString());
     }
 
+    /** Returns the search for the export and the actions. New emails must not move the part that a subject search has shown. */
+    public Search searchOfShownPart() {
+        return visit.search().with("window", isBySubject() ? searched.upToSeq() : "");
+    }
+
     /** Returns the link that exports the results. */
-    public String export() {
-        Search search = isBySubject()
-                ? visit.search().with("cursor", "")
-                : visit.search().with("window", "");
-        return visit.link("/export") + search.queryString();
+    public String exportLink() {
+        return visit.link("/export") + searchOfShownPart().queryString();
     }
 
     /** Whether a filter is in use that the form otherwise folds away. */

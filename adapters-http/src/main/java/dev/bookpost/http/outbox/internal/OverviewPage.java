@@ -3,6 +3,7 @@ package dev.bookpost.http.outbox.internal;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailDesk.Minute;
 import dev.bookpost.domain.outbox.MailFlow;
+import dev.bookpost.domain.outbox.internal.Headline;
 import dev.bookpost.domain.outbox.internal.Losses;
 import dev.bookpost.domain.outbox.internal.Provider;
 import java.time.Duration;
@@ -10,7 +11,9 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Shows whether emails are being sent, and if not, why.
@@ -49,32 +52,45 @@ public record OverviewPage(Visit visit, Overviews.Figures figures, MailFlow flow
 
     /** Whether some emails are stuck, although the dispatchers report nothing that would explain it. */
     public boolean showsDelayed() {
-        return figures.delayed().count() > 0 && (flow == MailFlow.FLOWING || flow == MailFlow.THROTTLED);
+        return headline().showsDelayed();
     }
 
     /** Whether emails are being sent through the primary provider, and none is delayed or was lost in the last 24 hours. */
     public boolean isAllWell() {
-        return flow == MailFlow.FLOWING
-                && !showsDelayed()
-                && !usesFallback()
-                && figures.losses().isEmpty();
+        return headline().isAllWell();
     }
 
-    /** Returns a line for each reason why emails were lost in the last 24 hours. */
-    public List<String> losses() {
-        List<String> lines = new ArrayList<>();
-        for (Losses.Dead group : figures.losses().dead()) {
-            lines.add(visit.text(
-                    "flow.lost.dead",
-                    visit.words().number(group.emails()),
-                    group.emails(),
-                    visit.text(Words.keyOfDeath(group.reason()))));
+    private Headline headline() {
+        return new Headline(flow, figures.delayed(), figures.losses(), usesFallback());
+    }
+
+    /**
+     * A line of the headline.
+     *
+     * @param link lists its emails
+     */
+    public record Loss(String text, @Nullable String link) {}
+
+    /** Returns a line for each way in which emails were lost in the last 24 hours. */
+    public List<Loss> losses() {
+        Losses losses = figures.losses();
+        List<Loss> lines = new ArrayList<>();
+        for (Losses.Dead group : losses.dead()) {
+            String why = visit.text(Words.keyOfDeath(group.reason()));
+            lines.add(new Loss(
+                    visit.text("flow.lost.dead", visit.words().number(group.emails()), group.emails(), why), null));
         }
-        int expired = figures.losses().expired();
-        if (expired > 0) {
-            lines.add(visit.text("flow.lost.expired", visit.words().number(expired), expired));
-        }
+        line("flow.lost.expired", losses.expired(), visit.link("/mails") + "?state=EXPIRED")
+                .ifPresent(lines::add);
+        line("flow.lost.discarded", losses.discarded(), null).ifPresent(lines::add);
+        line("flow.lost.resent", losses.resent(), null).ifPresent(lines::add);
         return lines;
+    }
+
+    private Optional<Loss> line(String key, int emails, @Nullable String link) {
+        return emails == 0
+                ? Optional.empty()
+                : Optional.of(new Loss(visit.text(key, visit.words().number(emails), emails), link));
     }
 
     /** Returns the CSS class of the panel. */

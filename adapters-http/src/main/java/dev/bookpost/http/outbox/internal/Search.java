@@ -43,7 +43,8 @@ public record Search(Map<String, String> fields) {
             return Tab.DEAD;
         }
         return requireNonNullElse(
-                given.parse("state", "fault.unreadable", name -> Tab.valueOf(name.toUpperCase(Locale.ROOT))), Tab.ALL);
+                given.parse("state", "console.state.invalid", name -> Tab.valueOf(name.toUpperCase(Locale.ROOT))),
+                Tab.ALL);
     }
 
     /** Returns the query for all tabs. */
@@ -59,7 +60,7 @@ public record Search(Map<String, String> fields) {
         return EmailQuery.of(filter)
                 .among(text.ids())
                 .enqueuedBefore(time(visit, "until"))
-                .withReason(given.parse("reason", "fault.unreadable", Reason::valueOf));
+                .withReason(given.parse("reason", "console.reason.invalid", Reason::valueOf));
     }
 
     /** Limits a query to so many consecutive emails: the newest, or those that the field {@code window} chooses. */

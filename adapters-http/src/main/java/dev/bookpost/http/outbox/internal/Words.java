@@ -92,7 +92,7 @@ public record Words(Function<String, @Nullable String> patterns, Locale locale, 
     }
 
     /** Like {@link #recent}, with seconds. */
-    public String exact(Instant time) {
+    public String timeWithSeconds(Instant time) {
         String clock = clock("clock.exact", time);
         return daysUntil(time) == 0 ? clock : withDay(time, clock);
     }

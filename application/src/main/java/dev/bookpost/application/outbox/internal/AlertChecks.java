@@ -33,6 +33,7 @@ final class AlertChecks implements AutoCloseable {
 
     private final AlertOperatorUseCase alerts;
     private final Optional<CaptureAlert> captures;
+    private final Runnable endExpired;
     private final boolean hasChannel;
     private final Duration poll;
     private final InstantSource clock;
@@ -40,14 +41,16 @@ final class AlertChecks implements AutoCloseable {
     private volatile Instant watchUntil = Instant.EPOCH;
     private volatile Instant checkedAt;
 
-    /** Takes whether this process {@link CaptureAlert#sendsAll sends all} of its emails. */
+    /** Takes whether this process {@link CaptureAlert#sendsAll sends all} of its emails, and what ends the {@link ExpiredEmails}. */
     AlertChecks(
             OutboxStore store,
             BooleanSupplier isStalled,
             boolean sendsAll,
             @Nullable AlertChannel channel,
+            Runnable endExpired,
             Duration poll,
             InstantSource clock) {
+        this.endExpired = endExpired;
         this.clock = clock;
         this.poll = poll;
         hasChannel = channel != null;
@@ -55,12 +58,12 @@ final class AlertChecks implements AutoCloseable {
         if (hasChannel) {
             onNews(); // an earlier process may have left something to report
         }
-        AlertRepository told = hasChannel ? store.alerts() : new MemoryAlerts(clock);
+        AlertRepository alertStates = hasChannel ? store.alerts() : new MemoryAlerts(clock);
         AlertChannel target = channel == null ? message -> log.warn("Alert: {}", message) : channel;
         // A stall is logged anyway.
-        alerts = new AlertOperatorUseCase(store, told, hasChannel ? isStalled : () -> false, target, clock);
+        alerts = new AlertOperatorUseCase(store, alertStates, hasChannel ? isStalled : () -> false, target, clock);
         captures = sendsAll
-                ? store.captures().map(stored -> new CaptureAlert(stored, told, target, clock))
+                ? store.captures().map(stored -> new CaptureAlert(stored, alertStates, target, clock))
                 : Optional.empty();
     }
 
@@ -102,6 +105,9 @@ final class AlertChecks implements AutoCloseable {
         boolean isRoutine = !clock.instant().isBefore(watchUntil);
         hasNews = false;
         checkedAt = clock.instant();
+        if (!alerts.isDatabaseFailing()) { // or each check would wait for it twice
+            endExpired.run();
+        }
         alerts.check();
         captures.ifPresent(CaptureAlert::check);
         return isRoutine && !alerts.isCalm();
@@ -118,6 +124,7 @@ final class AlertChecks implements AutoCloseable {
                 .name("outbox-alerts")
                 .uncaughtExceptionHandler((thread, e) -> log.warn("Could not check for alerts at shutdown", e))
                 .start(() -> {
+                    endExpired.run();
                     alerts.checkAtExit();
                     captures.ifPresent(CaptureAlert::check);
                 });

@@ -23,6 +23,7 @@ import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.TrackingCode;
+import dev.bookpost.domain.outbox.internal.Headline;
 import dev.bookpost.domain.outbox.internal.Losses;
 import dev.bookpost.domain.outbox.internal.QuotedLinks;
 import dev.bookpost.domain.outbox.internal.RequeueRule;
@@ -64,7 +65,9 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
         ALL,
         WAITING,
         SENT,
-        DEAD;
+        DEAD,
+        /** No index finds these, so they are listed only on request, and {@link #count(EmailQuery)} leaves them out. */
+        EXPIRED;
 
         /** Returns null for all states. */
         public @Nullable Set<MailState> states() {
@@ -73,6 +76,7 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
                 case WAITING -> EnumSet.of(MailState.PENDING, MailState.SENDING, MailState.PUBLISHED);
                 case SENT -> EnumSet.of(MailState.SENT);
                 case DEAD -> EnumSet.of(MailState.DEAD);
+                case EXPIRED -> EnumSet.of(MailState.EXPIRED);
             };
         }
     }
@@ -118,7 +122,7 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
     public Map<Tab, Integer> count(EmailQuery query) {
         return transactions.manage(desk -> {
             Map<Tab, Integer> counts = new EnumMap<>(Tab.class);
-            for (Tab tab : Tab.values()) {
+            for (Tab tab : EnumSet.range(Tab.ALL, Tab.DEAD)) {
                 // A search without results is the most expensive one, so it is not repeated for each tab.
                 boolean isEmpty = tab != Tab.ALL && counts.getOrDefault(Tab.ALL, 0) == 0;
                 counts.put(tab, isEmpty ? 0 : desk.count(query.in(tab.states()), MailDesk.MOST_COUNTED));
@@ -190,7 +194,7 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
     /** Returns the emails that have died or expired in the last 24 hours. */
     public Losses recentLosses() {
         return transactions.manage(desk -> desk.problems()
-                .map(problems -> Losses.between(problems, desk.now().minus(Duration.ofDays(1)), Instant.MAX))
+                .map(problems -> Losses.since(problems, desk.now().minus(Headline.PERIOD)))
                 .orElse(Losses.NONE));
     }
 

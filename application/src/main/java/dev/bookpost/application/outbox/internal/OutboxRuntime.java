@@ -86,10 +86,9 @@ public final class OutboxRuntime implements AutoCloseable {
         FloodAlert floods = new FloodAlert(
                 this::busyRecipients, options.recipientLimit(), store.alerts(), adapters.alerts(), clock);
         floodAlert = floods;
-        AlertChecks alerts = new AlertChecks(
-                store, this::isStalled, CaptureAlert.sendsAll(adapters.providers()), adapters.alerts(), poll(), clock);
         DispatchObserver observer =
                 new GivenUpLog(store).before(floods.before(new WrittenEmails(this::onWritten, adapters.metrics())));
+        AlertChecks alerts = newAlertChecks(adapters, observer);
         if (adapters.alerts() != null || !roles.isEmpty()) {
             alertChecks = alerts;
         }
@@ -134,6 +133,19 @@ public final class OutboxRuntime implements AutoCloseable {
             running.add(alerts); // its last check comes while the dispatchers still report their state
             running.every(CHECK_PERIOD, () -> isAlertCheckDue(alerts), () -> checkAlerts(alerts));
         }
+    }
+
+    private AlertChecks newAlertChecks(OutboxAdapters adapters, DispatchObserver observer) {
+        // A process that only runs the console would take the events from the application that sends.
+        Runnable endExpired = adapters.providers().isEmpty() ? () -> {} : new ExpiredEmails(store, observer)::end;
+        return new AlertChecks(
+                store,
+                this::isStalled,
+                CaptureAlert.sendsAll(adapters.providers()),
+                adapters.alerts(),
+                endExpired,
+                poll(),
+                clock);
     }
 
     /** Trouble such as an outage of Kafka or the database can begin and end without any email being written. */

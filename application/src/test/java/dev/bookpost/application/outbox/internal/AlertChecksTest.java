@@ -47,7 +47,7 @@ class AlertChecksTest {
                     case "delayed" -> DelayedEmails.NONE;
                     default -> List.of();
                 });
-        checks = new AlertChecks(store, () -> false, false, this::post, poll, () -> now);
+        checks = new AlertChecks(store, () -> false, false, this::post, () -> {}, poll, () -> now);
     }
 
     private OutboxActivity activitySince(Instant since) {

@@ -1,5 +1,6 @@
 package dev.bookpost.domain.outbox.internal;
 
+import dev.bookpost.domain.outbox.MailDesk.Act;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.ProblemRepository.Death;
 import dev.bookpost.domain.outbox.Reason;
@@ -16,10 +17,11 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param dead the largest group first
  * @param latest when the last of them ended; the start of the period if there are none
+ * @param discarded by operators. Like the resent ones, they may have died in this period, which is no longer stored
  */
 @NullMarked
-public record Losses(List<Dead> dead, int expired, Instant latest) {
-    public static final Losses NONE = new Losses(List.of(), 0, Instant.EPOCH);
+public record Losses(List<Dead> dead, int expired, Instant latest, int discarded, int resent) {
+    public static final Losses NONE = new Losses(List.of(), 0, Instant.EPOCH, 0, 0);
 
     /**
      * The emails that died for one reason.
@@ -27,6 +29,18 @@ public record Losses(List<Dead> dead, int expired, Instant latest) {
      * @param reply the commonest, without addresses; empty if none is stored
      */
     public record Dead(Reason reason, int emails, String reply) {}
+
+    /** Reads the losses from this time until now, with those that no report would count yet, or any more. */
+    public static Losses since(ProblemRepository problems, Instant time) {
+        int queued = problems.countQueuedButExpiredAfter(time); // first, so that one that ends meanwhile is not missed
+        Losses ended = between(problems, time, Instant.MAX);
+        return new Losses(
+                ended.dead(),
+                ended.expired() + queued,
+                ended.latest(),
+                problems.countResentOrDiscardedAfter(time, Act.Kind.DISCARDED),
+                problems.countResentOrDiscardedAfter(time, Act.Kind.REQUEUED));
+    }
 
     /** Reads the losses after one time, up to and including another. */
     public static Losses between(ProblemRepository problems, Instant after, Instant upTo) {
@@ -51,11 +65,19 @@ public record Losses(List<Dead> dead, int expired, Instant latest) {
                 expiries.size(),
                 Stream.concat(deaths.stream().map(Death::at), expiries.stream())
                         .max(Comparator.naturalOrder())
-                        .orElse(after));
+                        .orElse(after),
+                0,
+                0);
     }
 
+    /** Counts the dead and the expired emails. */
+    public int lostCount() {
+        return expired + dead.stream().mapToInt(Dead::emails).sum();
+    }
+
+    /** Whether there is nothing at all to mention. */
     public boolean isEmpty() {
-        return dead.isEmpty() && expired == 0;
+        return lostCount() + discarded + resent == 0;
     }
 
     /** Whether there are no losses apart from emails to addresses that do not exist. */

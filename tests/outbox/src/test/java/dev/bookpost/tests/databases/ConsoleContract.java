@@ -89,7 +89,7 @@ abstract class ConsoleContract extends ReportContract {
     @Test
     void an_error_names_the_invalid_field() {
         assertThat(ConsoleClient.textOf(console.get("/mails?kind=a%00b"))).contains("“Type” is invalid");
-        assertThat(ConsoleClient.textOf(console.get("/mails?state=x"))).contains("“state” is invalid");
+        assertThat(ConsoleClient.textOf(console.get("/mails?state=x"))).contains("“state” must be");
         assertThat(ConsoleClient.textOf(console.get("/mails?cursor=x"))).contains("“cursor” is invalid");
         assertThat(ConsoleClient.textOf(console.post("/mails", "id=x"))).contains("“id” is invalid");
     }

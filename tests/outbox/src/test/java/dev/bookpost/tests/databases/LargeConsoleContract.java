@@ -48,6 +48,7 @@ abstract class LargeConsoleContract extends StoreFixture {
                 "/mails?state=WAITING",
                 "/mails?state=SENT",
                 "/mails?state=DEAD",
+                "/mails?state=EXPIRED",
                 "/mails?state=DEAD&kind=old",
                 "/mails?state=WAITING&kind=old",
                 "/mails?q=" + ANN,
@@ -158,6 +159,7 @@ abstract class LargeConsoleContract extends StoreFixture {
         List<MailState> others = List.of(MailState.DEAD, MailState.PENDING);
         IntStream.range(from, to)
                 .forEach(batch -> database.addOld(batch, batch % 10 < 2 ? others.get(batch % 10) : MailState.SENT));
+        database.expireNextYear();
         database.vacuum();
     }
 
@@ -176,11 +178,17 @@ abstract class LargeConsoleContract extends StoreFixture {
         Instant longAgo = Instant.now().minus(Duration.ofDays(30));
         store.manage(desk -> desk.problems()
                 .map(problems -> List.of(
-                        Losses.between(problems, longAgo, Instant.MAX),
+                        Losses.since(problems, longAgo),
                         problems.delayedAfter(longAgo),
-                        problems.sentLateAfter(longAgo))));
+                        problems.sentLate(longAgo, longAgo))));
         assertThat(reads.get()).isPositive();
         byPage.put("a report about all of them", reads.get());
+
+        byPage.put("the search for expired emails", database.store.call(outbox -> {
+            long before = database.reads(outbox);
+            assertThat(outbox.waits().orElseThrow().lockExpired(500)).isEmpty();
+            return database.reads(outbox) - before;
+        }));
         return byPage;
     }
 

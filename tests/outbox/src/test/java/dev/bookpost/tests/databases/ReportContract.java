@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.outbox.AlertOperatorUseCase;
 import dev.bookpost.domain.outbox.AlertRepository;
+import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayState;
@@ -15,7 +16,10 @@ import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.testkit.OutboxContract;
 import dev.bookpost.tests.Eventually;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,6 +30,7 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Reports and the console's headline tell the same truth, on every database. */
@@ -135,6 +140,138 @@ abstract class ReportContract extends SubjectSearchContract {
         passTime(HOUR);
 
         assertThat(reports()).containsExactly("1 email was sent late (452 Mailbox full).");
+    }
+
+    @Test
+    void an_email_that_was_reported_as_delayed_is_not_counted_again_as_late() {
+        List<UUID> reported = delay(3, "QUOTA", "452 Mailbox full");
+        assertThat(reports()).containsExactly("3 emails are delayed (452 Mailbox full).");
+        List<UUID> next = delay(2, "UNKNOWN", SPAM);
+        assertThat(reports()).isEmpty();
+
+        reported.forEach(this::makeDue);
+        makeDue(next.getFirst());
+        assertThat(outbox.sendDue()).isEqualTo(4);
+        passTime(HOUR);
+
+        assertThat(reports())
+                .containsExactly("1 email is delayed (" + SPAM + ") and 1 email was sent late (" + SPAM + ").");
+    }
+
+    @Test
+    void an_older_email_whose_delay_begins_and_ends_after_a_report_is_reported_as_late() {
+        UUID id = delay(1, DelayRule.GREYLISTING, "450 Greylisted").getFirst();
+        expired();
+        assertThat(reports()).containsExactly("1 email has expired.");
+        makeDue(id);
+        markDue("UNKNOWN", "450 Greylisted");
+        assertThat(reports()).isEmpty();
+
+        makeDue(id);
+        outbox.sendDue();
+        passTime(HOUR);
+
+        assertThat(reports()).containsExactly("1 email was sent late (450 Greylisted).");
+    }
+
+    @Test
+    void delays_that_are_over_hide_no_later_one() {
+        UUID greylisted = delay(1, DelayRule.GREYLISTING, "450 Greylisted").getFirst();
+        List<UUID> reported = delay(3, "QUOTA", "452 Mailbox full");
+        assertThat(reports()).containsExactly("3 emails are delayed (452 Mailbox full).");
+        reported.forEach(this::makeDue);
+        outbox.sendDue();
+        assertThat(reports()).isEmpty();
+
+        makeDue(greylisted);
+        markDue("UNKNOWN", "450 Greylisted");
+        passTime(HOUR);
+
+        assertThat(reports()).containsExactly("1 email is delayed (450 Greylisted).");
+    }
+
+    @Test
+    void an_old_email_that_dies_behind_many_dead_ones_is_reported() {
+        UUID old = commit(welcome(ANN));
+        database.addCopiesOf(dead(welcome(BOB), Reason.GIVEN_UP, "451 Later"), 10_000);
+        database.passTime(Duration.ofDays(2));
+
+        end(old, OutboxContract.ended(MailState.DEAD, Reason.REFUSED), new Reply(554, SPAM));
+
+        assertThat(reports()).containsExactly("1 email is dead (rejected: " + SPAM + ").");
+        assertThat(console.page("/")).contains("1 email is dead");
+    }
+
+    @Test
+    void emails_that_expire_during_a_pause_are_shown_at_once_and_are_ended_and_reported() throws SQLException {
+        Instant tomorrow = Instant.now().plus(Duration.ofDays(1));
+        UUID abandoned = end(commit(welcome(ANN).expiresAt(tomorrow)), leased(), null);
+        UUID dead = dead(welcome(ANN).expiresAt(tomorrow), Reason.REFUSED, "550 No");
+        passTime(Duration.ofDays(2));
+        UUID inFlight = end(commit(welcome(ANN).expiresAt(tomorrow)), leased(), null);
+        UUID first = commit(welcome(ANN).group("a"));
+        UUID behind = commit(welcome(ANN).group("a").expiresAt(tomorrow));
+        UUID bulk = commit(welcome(ANN).bulk().expiresAt(tomorrow));
+        UUID locked = commit(welcome(ANN).expiresAt(tomorrow));
+        UUID later = commit(welcome(ANN).expiresAt(tomorrow.plus(Duration.ofDays(2))));
+        database.store.setPaused(true);
+        database.backdate("expires_at", Duration.ofHours(25));
+        assertThat(console.page("/")).contains("3 emails have expired");
+
+        List<String> alerts = new CopyOnWriteArrayList<>();
+        List<UUID> events = new CopyOnWriteArrayList<>();
+        try (Connection application = begin()) {
+            outbox.withdraw(application, locked);
+            try (JdbcMailOutbox running = builder()
+                    .alerts(alerts::add)
+                    .listener(event -> events.add(event.id()))
+                    .open()) {
+                Eventually.until(
+                        () -> running.status(bulk).orElseThrow().state() == MailState.EXPIRED && events.size() == 2);
+            }
+            application.commit();
+        }
+
+        assertThat(events).containsExactlyInAnyOrder(behind, bulk);
+        assertThat(events).map(id -> status(id).state()).containsOnly(MailState.EXPIRED);
+        assertThat(Stream.of(dead, inFlight, first, later).map(id -> status(id).state()))
+                .containsExactly(MailState.DEAD, MailState.SENDING, MailState.PENDING, MailState.PENDING);
+        assertThat(status(abandoned).state()).isEqualTo(MailState.SENDING);
+        assertThat(alerts).singleElement().asString().endsWith("2 emails have expired.");
+        assertThat(console.page("/")).contains("2 emails have expired");
+    }
+
+    private static MailProgress leased() {
+        return new MailProgress(MailState.SENDING, null, UUID.randomUUID(), HOUR, 0, null, false);
+    }
+
+    @Test
+    void a_death_stays_visible_after_an_operator_has_discarded_or_resent_the_email() {
+        alertsOfProcess(RelayState.PASSWORD_REFUSED);
+        dead(welcome(ANN), Reason.REFUSED, SPAM);
+        confirm(ask("do=discard-all"));
+        outbox.requeue(dead(welcome(BOB), Reason.REFUSED, SPAM));
+        outbox.sendDue();
+
+        assertThat(reports())
+                .containsExactly("Email sending has recovered. 1 email was discarded and 1 email was resent.");
+        assertThat(console.page("/")).contains("In the last 24 hours", "1 email was discarded", "1 email was resent");
+        assertThat(console.page("/?language=ko")).contains("최근 24시간", "<p>메일 1통을 폐기했어요", "<p>메일 1통을 다시 보냈어요");
+
+        database.passTime(Duration.ofDays(1));
+        assertThat(console.page("/")).doesNotContain("In the last 24 hours");
+    }
+
+    @Test
+    void the_headline_links_to_the_expired_emails() {
+        UUID sent = commit(welcome(ANN));
+        outbox.sendDue();
+        UUID expired = end(commit(welcome(ANN)), OutboxContract.ended(MailState.EXPIRED, null), null);
+
+        assertThat(console.page("/")).contains("/mails?state=EXPIRED\">1 email has expired");
+        assertThat(Stream.of("/mails?state=EXPIRED", "/export?state=expired").map(console::page))
+                .allSatisfy(
+                        page -> assertThat(page).contains(expired.toString()).doesNotContain(sent.toString()));
     }
 
     @Test

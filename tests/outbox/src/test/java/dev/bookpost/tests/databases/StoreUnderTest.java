@@ -101,6 +101,14 @@ final class StoreUnderTest implements AutoCloseable {
         Jdbc.query(pool, insert.formatted(numbers, group) + "from numbers where n <= " + count + " order by n");
     }
 
+    /** Gives every queued email a distant expiry. */
+    void expireNextYear() {
+        String update = isPostgres
+                ? "bookpost.email_outbox set expires_at = now() + '1 year' where not dead"
+                : "bookpost_email set expires_at = (unix_timestamp() + 365 * 86400) * 1000000 where lane = 'URGENT'";
+        Jdbc.query(pool, "update " + update + " and expires_at is null");
+    }
+
     /** Makes every email dead. */
     void giveUpAll() {
         String update = isPostgres ? "bookpost.email_outbox set dead = true" : "bookpost_email set state = 'DEAD'";
@@ -149,6 +157,7 @@ final class StoreUnderTest implements AutoCloseable {
                         ".email_tally",
                         ".outbox_dispatcher",
                         ".outbox_provider",
+                        ".outbox_act",
                         ".outbox_alert")
                 : List.of(
                         "_email",
@@ -160,6 +169,7 @@ final class StoreUnderTest implements AutoCloseable {
                         "_tally",
                         "_dispatcher",
                         "_alert",
+                        "_act",
                         "_delivery",
                         "_provider");
         tables.forEach(table -> Jdbc.query(pool, "delete from bookpost" + table));
@@ -177,12 +187,14 @@ final class StoreUnderTest implements AutoCloseable {
                     pool,
                     "update bookpost.email_history set finished_at = finished_at" + earlier + ", due_at = due_at"
                             + earlier);
+            Jdbc.query(pool, "update bookpost.outbox_act set at = at" + earlier);
         } else {
             String earlier = " - " + TimeUnit.MICROSECONDS.convert(time);
             Jdbc.query(
                     pool,
                     "update bookpost_email set next_attempt_at = next_attempt_at" + earlier + ", due_at = due_at"
                             + earlier + ", waiting_since = waiting_since" + earlier);
+            Jdbc.query(pool, "update bookpost_act set acted_at = acted_at" + earlier);
         }
     }
 

@@ -3,10 +3,12 @@ package dev.bookpost.tests.databases;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bookpost.application.outbox.internal.Operations;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import java.net.URLEncoder;
 import java.text.Normalizer;
+import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -117,5 +119,50 @@ abstract class SubjectSearchContract extends FloodContract {
 
         assertThat(Stream.of(old, recent).map(id -> status(id).state()))
                 .containsExactly(MailState.DISCARDED, MailState.PENDING);
+    }
+
+    @Test
+    void new_emails_do_not_move_the_part_that_a_page_exports_and_discards() {
+        keepSubjects();
+        UUID shown = commit(welcome(ANN).subject(WRONG));
+        String page = console.page("/mails?state=WAITING&subject=expired");
+        database.addHistory(10_000, "'bob@mail.example'");
+        UUID later = commit(welcome(ANN).subject(WRONG));
+
+        String link = page.replaceFirst("(?s).*(/export[^\"]*).*", "$1").replace("&amp;", "&");
+        assertThat(console.page(link)).contains(shown.toString()).doesNotContain(later.toString());
+
+        String form = page.substring(page.indexOf("/check\""));
+        confirm(ask("do=discard-queued-all&" + ConsoleClient.hiddenFieldsOf(form)));
+        assertThat(Stream.of(shown, later).map(id -> status(id).state()))
+                .containsExactly(MailState.DISCARDED, MailState.PENDING);
+    }
+
+    @Test
+    void a_misspelled_filter_is_named_by_the_list_and_by_the_export() {
+        UUID id = commit(welcome(ANN));
+
+        assertThat(console.page("/mails?subjct=x")).contains("“subjct” is not a filter");
+        assertThat(console.page("/mails?%3Cb%3E=x&language=ko")).contains("“&lt;b&gt;”");
+        assertThat(console.page("/mails?subject=x&discarded=1&language=en")).doesNotContain("is not a filter");
+        assertThat(console.page("/export?subjct=x")).contains(id.toString());
+        assertThat(fileNameOf("/export?subjct=x")).isEqualTo("emails-ignoring-subjct.csv");
+        assertThat(fileNameOf("/export?..%2F%0D%0Aa%22=x")).isEqualTo("emails-ignoring-a.csv");
+        assertThat(fileNameOf("/export?state=WAITING&language=en")).isEqualTo("emails.csv");
+    }
+
+    private String fileNameOf(String url) {
+        return console.get(url).headers().get("Content-Disposition").replaceFirst(".*''", "");
+    }
+
+    @Test
+    void an_unknown_state_or_reason_is_answered_with_the_valid_ones() {
+        for (String path : List.of("/mails?language=en", "/export?language=en", "/mails?language=ko")) {
+            assertThat(console.get(path + "&state=PENDING").status()).isEqualTo(400);
+            assertThat(ConsoleClient.textOf(console.get(path + "&state=PENDING")))
+                    .contains(Stream.of(Operations.Tab.values()).map(Enum::name).toList());
+            assertThat(ConsoleClient.textOf(console.get(path + "&reason=SPAM")))
+                    .contains(Stream.of(Reason.values()).map(Enum::name).toList());
+        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.bookpost.application.outbox.internal;
 
+import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.outbox.OutboxStore;
 import java.time.Duration;
@@ -10,7 +11,14 @@ public final class AlertingProcess {
     private final AlertChecks checks;
 
     public AlertingProcess(OutboxStore store, AlertChannel webhook, Duration poll, InstantSource clock) {
-        checks = new AlertChecks(store, () -> false, false, webhook, poll, clock);
+        checks = new AlertChecks(
+                store,
+                () -> false,
+                false,
+                webhook,
+                new ExpiredEmails(store, new WrittenEmails(mail -> onNews(), new DispatchObserver() {}))::end,
+                poll,
+                clock);
     }
 
     public void onNews() {

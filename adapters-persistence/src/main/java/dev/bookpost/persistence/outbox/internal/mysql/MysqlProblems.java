@@ -1,5 +1,6 @@
 package dev.bookpost.persistence.outbox.internal.mysql;
 
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.ACT;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
 
 import dev.bookpost.domain.outbox.Attempt;
@@ -14,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
@@ -47,12 +49,30 @@ record MysqlProblems(DSLContext db) implements ProblemRepository {
     }
 
     @Override
-    public List<UUID> sentLateAfter(Instant time) {
+    public int countQueuedButExpiredAfter(Instant time) {
+        return new MysqlWaits(db)
+                .findExpired(EMAIL.EXPIRES_AT.gt(time), MailDesk.MOST_COUNTED)
+                .size();
+    }
+
+    @Override
+    public int countResentOrDiscardedAfter(Instant time, MailDesk.Act.Kind kind) {
+        return db.select(ACT.MAILS)
+                .from(ACT)
+                .where(ACT.ACTED_AT.gt(time), ACT.KIND.eq(kind.name()))
+                .limit(MailDesk.MOST_COUNTED)
+                .collect(Collectors.summingInt(Record1::value1));
+    }
+
+    @Override
+    public List<UUID> sentLate(Instant dueAfter, Instant sentAfter) {
         Field<Long> micros = EMAIL.NEXT_ATTEMPT_AT.coerce(Long.class).minus(EMAIL.DUE_AT.coerce(Long.class));
         return finishedAfter(
-                time,
+                sentAfter,
                 EMAIL.ID,
-                OverviewQuery.IS_SENT.and(micros.gt(TimeUnit.MICROSECONDS.convert(DelayedEmails.AFTER))));
+                OverviewQuery.IS_SENT
+                        .and(EMAIL.DUE_AT.gt(dueAfter))
+                        .and(micros.gt(TimeUnit.MICROSECONDS.convert(DelayedEmails.AFTER))));
     }
 
     private <T> List<T> finishedAfter(Instant time, Field<T> column, Condition which) {

@@ -37,6 +37,11 @@ record MysqlWaits(DSLContext db) implements WaitRepository, DelayRule.Source {
 
     private static final Condition IS_AWAY =
             EMAIL.STATE.eq(MailState.PENDING.name()).andNot(Lane.IS_DUE);
+    private static final Condition HAS_EXPIRED = DSL.and(
+            EMAIL.LANE.in(Lane.URGENT.name(), Lane.BULK.name(), Lane.SENDING.name()),
+            EMAIL.EXPIRES_AT.lt(Sql.NOW),
+            EMAIL.LEASE.isNull());
+
     private static final Field<Instant> LONG_AGO = Sql.ago(DelayedEmails.AFTER);
 
     /** Returns the assignments that write a mark, or none for null. */
@@ -106,6 +111,26 @@ record MysqlWaits(DSLContext db) implements WaitRepository, DelayRule.Source {
 
     private Table<?> index() {
         return Sql.forceIndex(db, EMAIL, "by_wait");
+    }
+
+    @Override
+    public List<Mail> lockExpired(int limit) {
+        List<UUID> ids = findExpired(Claims.HAS_KNOWN_VERSION, limit);
+        return ids.isEmpty()
+                ? List.of()
+                : Claims.select(db)
+                        .where(EMAIL.ID.in(ids), HAS_EXPIRED)
+                        .forUpdate()
+                        .skipLocked()
+                        .fetch(row -> Claims.toMail(row, ""));
+    }
+
+    List<UUID> findExpired(Condition which, int limit) {
+        return db.select(EMAIL.ID)
+                .from(Sql.forceIndex(db, EMAIL, "by_expiry"))
+                .where(HAS_EXPIRED, which)
+                .limit(limit)
+                .fetch(EMAIL.ID);
     }
 
     @Override
