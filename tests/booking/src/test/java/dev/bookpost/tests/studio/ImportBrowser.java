@@ -13,7 +13,9 @@ import java.util.stream.Stream;
 /** Uses the import pages as a browser does: each button sends the preview's form with its current values. */
 final class ImportBrowser {
     private static final String PATH = "/studio/members/import";
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    /** Only ends a test that hangs. On a busy machine, the largest file takes minutes. */
+    static final Duration TIMEOUT = Duration.ofMinutes(15);
+
     private static final Pattern FIELD = Pattern.compile("(?s)<input type=\"hidden\" name=\"(\\w+)\" value=\"([^\"]*)\""
             + "|<select [^>]*name=\"(\\w+)\"(?:(?!</select>).)*?<option value=\"(\\w*)\" selected"
             + "|<input type=\"checkbox\" name=\"(\\w+)\" value=\"(\\w+)\" checked");

@@ -67,7 +67,7 @@ class LargeImportTest {
             assertThat(upload(owner, 50_000, "011").expect(200).text("updated")).isEqualTo("50000");
             assertThat(upload(owner, 50_001, "010").expect(400).json().toString())
                     .contains("at most 50,000 rows");
-            assertThat(Client.send(owner.request("/api/members/export").timeout(Duration.ofMinutes(2)))
+            assertThat(Client.send(owner.request("/api/members/export").timeout(ImportBrowser.TIMEOUT))
                             .response()
                             .body())
                     .hasLineCount(50_002);
@@ -88,7 +88,7 @@ class LargeImportTest {
 
     private static Client.Answer upload(Client owner, String csv) {
         return Client.send(owner.request("/api/members/import?invite")
-                .timeout(Duration.ofMinutes(2))
+                .timeout(ImportBrowser.TIMEOUT)
                 .header("Content-Type", "text/csv")
                 .POST(BodyPublishers.ofString(csv)));
     }
