@@ -1,5 +1,6 @@
 package dev.bookpost.application.outbox.internal.blame;
 
+import dev.bookpost.application.outbox.internal.blame.Kind.Scope;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -32,6 +33,11 @@ record Finding(FailedEmail email, Verdict verdict, boolean failsOnlyForSender, b
 
     boolean isOwnFault() {
         return verdict == Verdict.OWN_FAULT;
+    }
+
+    /** Returns which emails wait behind a breaker because of this failure. */
+    Scope heldScope() {
+        return verdict == Verdict.SHARED ? failure().scope() : Scope.EMAIL;
     }
 
     /** Whether emails should take the fallback. */

@@ -1,7 +1,6 @@
 package dev.bookpost.application.outbox.internal.blame;
 
 import dev.bookpost.application.outbox.internal.blame.Failure.Stage;
-import dev.bookpost.application.outbox.internal.blame.Finding.Verdict;
 import dev.bookpost.application.outbox.internal.blame.Kind.Scope;
 import dev.bookpost.domain.outbox.Mail;
 import java.time.Duration;
@@ -48,7 +47,7 @@ final class SenderBreakers {
      */
     boolean onFailure(Finding finding, AttemptLog log, Backoff probes) {
         Failure failure = finding.failure();
-        Scope scope = finding.verdict() == Verdict.SHARED ? failure.scope() : Scope.EMAIL;
+        Scope scope = finding.heldScope();
         int code = failure.reply().code();
         boolean leavesItsBreaker =
                 !log.isEmpty() && (scope != Scope.SAME_REPLY || log.last().code() != code);
