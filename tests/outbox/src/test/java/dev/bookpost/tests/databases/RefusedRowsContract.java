@@ -15,9 +15,11 @@ import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.testkit.OutboxContract;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.http.LogRecorder;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -47,7 +49,8 @@ abstract class RefusedRowsContract extends StoreFixture {
         @Override
         public void fire(Connection connection, Object[] before, Object[] after) throws SQLException {
             List<String> row = Stream.of(after).map(String::valueOf).toList();
-            if (row.stream().anyMatch(value -> value.endsWith(recipient)) && (!onlyResults || row.contains("SENT"))) {
+            if (row.stream().anyMatch(value -> value.endsWith(recipient))
+                    && (!onlyResults || row.contains("SENT") || row.contains("EXPIRED"))) {
                 throw new SQLException("Refused", "ZZ123");
             }
         }
@@ -95,6 +98,26 @@ abstract class RefusedRowsContract extends StoreFixture {
         sendAnother();
 
         assertThat(gateway.given()).extracting(Mail::id).hasSize(2).doesNotContainAnyElementsOf(bad);
+    }
+
+    @Test
+    void a_refused_expiry_is_logged_and_the_claim_ends_the_other_expired_emails() {
+        Instant tomorrow = Instant.now().plus(Duration.ofDays(1));
+        commit(welcome(BAD).expiresAt(tomorrow));
+        UUID good = commit(welcome(ANN).expiresAt(tomorrow));
+        database.backdate("expires_at", Duration.ofDays(2));
+        refuse(BAD, true);
+        database.store.setPaused(true);
+
+        try (LogRecorder log = new LogRecorder("dev.bookpost.application")) {
+            outbox = builder().alerts(message -> {}).open();
+            Eventually.until(
+                    () -> log.messages().stream().anyMatch(line -> line.startsWith("Expired emails stay queued")));
+        }
+        outbox.resume();
+
+        Eventually.within(BEFORE_GIVING_UP, () -> status(good).state() == MailState.EXPIRED);
+        assertThat(gateway.given()).isEmpty();
     }
 
     @Test
@@ -200,7 +223,7 @@ abstract class RefusedRowsContract extends StoreFixture {
             Jdbc.query(
                     database.pool,
                     "create trigger refuse before update on bookpost_email for each row if " + condition
-                            + (onlyResults ? " and new.state = 'SENT'" : "")
+                            + (onlyResults ? " and new.state in ('SENT', 'EXPIRED')" : "")
                             + " then signal sqlstate 'ZZ123' set message_text = 'Refused'; end if");
         }
     }
