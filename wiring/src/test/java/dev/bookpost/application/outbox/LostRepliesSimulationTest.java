@@ -169,6 +169,22 @@ class LostRepliesSimulationTest extends SimulationFixture {
         assertSentBy(emails, Duration.ofMinutes(63));
     }
 
+    @ParameterizedTest
+    @CsvSource({"MESSAGE", "RCPT"})
+    void replies_that_were_lost_hours_ago_send_no_refused_email_to_the_fallback(Stage stage) {
+        simulation.hasFallback = true;
+        enqueue(3);
+        SimulatedEmail spam = simulation.enqueueAt(Duration.ofHours(5));
+        var lost =
+                InjectedFault.outage(Stage.NO_REPLY, 500, InjectedFault.FOREVER).behaviour(new Random(1));
+        var refused = InjectedFault.outage(stage, 554, InjectedFault.FOREVER).behaviour(new Random(1));
+        simulation.primary.behaviour = (email, now) -> (email == spam ? refused : lost).apply(email, now);
+
+        simulation.run(Duration.ofDays(1));
+
+        assertDeadAfterThreeAttempts(List.of(spam));
+    }
+
     @Test
     void a_key_is_trusted_for_23_hours() {
         simulation.primary.hasKeys = true;

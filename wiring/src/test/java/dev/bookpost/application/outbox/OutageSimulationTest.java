@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Outages in which the provider refuses every email. */
 class OutageSimulationTest extends SimulationFixture {
@@ -30,6 +31,22 @@ class OutageSimulationTest extends SimulationFixture {
 
         assertSentBy(emails, Duration.ofSeconds(65));
         assertThat(emails).noneMatch(email -> email.endedAt.toSeconds() < 30);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MESSAGE", "RCPT"})
+    void greylisting_at_the_fallback_is_not_retried_every_minute_for_days(Stage stage) {
+        simulation.hasFallback = true;
+        List<SimulatedEmail> emails = enqueue(1);
+        simulation.fallback.behaviour = InjectedFault.outage(stage, "450 4.2.0 Greylisted", InjectedFault.FOREVER)
+                .behaviour(new Random(1));
+
+        run(InjectedFault.outage(Stage.CONNECT, 0, Duration.ofDays(1)));
+
+        assertSentBy(emails, Duration.ofHours(25));
+        assertThat(emails.getFirst().tries)
+                .filteredOn(each -> each.provider().equals("fallback"))
+                .hasSizeBetween(2, 400); // one a minute for an hour, and then at most one in five minutes
     }
 
     @Test
