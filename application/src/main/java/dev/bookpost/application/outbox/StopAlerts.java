@@ -43,6 +43,7 @@ final class StopAlerts {
     private boolean mayConcernOneParty;
     private Instant changedAt;
     private boolean isConfirmingChange;
+    private boolean hasSentSinceStop;
 
     StopAlerts(AlertLog alertLog, Function<Instant, Optional<Losses>> lossesAfter, Instant now) {
         this.alertLog = alertLog;
@@ -84,17 +85,28 @@ final class StopAlerts {
             changedAt = now;
         }
         noteStart(now);
+        noteSends(activity);
+        boolean hasSent = activity.sent() > 0 || hasSentSinceStop;
         RelayState state = activity.stats().relay().state();
         boolean mayBeStarting = state == RelayState.UNKNOWN || (isStopped && state.isUp());
         if (now.isBefore(changedAt.plus(mayBeStarting ? STABLE_AFTER : stableAfter))) {
-            isConfirmingChange = activity.sent() > 0; // a recovery may be due
+            isConfirmingChange = hasSent; // a recovery may be due
         } else if (cause != null) {
             mayConcernOneParty = MAY_CONCERN_ONE_PARTY.contains(state);
             announceStop(cause + "." + queued(activity));
-        } else if (activity.sent() > 0 && alertLog.announce(STOPPED, false, () -> recovery(activity))) {
+        } else if (hasSent && alertLog.announce(STOPPED, false, () -> recovery(activity))) {
             // Only after a send, because an idle sender has not shown that it works.
             noteRecovery(now);
         }
+    }
+
+    /**
+     * If one process sends the whole backlog, another still shows the stop for two minutes, and by then no send is recent. Early
+     * in a stop, a recent send may be from before it.
+     */
+    private void noteSends(OutboxActivity activity) {
+        boolean isAfterStop = alertLog.ageOf(STOPPED).plus(STABLE_AFTER).compareTo(SENT_RECENTLY) > 0;
+        hasSentSinceStop = isAfterStop && (activity.sent() > 0 || (hasSentSinceStop && activity.waiting() == 0));
     }
 
     /** A limit that follows another kind of stop, as when the backlog of an outage uses up the quota, is a new stop. */

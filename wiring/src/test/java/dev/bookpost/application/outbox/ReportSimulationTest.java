@@ -89,6 +89,35 @@ class ReportSimulationTest extends SimulationFixture {
                 """);
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 100", "2, 100", "3, 100", "1, 360", "2, 360", "3, 360", "2, 7200"})
+    void a_recovery_is_announced_although_no_email_follows_the_backlog(int processes, int outageSeconds) {
+        simulation.processes = processes;
+        enqueue(5);
+
+        watch(ofHours(3), InjectedFault.outage(Stage.CONNECT, 0, ofSeconds(outageSeconds)));
+
+        assertThat(webhook.timeline()).first().asString().contains("has stopped");
+        assertThat(webhook.received)
+                .filteredOn(alert -> alert.text().contains("has recovered"))
+                .singleElement()
+                .matches(alert -> alert.at().toSeconds() < outageSeconds + 300);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {45, 600})
+    void a_stop_whose_emails_have_all_expired_has_not_recovered(int lifetimeSeconds) {
+        simulation.processes = 2;
+        enqueue(1);
+        List<SimulatedEmail> codes = enqueue(2, i -> ofSeconds(2));
+        codes.forEach(email -> email.lifetime = ofSeconds(lifetimeSeconds));
+
+        watch(ofHours(1), InjectedFault.of(Scope.PROVIDER, Stage.AUTH, PASSWORD, codes::contains));
+
+        assertThat(webhook.timeline()).anyMatch(text -> text.contains("has stopped"));
+        assertThat(webhook.timeline()).noneMatch(text -> text.contains("has recovered"));
+    }
+
     @Test
     void a_mistyped_domain_that_is_retried_for_days_does_not_hide_refused_invoices() {
         simulation.retryFor = ofDays(3);
