@@ -254,9 +254,9 @@ final class DispatchRounds {
             return false;
         }
         AtomicBoolean hasMoreToWake = new AtomicBoolean();
-        if (lanes.demand().emails()
-                > 0) { // no faster than they are claimed, because another process may still hold them
-            waking.run(() -> hasMoreToWake.set(lanes.held().wakeNext(transactions, clock.getAsLong())));
+        int wanted = lanes.demand().emails();
+        if (wanted > 0) { // no faster than they are claimed, because they may have to be held again
+            waking.run(() -> hasMoreToWake.set(lanes.held().wakeNext(transactions, wanted, clock.getAsLong())));
         }
         if (hasNothingToClaim()) {
             finding = Rest.Finding.NONE_DUE;

@@ -45,7 +45,7 @@ public record SendDueUseCase(
         Set<Map.Entry<UUID, String>> attempted = new HashSet<>();
         int sent = 0;
         while (true) {
-            lanes.held().wakeNext(transactions, System.nanoTime());
+            lanes.held().wakeNext(transactions, settings.batch(), System.nanoTime());
             ClaimEmailsUseCase.Batch batch = claim.claimDue(1, Set.of(), lanes.assignTo(lanes.target()));
             if (batch.found() == 0) {
                 return sent;

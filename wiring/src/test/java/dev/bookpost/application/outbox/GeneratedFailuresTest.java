@@ -26,13 +26,13 @@ class GeneratedFailuresTest {
     /** A refusing fallback kept emails from a recovered primary, and another process's acceptances woke nobody. */
     @Test
     void the_promises_hold_for_seeds_that_found_bugs() {
-        check(LongStream.of(2_788, 2_012, 3_352));
+        check(LongStream.of(2_788, 2_012, 3_352, 5_043));
     }
 
-    /** A rate limit in the words of a refused sender woke the whole backlog every second. */
+    /** A rate limit woke the whole backlog every second, and emails were woken faster than they were claimed. */
     @Test
-    void the_promises_hold_for_a_seed_that_caused_too_many_writes() {
-        check(LongStream.of(21_951));
+    void the_promises_hold_for_seeds_that_caused_too_many_writes() {
+        check(LongStream.of(21_951, 3_830, 6_596, 50_473));
     }
 
     @Test
