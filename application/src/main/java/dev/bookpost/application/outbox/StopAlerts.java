@@ -44,6 +44,7 @@ final class StopAlerts {
     private Instant changedAt;
     private boolean isConfirmingChange;
     private boolean hasSentSinceStop;
+    private long lastWaiting;
 
     StopAlerts(AlertLog alertLog, Function<Instant, Optional<Losses>> lossesAfter, Instant now) {
         this.alertLog = alertLog;
@@ -106,7 +107,9 @@ final class StopAlerts {
      */
     private void noteSends(OutboxActivity activity) {
         boolean isAfterStop = alertLog.ageOf(STOPPED).plus(STABLE_AFTER).compareTo(SENT_RECENTLY) > 0;
-        hasSentSinceStop = isAfterStop && (activity.sent() > 0 || (hasSentSinceStop && activity.waiting() == 0));
+        boolean isUnchanged = activity.waiting() == lastWaiting; // otherwise, the stop may be back
+        hasSentSinceStop = isAfterStop && (activity.sent() > 0 || (hasSentSinceStop && isUnchanged));
+        lastWaiting = activity.waiting();
     }
 
     /** A limit that follows another kind of stop, as when the backlog of an outage uses up the quota, is a new stop. */

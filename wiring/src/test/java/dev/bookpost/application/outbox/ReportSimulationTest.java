@@ -104,6 +104,20 @@ class ReportSimulationTest extends SimulationFixture {
                 .matches(alert -> alert.at().toSeconds() < outageSeconds + 300);
     }
 
+    @Test
+    void a_recovery_is_announced_although_one_email_still_waits_for_its_retry() {
+        simulation.processes = 2;
+        List<SimulatedEmail> greylisted = enqueue(1);
+        enqueue(5);
+
+        watch(
+                ofMinutes(30),
+                InjectedFault.outage(Stage.CONNECT, 0, ofMinutes(6)),
+                refusing(greylisted, Stage.RCPT, "450 4.2.0 Greylisted"));
+
+        assertThat(webhook.timeline()).last().asString().contains("has recovered", "Queued emails: 1.");
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {45, 600})
     void a_stop_whose_emails_have_all_expired_has_not_recovered(int lifetimeSeconds) {
