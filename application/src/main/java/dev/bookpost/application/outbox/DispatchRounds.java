@@ -254,9 +254,9 @@ final class DispatchRounds {
             return false;
         }
         AtomicBoolean hasMoreToWake = new AtomicBoolean();
-        int wanted = lanes.demand().emails();
-        if (wanted > 0) { // no faster than they are claimed, because they may have to be held again
-            waking.run(() -> hasMoreToWake.set(lanes.held().wakeNext(transactions, wanted, clock.getAsLong())));
+        if (lanes.demand().emails() > 0) { // only ahead of a claim, because they may have to be held again
+            waking.run(
+                    () -> hasMoreToWake.set(lanes.held().wakeNext(transactions, settings.batch(), clock.getAsLong())));
         }
         if (hasNothingToClaim()) {
             finding = Rest.Finding.NONE_DUE;

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Outages in which the provider refuses every email. */
 class OutageSimulationTest extends SimulationFixture {
@@ -47,6 +48,36 @@ class OutageSimulationTest extends SimulationFixture {
         assertThat(emails.getFirst().tries)
                 .filteredOn(each -> each.provider().equals("fallback"))
                 .hasSizeBetween(2, 400); // one a minute for an hour, and then at most one in five minutes
+    }
+
+    @Test
+    void a_start_gives_the_emails_that_the_fallback_greylists_only_one_early_try() {
+        simulation.hasFallback = true;
+        List<SimulatedEmail> emails = enqueue(200);
+        simulation.fallback.behaviour = InjectedFault.outage(Stage.RCPT, "450 4.2.0 Greylisted", InjectedFault.FOREVER)
+                .behaviour(new Random(1));
+        simulation.restartAt(Duration.ofMinutes(15), Duration.ofSeconds(5));
+
+        run(InjectedFault.outage(Stage.CONNECT, 0, Duration.ofMinutes(20)));
+
+        assertSentBy(emails, Duration.ofMinutes(26));
+        assertThat(emails).map(email -> email.tries.size()).allMatch(tries -> tries < 30);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void a_start_wakes_a_repaired_senders_emails_although_another_sender_is_still_blocked(int repaired) {
+        List<SimulatedEmail> emails = enqueue(1_000);
+        emails.forEach(email -> email.sender = email.number % 2);
+        var mended =
+                InjectedFault.outage(Stage.MAIL, 554, Duration.ofMinutes(30)).behaviour(new Random(1));
+        var blocked = InjectedFault.outage(Stage.MAIL, 550, Duration.ofHours(2)).behaviour(new Random(1));
+        simulation.primary.behaviour = (email, now) -> (email.sender == repaired ? mended : blocked).apply(email, now);
+        simulation.restartAt(Duration.ofMinutes(30), Duration.ofSeconds(5));
+
+        simulation.run(Duration.ofDays(1));
+
+        assertSentBy(emails.stream().filter(email -> email.sender == repaired).toList(), Duration.ofMinutes(31));
     }
 
     @Test
