@@ -53,12 +53,12 @@ class OutageSimulationTest extends SimulationFixture {
     @Test
     void a_start_gives_the_emails_that_the_fallback_greylists_only_one_early_try() {
         simulation.hasFallback = true;
-        List<SimulatedEmail> emails = enqueue(200);
+        List<SimulatedEmail> emails = enqueue(1_000);
         simulation.fallback.behaviour = InjectedFault.outage(Stage.RCPT, "450 4.2.0 Greylisted", InjectedFault.FOREVER)
                 .behaviour(new Random(1));
         simulation.restartAt(Duration.ofMinutes(15), Duration.ofSeconds(5));
 
-        run(InjectedFault.outage(Stage.CONNECT, 0, Duration.ofMinutes(20)));
+        run(InjectedFault.outage(Stage.AUTH, "535 5.7.8 Bad credentials", Duration.ofMinutes(20)));
 
         assertSentBy(emails, Duration.ofMinutes(26));
         assertThat(emails).map(email -> email.tries.size()).allMatch(tries -> tries < 30);
@@ -70,14 +70,16 @@ class OutageSimulationTest extends SimulationFixture {
         List<SimulatedEmail> emails = enqueue(1_000);
         emails.forEach(email -> email.sender = email.number % 2);
         var mended =
-                InjectedFault.outage(Stage.MAIL, 554, Duration.ofMinutes(30)).behaviour(new Random(1));
+                InjectedFault.outage(Stage.MAIL, 554, Duration.ofMinutes(32)).behaviour(new Random(1));
         var blocked = InjectedFault.outage(Stage.MAIL, 550, Duration.ofHours(2)).behaviour(new Random(1));
         simulation.primary.behaviour = (email, now) -> (email.sender == repaired ? mended : blocked).apply(email, now);
-        simulation.restartAt(Duration.ofMinutes(30), Duration.ofSeconds(5));
+        simulation.restartAt(Duration.ofMinutes(32), Duration.ofSeconds(5));
 
         simulation.run(Duration.ofDays(1));
 
-        assertSentBy(emails.stream().filter(email -> email.sender == repaired).toList(), Duration.ofMinutes(31));
+        assertSentBy(
+                emails.stream().filter(email -> email.sender == repaired).toList(),
+                Duration.ofMinutes(32).plusSeconds(30));
     }
 
     @Test
