@@ -144,7 +144,8 @@ final class Simulation {
             nodes.stream().filter(node -> !node.isStopping).forEach(node -> node.alerting.check());
             if (!store.isDown
                     && store.stats().relay().state() == RelayState.REACHABLE
-                    && store.delayed().count() == 0) {
+                    && store.delayed().count() == 0
+                    && nodes.stream().noneMatch(Node::usesFallback)) {
                 shownAsNormal.add(now());
             }
             if (now().compareTo(end) < 0) {
@@ -244,6 +245,11 @@ final class Simulation {
                             Runnable::run,
                             () -> {},
                             () -> !isConsumer && store.isIdle()));
+        }
+
+        /** The console then says so, instead of "Sending normally". */
+        boolean usesFallback() {
+            return !rounds.lanes().active().equals(rounds.lanes().all().getFirst());
         }
 
         void stop() {
