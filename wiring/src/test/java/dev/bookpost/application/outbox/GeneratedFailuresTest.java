@@ -26,13 +26,13 @@ class GeneratedFailuresTest {
     /** A refusing fallback kept emails from a recovered primary, and another process's acceptances woke nobody. */
     @Test
     void the_promises_hold_for_seeds_that_found_bugs() {
-        check(LongStream.of(2_788, 2_012, 3_352, 5_043));
+        check(LongStream.of(2_788, 2_012, 3_352, 5_043, 1_702));
     }
 
-    /** A rate limit woke the whole backlog every second, and emails were woken faster than they were claimed. */
+    /** A rate limit woke the whole backlog every second, and emails were woken faster than they were claimed, or without end. */
     @Test
     void the_promises_hold_for_seeds_that_caused_too_many_writes() {
-        check(LongStream.of(21_951, 3_830, 6_596, 50_473));
+        check(LongStream.of(21_951, 3_830, 6_596, 50_473, 864, 6_855));
     }
 
     @Test

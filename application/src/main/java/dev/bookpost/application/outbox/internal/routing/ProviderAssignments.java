@@ -176,13 +176,15 @@ public final class ProviderAssignments {
             return placement;
         }
         Supplier<String> note = () -> own.name() + ", which may already have accepted this email.";
+        if (placement == null || !(placement.decision() instanceof Decision.Wait hold)) {
+            Duration delay = Decision.lookAgainAfter(mail);
+            return new Placement(own, Decision.Wait.afterLostReply(mail, delay, WaitRepository.Wait.NOT_HELD, note));
+        }
+        // Putting back an email that is tied to the fallback must not stop the waking of those that the primary can
+        // send.
+        int party = own.equals(routes.getFirst()) ? hold.mark().party() : WaitRepository.Wait.NOT_HELD;
         return new Placement(
-                own,
-                placement != null && placement.decision() instanceof Decision.Wait hold
-                        ? Decision.Wait.afterLostReply(
-                                mail, hold.progress().delay(), hold.mark().party(), note)
-                        : Decision.Wait.afterLostReply(
-                                mail, Decision.lookAgainAfter(mail), WaitRepository.Wait.NOT_HELD, note));
+                own, Decision.Wait.afterLostReply(mail, hold.progress().delay(), party, note));
     }
 
     /** If both providers are failing, the email may probe whichever has its turn. */
