@@ -87,15 +87,14 @@ final class StopAlerts {
         }
         noteStart(now);
         noteSends(activity);
-        boolean hasSent = activity.sent() > 0 || hasSentSinceStop;
         RelayState state = activity.stats().relay().state();
         boolean mayBeStarting = state == RelayState.UNKNOWN || (isStopped && state.isUp());
         if (now.isBefore(changedAt.plus(mayBeStarting ? STABLE_AFTER : stableAfter))) {
-            isConfirmingChange = hasSent; // a recovery may be due
+            isConfirmingChange = hasSent(activity); // a recovery may be due
         } else if (cause != null) {
             mayConcernOneParty = MAY_CONCERN_ONE_PARTY.contains(state);
             announceStop(cause + "." + queued(activity));
-        } else if (hasSent && alertLog.announce(STOPPED, false, () -> recovery(activity))) {
+        } else if (hasSent(activity) && alertLog.announce(STOPPED, false, () -> recovery(activity))) {
             // Only after a send, because an idle sender has not shown that it works.
             noteRecovery(now);
         }
@@ -110,6 +109,10 @@ final class StopAlerts {
         boolean isUnchanged = activity.waiting() == lastWaiting; // otherwise, the stop may be back
         hasSentSinceStop = isAfterStop && (activity.sent() > 0 || (hasSentSinceStop && isUnchanged));
         lastWaiting = activity.waiting();
+    }
+
+    private boolean hasSent(OutboxActivity activity) {
+        return activity.sent() > 0 || hasSentSinceStop;
     }
 
     /** A limit that follows another kind of stop, as when the backlog of an outage uses up the quota, is a new stop. */
