@@ -1,10 +1,12 @@
 package dev.bookpost.kafka.internal;
 
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.NullMarked;
 
 /** Runs a Kafka broker on loopback, for the demo and the tests. It is a child process, to keep its libraries away from ours. */
@@ -31,6 +33,13 @@ public final class LocalKafka {
 
     /** The pipe from this process ends with it, even if it is killed. Signals such as Ctrl+C are for this process. */
     private static final String END_WITH_PARENT = "trap '' HUP INT TERM; \"$@\" & cat; kill -9 $!";
+
+    /** The broker takes seconds to start. Meanwhile, the system could give one of its ephemeral ports to any other socket. */
+    private static final int FIRST_PORT = 20_000;
+
+    private static final int PORTS = 12_000;
+
+    private static int lastPort = FIRST_PORT + ThreadLocalRandom.current().nextInt(PORTS);
 
     private LocalKafka() {}
 
@@ -69,9 +78,17 @@ public final class LocalKafka {
         broker.onExit().join();
     }
 
-    public static String freeAddress() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return "127.0.0.1:" + socket.getLocalPort();
+    /** Returns a free address, and a different one on each call. */
+    public static synchronized String freeAddress() throws IOException {
+        for (int tried = 1; ; tried++) {
+            lastPort = FIRST_PORT + (lastPort + 1 - FIRST_PORT) % PORTS;
+            try (ServerSocket socket = new ServerSocket(lastPort, 1, InetAddress.getLoopbackAddress())) {
+                return "127.0.0.1:" + socket.getLocalPort();
+            } catch (BindException inUse) {
+                if (tried == PORTS) {
+                    throw inUse;
+                }
+            }
         }
     }
 }

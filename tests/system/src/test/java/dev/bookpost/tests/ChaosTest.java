@@ -13,6 +13,7 @@ import java.util.UUID;
 import org.jooq.DSLContext;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -36,7 +37,8 @@ class ChaosTest {
     }
 
     @Test
-    void no_mail_is_lost_and_none_comes_from_nothing(@TempDir Path folder) throws Exception {
+    void no_mail_is_lost_and_none_comes_from_nothing(
+            @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws Exception { // it has the broker's log
         String roles = roles();
         long seed = Long.getLong("chaos.seed", DEFAULT_SEED);
         System.out.printf("chaos (%s): seed %d, service logs in tests/system/target%n", roles, seed);
