@@ -34,12 +34,12 @@ public final class LocalKafka {
     /** The pipe from this process ends with it, even if it is killed. Signals such as Ctrl+C are for this process. */
     private static final String END_WITH_PARENT = "trap '' HUP INT TERM; \"$@\" & cat; kill -9 $!";
 
-    /** The broker takes seconds to start. Meanwhile, the system could give one of its ephemeral ports to any other socket. */
+    /** The range is below the ephemeral ports, which the system could give to another socket while the broker starts. */
     private static final int FIRST_PORT = 20_000;
 
-    private static final int PORTS = 12_000;
+    private static final int PORT_COUNT = 12_000;
 
-    private static int lastPort = FIRST_PORT + ThreadLocalRandom.current().nextInt(PORTS);
+    private static int previousPort = FIRST_PORT + ThreadLocalRandom.current().nextInt(PORT_COUNT);
 
     private LocalKafka() {}
 
@@ -81,11 +81,11 @@ public final class LocalKafka {
     /** Returns a free address, and a different one on each call. */
     public static synchronized String freeAddress() throws IOException {
         for (int tried = 1; ; tried++) {
-            lastPort = FIRST_PORT + (lastPort + 1 - FIRST_PORT) % PORTS;
-            try (ServerSocket socket = new ServerSocket(lastPort, 1, InetAddress.getLoopbackAddress())) {
+            previousPort = FIRST_PORT + (previousPort + 1 - FIRST_PORT) % PORT_COUNT;
+            try (ServerSocket socket = new ServerSocket(previousPort, 1, InetAddress.getLoopbackAddress())) {
                 return "127.0.0.1:" + socket.getLocalPort();
             } catch (BindException inUse) {
-                if (tried == PORTS) {
+                if (tried == PORT_COUNT) {
                     throw inUse;
                 }
             }

@@ -69,10 +69,11 @@ class OutageSimulationTest extends SimulationFixture {
     void a_start_wakes_a_repaired_senders_emails_although_another_sender_is_still_blocked(int repaired) {
         List<SimulatedEmail> emails = enqueue(1_000);
         emails.forEach(email -> email.sender = email.number % 2);
-        var mended =
+        var fixedAtRestart =
                 InjectedFault.outage(Stage.MAIL, 554, Duration.ofMinutes(32)).behaviour(new Random(1));
         var blocked = InjectedFault.outage(Stage.MAIL, 550, Duration.ofHours(2)).behaviour(new Random(1));
-        simulation.primary.behaviour = (email, now) -> (email.sender == repaired ? mended : blocked).apply(email, now);
+        simulation.primary.behaviour =
+                (email, now) -> (email.sender == repaired ? fixedAtRestart : blocked).apply(email, now);
         simulation.restartAt(Duration.ofMinutes(32), Duration.ofSeconds(5));
 
         simulation.run(Duration.ofDays(1));

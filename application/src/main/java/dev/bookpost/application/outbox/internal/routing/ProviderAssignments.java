@@ -180,8 +180,7 @@ public final class ProviderAssignments {
             Duration delay = Decision.lookAgainAfter(mail);
             return new Placement(own, Decision.Wait.afterLostReply(mail, delay, WaitRepository.Wait.NOT_HELD, note));
         }
-        // Putting back an email that is tied to the fallback must not stop the waking of those that the primary can
-        // send.
+        // An email that is tied to the fallback must not stop the waking of those that the primary can send.
         int party = own.equals(routes.getFirst()) ? hold.mark().party() : WaitRepository.Wait.NOT_HELD;
         return new Placement(
                 own, Decision.Wait.afterLostReply(mail, hold.progress().delay(), party, note));
