@@ -99,6 +99,7 @@ class DispatcherTest {
         dispatcher.start();
         Eventually.until(() -> outbox.relay() == RelayState.UNREACHABLE);
         advanceUntilWaiting(mails, clock);
+        clock.advance(Duration.ofMillis(300)); // still within the first pause
         int asked = gateway.given().size();
         assertThat(asked).isLessThanOrEqualTo(4); // as many as there are senders
         clock.advance(Duration.ofSeconds(1));
@@ -107,7 +108,8 @@ class DispatcherTest {
         assertThat(gateway.given()).hasSize(asked + 1);
 
         gateway.answerWith(new FakeGateway()::send);
-        clock.advance(Duration.ofSeconds(2));
+        // The second pause is a second plus the outage until then, which the steps above keep under two seconds.
+        clock.advance(Duration.ofSeconds(3));
         untilSent(mails);
     }
 
