@@ -1,0 +1,34 @@
+package dev.bookpost.application.outbox.internal.waiting;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** Keeps three held emails awake to probe, and lets the others sleep. Not thread-safe. */
+@NullMarked
+final class SleepSchedule {
+    private static final int AWAKE = 3;
+    private static final Duration LONGEST_SLEEP = Duration.ofHours(1);
+
+    /** Sleeping emails come back one by one, so that a recovery is noticed even if all the probes fail for their own reasons. */
+    private static final Duration SLEEPERS_APART = Duration.ofMinutes(5);
+
+    private final List<Instant> awakeUntil = new ArrayList<>();
+    private Instant lastSleeper = Instant.EPOCH;
+
+    /** Returns how long to put back one more email: the given delay if it stays awake, and otherwise longer. */
+    Duration add(Instant now, Duration delay) {
+        Instant turn = now.plus(delay);
+        awakeUntil.removeIf(time -> !time.isAfter(now));
+        if (awakeUntil.size() < AWAKE) {
+            awakeUntil.add(turn);
+            return delay;
+        }
+        Instant next = Collections.max(List.of(lastSleeper, turn)).plus(SLEEPERS_APART);
+        lastSleeper = Collections.min(List.of(next, now.plus(LONGEST_SLEEP)));
+        return Duration.between(now, lastSleeper);
+    }
+}
