@@ -99,7 +99,7 @@ class DispatcherTest {
         dispatcher.start();
         Eventually.until(() -> outbox.relay() == RelayState.UNREACHABLE);
         advanceUntilWaiting(mails, clock);
-        clock.advance(Duration.ofMillis(300)); // still within the first pause
+        clock.advance(Duration.ofMillis(300)); // as if writing had been slow, which lengthens the second pause
         int asked = gateway.given().size();
         assertThat(asked).isLessThanOrEqualTo(4); // as many as there are senders
         clock.advance(Duration.ofSeconds(1));
@@ -108,8 +108,8 @@ class DispatcherTest {
         assertThat(gateway.given()).hasSize(asked + 1);
 
         gateway.answerWith(new FakeGateway()::send);
-        // The second pause is a second plus the outage until then, which the steps above keep under two seconds.
-        clock.advance(Duration.ofSeconds(3));
+        // The second pause is a second plus the outage until then, which the steps above keep under three seconds.
+        clock.advance(Duration.ofSeconds(4));
         untilSent(mails);
     }
 

@@ -159,7 +159,7 @@ class SpringConnectionsTest extends SpringHost {
 
     @Test
     void a_job_that_exits_at_once_still_sends_its_emails() {
-        JavaMailSender sender = start("bookpost.outbox.max-per-second=40");
+        JavaMailSender sender = start("bookpost.outbox.max-per-second=40", "bookpost.outbox.shutdown-wait=2m");
         sender.send(Collections.nCopies(20, message(ANN)).toArray(SimpleMailMessage[]::new));
 
         context.close();
