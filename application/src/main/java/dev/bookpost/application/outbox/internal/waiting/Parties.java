@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/** A range of party numbers, with both ends. */
+/** An inclusive range of party numbers. */
 @NullMarked
 record Parties(int first, int last) {
     /** The parties of bulk emails come after all others. */

@@ -20,7 +20,7 @@ final class SleepSchedule {
     private Instant lastSleeper = Instant.EPOCH;
 
     /** Returns how long to put back one more email: the given delay if it stays awake, and otherwise longer. */
-    Duration add(Instant now, Duration delay) {
+    Duration putBack(Instant now, Duration delay) {
         Instant turn = now.plus(delay);
         awakeUntil.removeIf(time -> !time.isAfter(now));
         if (awakeUntil.size() < AWAKE) {

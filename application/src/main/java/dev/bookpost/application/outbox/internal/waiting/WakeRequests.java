@@ -18,7 +18,10 @@ final class WakeRequests {
     private final Set<Parties> requested = new LinkedHashSet<>();
     private int roundsLeft;
 
-    /** Asks for every party, because a new process knows of no failure, and its settings may have fixed one. */
+    /**
+     * Asks for every party, because a new process knows of no failure, and its settings may have fixed one. Bulk parties have their
+     * own range, so that they stay last when {@link #remove} splits the other.
+     */
     WakeRequests() {
         add(new Parties(0, Parties.FIRST_BULK - 1));
         add(new Parties(Parties.FIRST_BULK, Integer.MAX_VALUE));
@@ -29,6 +32,7 @@ final class WakeRequests {
         roundsLeft = ROUNDS_PER_REQUEST;
     }
 
+    /** Removes one party. The rest of its range counts as a new request. */
     void remove(int party) {
         List<Parties> affected =
                 requested.stream().filter(parties -> parties.contains(party)).toList();
@@ -48,8 +52,8 @@ final class WakeRequests {
         return taken;
     }
 
-    /** Keeps requests that were taken for the next round. Unlike new ones, they do not postpone the pause. */
-    void keep(List<Parties> unfinished) {
+    /** Puts unfinished requests back. Unlike {@link #add}, it does not restart the count of rounds. */
+    void requeue(List<Parties> unfinished) {
         requested.addAll(unfinished);
     }
 
