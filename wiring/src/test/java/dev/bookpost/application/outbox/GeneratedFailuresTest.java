@@ -26,7 +26,7 @@ class GeneratedFailuresTest {
     /** A refusing fallback kept emails from a recovered primary, and another process's acceptances woke nobody. */
     @Test
     void the_promises_hold_for_seeds_that_found_bugs() {
-        check(LongStream.of(2_788, 2_012, 3_352, 5_043, 1_702));
+        check(LongStream.of(2_788, 2_012, 3_352, 5_043, 1_702, 61_847));
     }
 
     /** A rate limit woke the whole backlog every second, and emails were woken faster than they were claimed, or without end. */

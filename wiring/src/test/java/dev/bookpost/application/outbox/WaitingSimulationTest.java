@@ -46,6 +46,21 @@ class WaitingSimulationTest extends SimulationFixture {
         assertSentBy(limited, ofMinutes(46));
     }
 
+    /** A slow reply moves the probes, so that the last one of the first minute can come just before its end. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 500, 1_000, 1_500, 2_000})
+    void one_senders_quota_pauses_the_others_for_under_90_seconds_whenever_the_probes_fall(int replyMillis) {
+        simulation.latency = Duration.ofMillis(replyMillis);
+        List<SimulatedEmail> limited = enqueue(20);
+        List<SimulatedEmail> reset = enqueue(1, i -> ofSeconds(2));
+        reset.getFirst().sender = 1;
+
+        run(InjectedFault.of(Scope.SENDER, Stage.MESSAGE, QUOTA, limited::contains)
+                .lasting(ofMinutes(10)));
+
+        assertSentWithin(reset, ofSeconds(90));
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"NO_REPLY", "MESSAGE"})
     void good_emails_get_past_messages_that_lose_their_reply_or_connection(Stage stage) {
