@@ -23,7 +23,10 @@ class GeneratedFailuresTest {
                         : Stream.of(seeds.split(",")).mapToLong(Long::parseLong));
     }
 
-    /** A refusing fallback kept emails from a recovered primary, and another process's acceptances woke nobody. */
+    /**
+     * A refusing fallback kept emails from a recovered primary, another process's acceptances woke nobody, and one sender's quota
+     * paused the others for two minutes.
+     */
     @Test
     void the_promises_hold_for_seeds_that_found_bugs() {
         check(LongStream.of(2_788, 2_012, 3_352, 5_043, 1_702, 61_847));

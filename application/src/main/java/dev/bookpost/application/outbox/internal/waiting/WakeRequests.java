@@ -53,7 +53,7 @@ final class WakeRequests {
     }
 
     /** Puts unfinished requests back. Unlike {@link #add}, it does not restart the count of rounds. */
-    void requeue(List<Parties> unfinished) {
+    void carryOver(List<Parties> unfinished) {
         requested.addAll(unfinished);
     }
 

@@ -24,6 +24,11 @@ class BackoffTest {
     }
 
     @Test
+    void an_accounts_pauses_double_up_to_15_seconds() {
+        assertThat(delays(Backoff.ACCOUNT_PAUSES, 6)).containsExactly(1L, 2L, 4L, 8L, 15L, 15L);
+    }
+
+    @Test
     void probes_slow_down_further_after_ten_minutes() {
         assertThat(delays(Backoff.PROBES, 8)).isEqualTo(delays(Backoff.PAUSES, 8));
         assertThat(Backoff.PROBES.after(Duration.ofMinutes(10))).hasMinutes(1);

@@ -30,7 +30,7 @@ class WakeRequestsTest {
         for (int round = 1; round <= 5; round++) {
             assertThat(requests.hasMore()).isTrue();
             unfinished = requests.take();
-            requests.requeue(unfinished);
+            requests.carryOver(unfinished);
         }
         assertThat(requests.hasMore()).isFalse();
         assertThat(requests.take()).isEmpty();
