@@ -92,7 +92,10 @@ final class MessagePipeline implements AutoCloseable {
     }
 
     private Mailer newMailer() {
-        return MailerBuilder.usingSession(Session.getInstance(new MailerProperties()))
+        Properties properties = new MailerProperties();
+        // Otherwise Jakarta Mail looks up this machine's name, for a Message-ID that is replaced anyway.
+        properties.setProperty("mail.host", "localhost");
+        return MailerBuilder.usingSession(Session.getInstance(properties))
                 .withCustomMailer(new HandingOverMailer())
                 // Ignores a host application's simplejavamail.properties, which could add a Bcc or turn sending off.
                 .withEmailDefaults(EmailBuilder.startingBlank().buildEmail())

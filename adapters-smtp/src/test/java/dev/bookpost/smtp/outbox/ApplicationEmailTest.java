@@ -8,6 +8,7 @@ import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.smtp.BookpostComposer;
 import jakarta.mail.Multipart;
+import jakarta.mail.Session;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
 import jakarta.mail.internet.MimeUtility;
@@ -98,6 +99,22 @@ class ApplicationEmailTest {
         Mail mail = Wire.mail(new MessageContent(null, null, null, "1+1=?", "Hi", null, headers, List.of(), null));
 
         assertThat(Wire.send(LIBRARY, SmtpOptions.DEFAULT, mail)).contains(link, "Subject: 1+1=?\r\n");
+    }
+
+    /** Without this property, Jakarta Mail asks the resolver for each email, which is slow if the machine's name is unknown. */
+    @Test
+    void composing_does_not_look_up_the_name_of_this_machine() {
+        try (MessagePipeline pipeline = new MessagePipeline(LIBRARY, Wire.SENDER, SmtpOptions.DEFAULT, false, false)) {
+            for (Mail mail : List.of(from(null), Wire.prebuilt("Subject: Hi\r\n\r\nHi\r\n"))) {
+                Session session = pipeline.run(
+                                mail,
+                                message -> {},
+                                finished -> finished.message().getSession())
+                        .orElseThrow();
+
+                assertThat(session.getProperty("mail.host")).isNotEmpty();
+            }
+        }
     }
 
     private static Mail from(String address) {

@@ -12,8 +12,8 @@ import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
 import dev.bookpost.domain.outbox.SendOutcome.Unsendable;
 import dev.bookpost.smtp.outbox.Relay.Security;
+import dev.bookpost.smtp.outbox.internal.StoredMessage;
 import jakarta.mail.MessagingException;
-import jakarta.mail.Session;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -46,7 +46,7 @@ class SmtpMailGatewayTest {
 
     static final Composer PLAIN_TEXT = mail -> {
         try {
-            MimeMessage message = new MimeMessage((Session) null);
+            MimeMessage message = new StoredMessage(new byte[0]); // its session does not look up this machine's name
             message.setText(mail.contents());
             return message;
         } catch (MessagingException e) {
