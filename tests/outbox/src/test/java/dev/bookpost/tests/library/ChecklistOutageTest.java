@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.tests.Eventually;
+import dev.bookpost.tests.delivery.MockEndpoint;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -124,8 +125,12 @@ class ChecklistOutageTest extends SpringHost {
         committed = new ArrayList<>();
         DataSourceTransactionManager manager = new DataSourceTransactionManager(pool);
         transaction = new TransactionTemplate(manager);
-        Stream<String> own =
-                Stream.of("spring.mail.username=shop", "spring.mail.password=secret", "bookpost.outbox.dispatch=false");
+        MockEndpoint webhook = closeLater(new MockEndpoint(number -> "ok"));
+        Stream<String> own = Stream.of(
+                "spring.mail.username=shop",
+                "spring.mail.password=secret",
+                "bookpost.outbox.dispatch=false",
+                "ALERT_WEBHOOK_URL=" + webhook.url());
         start(
                 pool,
                 beans -> {
@@ -138,7 +143,10 @@ class ChecklistOutageTest extends SpringHost {
         return context.getBean(JdbcMailOutbox.class);
     }
 
-    /** One transaction makes more calls than the executor can hold, but slowly enough for it to keep up. */
+    /**
+     * One transaction makes more calls than the executor can hold, but slowly enough for it to keep up. With
+     * {@code async-after-commit}, they would all reach it at the commit.
+     */
     private void inviteGuests() {
         ThreadPoolExecutor executor =
                 context.getBean(ThreadPoolTaskExecutor.class).getThreadPoolExecutor();

@@ -41,7 +41,9 @@ class ProductionChecklistTest extends SpringHost {
                         "select concat_ws('|', state, expires_at) from bookpost.email_outbox where recipient = ?",
                         FULL))
                 .isEqualTo(List.of("PENDING"));
-        assertThat(block(0)).noneMatch(line -> line.contains("async-after-commit"));
+        assertThat(block(0))
+                .contains("bookpost.outbox.mail-sender=true") // SpringHost sets it too, and would hide its absence
+                .noneMatch(line -> line.contains("async-after-commit"));
     }
 
     @Test
