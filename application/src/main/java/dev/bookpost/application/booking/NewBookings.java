@@ -1,6 +1,8 @@
 package dev.bookpost.application.booking;
 
 import dev.bookpost.application.booking.Bookings.Wish;
+import dev.bookpost.application.booking.internal.BookingView;
+import dev.bookpost.application.booking.internal.CallerTransactions;
 import dev.bookpost.application.booking.internal.RequestKeys;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Refusal;
@@ -13,6 +15,7 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.pass.Pass;
 import dev.bookpost.domain.studio.StudioRepositories;
+import dev.bookpost.domain.studio.internal.ChangePolicy;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -80,8 +83,17 @@ record NewBookings(Transactions transactions, Approvals approvals, Clock clock) 
                         .passes()
                         .add(new Pass(UUID.randomUUID(), member.id(), 1, 1, null, null, List.of(), false));
             }
-            return lifecycle().apply(locks, new BookingEvent.Created(booking, wish.confirm()));
+            return add(locks, booking, wish.confirm());
         });
+    }
+
+    private Booking add(BookingLocks locks, Booking wanted, boolean confirm) {
+        Booking booking = lifecycle().apply(locks, new BookingEvent.Created(wanted, confirm));
+        if (transactions instanceof CallerTransactions request) {
+            ChangePolicy policy = locks.policyAfter(new BookingEvent.Created(booking, confirm));
+            request.onBooked(BookingView.of(locks.tx(), policy, clock.instant()));
+        }
+        return booking;
     }
 
     private TimeChecks checks() {

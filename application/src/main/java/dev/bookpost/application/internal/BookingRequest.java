@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.bookpost.application.booking.Approvals;
 import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.booking.internal.BookingView;
+import dev.bookpost.application.booking.internal.CallerTransactions;
 import dev.bookpost.application.booking.internal.RequestKeys;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.series.WeeklySeries;
@@ -119,21 +120,34 @@ public final class BookingRequest {
         return requireNonNull(views.get(booking.id()), "No use case of this request returned the booking");
     }
 
-    private final class ViewingTransactions implements RequestKeys.CallerTransactions {
+    private final class ViewingTransactions implements CallerTransactions {
         @Override
         public UUID callerId() {
             return caller.id();
         }
 
         @Override
+        public void onBooked(BookingView view) {
+            views.put(view.booking().id(), view);
+        }
+
+        @Override
         public <R> R call(Function<Transaction, R> work) {
             return transactions.call(tx -> {
                 R result = work.apply(tx);
-                BookingView.read(tx, bookingsIn(result).toList(), clock.instant())
+                List<Booking> unread = bookingsIn(result)
+                        .filter(booking -> !hasViewOf(booking))
+                        .toList();
+                BookingView.read(tx, unread, clock.instant())
                         .forEach(view -> views.put(view.booking().id(), view));
                 return result;
             });
         }
+    }
+
+    private boolean hasViewOf(Booking booking) {
+        BookingView view = views.get(booking.id());
+        return view != null && view.booking().equals(booking);
     }
 
     private static Stream<Booking> bookingsIn(@Nullable Object result) {

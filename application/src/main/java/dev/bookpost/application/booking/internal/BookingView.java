@@ -32,6 +32,14 @@ public record BookingView(ChangePolicy policy, String teacher, Optional<CalledOf
         return policy.booking();
     }
 
+    /** Completes the view of one booking whose resource and terms the caller already has. */
+    public static BookingView of(Transaction tx, ChangePolicy policy, Instant now) {
+        return new BookingView(
+                policy,
+                new BookingFacts(tx).teacher(policy.resource(), policy.booking().slot()),
+                CalledOff.of(policy.booking(), policy.resource(), now));
+    }
+
     /** Reads the views, in the same order, with a number of queries that does not depend on the number of bookings. */
     public static List<BookingView> read(Transaction tx, List<Booking> bookings, Instant now) {
         if (bookings.isEmpty()) {
@@ -48,8 +56,7 @@ public record BookingView(ChangePolicy policy, String teacher, Optional<CalledOf
                 now);
     }
 
-    /** Reads the views of one or more bookings whose resources the caller already has. */
-    public static List<BookingView> read(
+    private static List<BookingView> read(
             Transaction tx, List<Booking> bookings, List<Resource> resources, Instant now) {
         Map<UUID, Resource> byId = new HashMap<>();
         resources.forEach(resource -> byId.put(resource.id(), resource));

@@ -10,11 +10,6 @@ import org.jspecify.annotations.Nullable;
 /** Derives a booking's id from its idempotency key. The id itself remembers the request, so no answers are stored. */
 @NullMarked
 public final class RequestKeys {
-    /** The transactions of a request whose sender may differ from the member that it acts as. */
-    public interface CallerTransactions extends Transactions {
-        UUID callerId();
-    }
-
     private RequestKeys() {}
 
     /** Returns the account that a key belongs to, which is always the one that sent the request. */

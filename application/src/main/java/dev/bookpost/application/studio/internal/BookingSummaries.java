@@ -41,8 +41,7 @@ public record BookingSummaries(Transactions transactions, Clock clock) {
                 sentences.addAll(remarks.newLength(resource, List.of(booking.slot())));
             }
             sentences.addAll(remarks.cost(List.of(booking), resource, clock.instant()));
-            BookingView view = BookingView.read(tx, List.of(booking), List.of(resource), clock.instant())
-                    .getFirst();
+            BookingView view = BookingView.of(tx, facts.policy(booking, resource), clock.instant());
             return new Summary(
                     view.policy(),
                     view.teacher(),

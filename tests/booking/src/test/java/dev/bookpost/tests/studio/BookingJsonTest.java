@@ -58,6 +58,16 @@ class BookingJsonTest extends StudioFixture {
     }
 
     @Test
+    void a_new_booking_is_answered_as_it_is_read_later() {
+        JsonNode answer = member.book(group, 35, 36).json();
+
+        assertThat(member.client()
+                        .get("/api/bookings/" + answer.path("id").asText())
+                        .json())
+                .isEqualTo(answer);
+    }
+
+    @Test
     void the_deadline_is_the_bookings_own() {
         edit(group, "'freeCancelHours': 12");
         assertThat(json().path("freeCancelUntil").asText())
