@@ -281,7 +281,8 @@ record ClassListPage(Pages pages) {
                 yield here + "&done=saved";
             }
             case "closeTimes" -> {
-                int cancelled = TeacherForm.closeTimes(pages, form);
+                int cancelled =
+                        TeacherForm.closeTimes(pages, form, useCases.resources().get(resource.get()), span);
                 yield here + "&done=timesClosed" + (cancelled == 0 ? "" : "&cancelled=" + cancelled);
             }
             case "cancelClosed" ->

@@ -52,7 +52,7 @@ record TeacherForm(String name, List<OpenTime> otherTimes) {
     }
 
     /** Closes the selected times, and returns how many bookings that cancelled. */
-    static int closeTimes(Pages pages, Form form) {
+    static int closeTimes(Pages pages, Form form, Resource cancelled, Slot session) {
         Member actor = pages.member(form.page());
         Access.toRunDesk(actor);
         Faults faults = new Faults().unless(!form.all("time").isEmpty(), "time", "fault.times.none");
@@ -62,7 +62,12 @@ record TeacherForm(String name, List<OpenTime> otherTimes) {
                 List.of(),
                 "fault.unreadable",
                 all -> all.stream().map(Selection::parse).toList());
-        faults.refuse();
+        // A substitute may have taken a lesson while the page was open.
+        List<Selection> offered = of(pages, actor, cancelled, session).otherTimes().stream()
+                .map(time -> new Selection(time.resource().id(), time.period()))
+                .toList();
+        faults.unless(offered.containsAll(selected), "time", "fault.times.changed")
+                .refuse();
         return selected.stream()
                 .mapToInt(time -> pages.useCases()
                         .bookings()

@@ -1,7 +1,6 @@
 package dev.bookpost.application.timetable.internal;
 
 import dev.bookpost.application.member.Access;
-import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Resource;
@@ -9,11 +8,15 @@ import dev.bookpost.domain.booking.SharedSchedule;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import java.time.Clock;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -45,9 +48,14 @@ public record TeacherTimes(Transactions transactions, Clock clock) {
                 if (!resource.requirements().teacher().isEmpty()) {
                     Predicate<Slot> teaches =
                             slot -> schedule.teacherAt(resource, slot.start()).equalsIgnoreCase(teacher);
-                    for (Slot period : periods(resource, openSlots(tx, resource, date, day), teaches, session)) {
+                    Set<Slot> booked = tx.bookings()
+                            .countLiveByTime(upcoming(resource, day))
+                            .keySet();
+                    for (Slot period : lessons(resource, date, booked, teaches).periods(resource, session)) {
                         int bookings = tx.bookings().countLive(upcoming(resource, period));
-                        boolean sameTime = period.equals(session) || (resource.isClass() && period.overlaps(session));
+                        boolean sameTime = period.overlaps(session)
+                                && (resource.isClass()
+                                        || period.intersection(session).equals(period));
                         found.add(new OpenTime(resource, period, bookings, sameTime));
                     }
                 }
@@ -58,39 +66,53 @@ public record TeacherTimes(Transactions transactions, Clock clock) {
         });
     }
 
-    /** Returns the times that are offered or booked, have not begun and are not closed, in order. */
-    private List<Slot> openSlots(Transaction tx, Resource resource, LocalDate date, Slot day) {
-        return Stream.concat(
-                        resource.scheduledOn(date).stream(),
-                        tx.bookings().countLiveByTime(upcoming(resource, day)).keySet().stream())
-                .filter(slot -> slot.start().isAfter(clock.instant())
-                        && !resource.rules().isClosed(slot))
+    private Lessons lessons(Resource resource, LocalDate date, Set<Slot> booked, Predicate<Slot> teaches) {
+        List<Slot> all = Stream.concat(resource.scheduledOn(date).stream(), booked.stream())
                 .distinct()
                 .sorted(Comparator.comparing(Slot::start))
                 .toList();
+        List<Slot> bookedWithOthers = booked.stream().filter(teaches.negate()).toList();
+        List<Slot> own = all.stream()
+                .filter(teaches)
+                .filter(slot -> slot.start().isAfter(clock.instant())
+                        && !resource.rules().isClosed(slot))
+                .filter(slot -> bookedWithOthers.stream().noneMatch(slot::overlaps))
+                .toList();
+        return new Lessons(
+                own, all.stream().filter(teaches.negate()).map(Slot::start).toList());
     }
 
-    /** A class is closed session by session. Private lessons are closed during the cancelled class, or for the day. */
-    private static List<Slot> periods(Resource resource, List<Slot> open, Predicate<Slot> teaches, Slot session) {
-        if (resource.isClass()) {
-            return open.stream().filter(teaches).toList();
-        }
-        List<Slot> periods = new ArrayList<>();
-        boolean continues = false;
-        for (Slot slot : open) {
-            boolean own = teaches.test(slot);
-            if (own && continues) {
-                Slot earlier = periods.removeLast();
-                periods.add(new Slot(earlier.start(), Collections.max(List.of(earlier.end(), slot.end()))));
-            } else if (own) {
-                periods.add(slot);
+    /**
+     * One resource's times on the day, in order.
+     *
+     * @param own the teacher's, if they can be closed without cancelling a booking with another teacher
+     * @param otherStarts when the lessons of other teachers start
+     */
+    private record Lessons(List<Slot> own, List<Instant> otherStarts) {
+
+        /** A class is closed session by session. Private lessons are closed during the cancelled class, or for the day. */
+        List<Slot> periods(Resource resource, Slot session) {
+            if (resource.isClass()) {
+                return own;
             }
-            continues = own; // a lesson that a substitute has taken stays open
+            Map<Instant, Slot> runs = new TreeMap<>();
+            for (Slot slot : own) {
+                // Start times can overlap: the 17:30 lesson is closed only until 18:00 if a substitute takes over then.
+                Instant handover = otherStarts.stream()
+                        .filter(slot.start()::isBefore)
+                        .findFirst()
+                        .orElse(Instant.MAX);
+                runs.merge(
+                        handover,
+                        new Slot(slot.start(), Collections.min(List.of(slot.end(), handover))),
+                        (run, next) -> new Slot(run.start(), Collections.max(List.of(run.end(), next.end()))));
+            }
+            Stream<Slot> duringClass = runs.values().stream()
+                    .filter(session::overlaps)
+                    .map(session::intersection)
+                    .filter(period -> own.stream().anyMatch(period::overlaps));
+            return Stream.concat(runs.values().stream(), duringClass).distinct().toList();
         }
-        if (!periods.contains(session) && open.stream().filter(teaches).anyMatch(session::overlaps)) {
-            periods.add(session);
-        }
-        return periods;
     }
 
     private Filter upcoming(Resource resource, Slot period) {

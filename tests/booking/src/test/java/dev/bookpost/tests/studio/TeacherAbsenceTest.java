@@ -10,6 +10,8 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** On Tuesday, a teacher has classes at 16:00 and 19:00, and gives private lessons from 14:00 to 18:00. */
 class TeacherAbsenceTest extends StudioFixture {
@@ -100,5 +102,51 @@ class TeacherAbsenceTest extends StudioFixture {
         assertThat(close()).contains("Select at least one time");
         assertThat(close(time(lesson, 40, 41), "nonsense")).contains("This value is invalid");
         book(member, lesson, 40);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {30, 60})
+    void a_substitutes_lesson_stays_when_every_offered_time_is_closed(int everyMinutes) {
+        edit(lesson, "'everyMinutes': " + everyMinutes);
+        cancelClass();
+        substitute(lesson, 40, "Stand-in " + teacher);
+        book(member, lesson, 39);
+        book(member, lesson, 40);
+        book(member, lesson, 41);
+
+        closeAll();
+
+        assertThat(bookings(member, "status")).containsExactly("CANCELLED", "CONFIRMED", "CANCELLED");
+    }
+
+    @Test
+    void a_colleagues_lessons_stay_around_one_that_the_teacher_had_taken_over() {
+        UUID other = resource("Colleague " + teacher, 1, "09:00-13:00");
+        edit(other, "'everyMinutes': 30");
+        substitute(other, 35, teacher);
+        book(member, other, 34);
+        book(member, other, 35);
+        book(member, other, 36);
+        cancelClass();
+
+        closeAll();
+
+        assertThat(bookings(member, "status")).containsExactly("CONFIRMED", "CANCELLED", "CONFIRMED");
+    }
+
+    @Test
+    void a_substitute_who_was_found_while_the_page_was_open_keeps_the_lesson() {
+        book(member, lesson, 38);
+        cancelClass();
+        substitute(lesson, 38, "Stand-in " + teacher);
+
+        String page = close(time(lesson, 38, 42));
+
+        assertThat(bookings(member, "status")).containsExactly("CONFIRMED");
+        assertThat(page).contains("These times have changed", time(lesson, 39, 42));
+    }
+
+    private void closeAll() {
+        close(offered(STUDIO.operator.page(classList(group, 40))).toArray(String[]::new));
     }
 }
