@@ -125,8 +125,14 @@ public record MailLinkPages(Pages pages) {
     /** Returns the page that shows the result, or nothing if the member has declined. */
     private Optional<String> joinIfAccepted(Member member, RequestedWaitlist waitlist, Form form) {
         pages.factory().newcomers().dropWaitlistRequest(member);
-        return waitlist.acceptedIn(form)
-                .map(request -> Destination.afterJoining(request, pages.factory().newcomers().join(member, request)));
+        if (waitlist.isDeclinedIn(form)) {
+            return Optional.empty();
+        }
+        // A request that was made after this page had opened is not accepted, so the next page asks about it.
+        boolean joined = waitlist.acceptedIn(form)
+                .map(request -> pages.factory().newcomers().join(member, request))
+                .orElse(false);
+        return Optional.of(Destination.afterJoining(waitlist.request(), joined));
     }
 
     /**
@@ -144,9 +150,11 @@ public record MailLinkPages(Pages pages) {
         if (password == null || members.hasNoPassword(member.email().value())) {
             return false;
         }
-        pages.signIn(ctx, usedBefore
+        Members.Session session = usedBefore
                 ? pages.limited().signIn(ctx, member.email().value(), password)
-                : members.signIn(member.email().value(), password, ctx.userAgent()));
+                : members.signIn(member.email().value(), password, ctx.userAgent());
+        Member signedIn = pages.useCases().accounts().adoptLanguage(session.member(), pages.page(ctx).texts().locale());
+        pages.signIn(ctx, new Members.Session(signedIn, session.token()));
         return true;
     }
 

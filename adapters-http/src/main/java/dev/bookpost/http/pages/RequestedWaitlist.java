@@ -36,9 +36,14 @@ record RequestedWaitlist(Page page, WaitlistRequest request) {
         return form.has("offered") ? form : new Form(page, Map.of("note", List.of(request.note())), null);
     }
 
-    /** Returns the request with the form's note, unless it was declined. */
+    /** Whether the page showed a request, and the member cleared its checkbox. */
+    boolean isDeclinedIn(Form form) {
+        return form.has("offered") && form.typed("waitlist").isEmpty();
+    }
+
+    /** Returns the request with the form's note, if the page showed this very request and the member accepted it. */
     Optional<WaitlistRequest> acceptedIn(Form form) {
-        return isSelected(form)
+        return form.typed("waitlist").equals(key())
                 ? Optional.of(new WaitlistRequest(request.resourceId(), request.slot(), form.typed("note")))
                 : Optional.empty();
     }
