@@ -51,7 +51,8 @@ record BookingCall(Context ctx, BookingRequest request) {
     <T> T withinLimits(Limits limits, BooleanSupplier changesNothing, Supplier<T> change) {
         limits.countBooking(ctx, actor(), false);
         return request.hasUnconfirmedMailbox() && !changesNothing.getAsBoolean()
-                ? limits.countMail(ctx, actor().email().value(), change)
+                ? limits.countMail(
+                        ctx, useCases().newcomers().addressToConfirm(actor()).value(), change)
                 : change.get();
     }
 

@@ -3,6 +3,7 @@ package dev.bookpost.http.legacy;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
+import dev.bookpost.application.internal.UseCaseFactory;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.booking.Occupancy;
 import dev.bookpost.domain.booking.Slot;
@@ -65,7 +66,11 @@ public record LegacyRoutes(UseCases useCases) implements HttpExtension {
             ctx.status(202);
             return;
         }
-        limits.countMail(ctx, member.email().value(), () -> {
+        String address = UseCaseFactory.of(useCases.bookings())
+                .newcomers()
+                .addressToConfirm(member)
+                .value();
+        limits.countMail(ctx, address, () -> {
             useCases.members().resendConfirmation(member);
             return ctx.status(202);
         });

@@ -132,7 +132,7 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
                 Wish wish = choice.wish();
                 Waitlists waitlists = pages.useCases().waitlists();
                 if (unconfirmed && !member.role().runsDesk()) {
-                    limits.countMail(ctx, member.email().value(), () -> {
+                    limits.countMail(ctx, mailbox(member), () -> {
                         waitlists.joinOnceConfirmed(member, wish.resourceId(), wish.slot(), wish.note());
                         return null;
                     });
@@ -148,7 +148,7 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
                     : pages.useCases().bookings().reschedule(
                             member, choice.moving().booking().id(), choice.wish().slot());
             boolean usesMailbox = unconfirmed && !pages.factory().request(member).isRepeat(choice.wish().requestKey());
-            pages.go(ctx, usesMailbox ? limits.countMail(ctx, member.email().value(), change) : change.get());
+            pages.go(ctx, usesMailbox ? limits.countMail(ctx, mailbox(member), change) : change.get());
         } catch (Refusal refusal) {
             Choice choice = choice(ctx, form.refused(ctx, refusal));
             boolean aboutTime = refusal.code() == Code.SLOT_TAKEN || !refusal.alternatives().isEmpty();
@@ -158,5 +158,9 @@ public record ChoicePages(Pages pages, SignInPages signIn, Limits limits) {
                 pages.factory().newcomers().sendWelcomeUnlessHeld(needsWelcome);
             }
         }
+    }
+
+    private String mailbox(Member unconfirmed) {
+        return pages.factory().newcomers().addressToConfirm(unconfirmed).value();
     }
 }

@@ -4,6 +4,7 @@ import static dev.bookpost.persistence.generated.Tables.MEMBER_TOKEN;
 
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Token;
+import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.studio.internal.AccountLinkRepository;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.NullMarked;
@@ -17,6 +18,15 @@ record JooqAccountLinkRepository(DSLContext db) implements AccountLinkRepository
                 .where(MEMBER_TOKEN.MEMBER_ID.eq(member.id()))
                 .and(MEMBER_TOKEN.PURPOSE.in(Token.Purpose.CONFIRM.name(), Token.Purpose.RESET.name()))
                 .and(MEMBER_TOKEN.DIGEST.ne(Token.digest(token)))
+                .execute();
+    }
+
+    @Override
+    public void revokeConfirmations(Member member, EmailAddress address) {
+        db.deleteFrom(MEMBER_TOKEN)
+                .where(MEMBER_TOKEN.MEMBER_ID.eq(member.id()))
+                .and(MEMBER_TOKEN.PURPOSE.eq(Token.Purpose.CONFIRM.name()))
+                .and(MEMBER_TOKEN.ABOUT.eq(address.value()))
                 .execute();
     }
 }

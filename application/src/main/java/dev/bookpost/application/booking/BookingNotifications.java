@@ -2,6 +2,7 @@ package dev.bookpost.application.booking;
 
 import dev.bookpost.application.booking.internal.BookingEmails;
 import dev.bookpost.application.booking.internal.BookingFacts;
+import dev.bookpost.application.booking.internal.ConfirmationLinks;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingMails;
@@ -161,13 +162,12 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
         Member member = locks.member(booking.memberId());
         boolean needsAddress =
                 isPending(booking) && waitsForAddress(member) && !new BookingFacts(tx).isVouchedFor(booking);
-        Token confirmation = needsAddress
-                ? tx.members()
-                        .issue(member, Token.Purpose.CONFIRM, member.email().value(), clock.instant())
-                : null;
+        ConfirmationLinks links = new ConfirmationLinks(tx, clock.instant());
+        Member recipient = needsAddress ? member.withUnconfirmed(links.addressOf(member)) : member;
+        Token confirmation = needsAddress ? links.issue(member, recipient.email()) : null;
         if (member.hasEmail()) {
             boolean fromWaitlist = event instanceof BookingEvent.Created created && created.fromWaitlist();
-            send(BookingMails.about(booking, movedFrom, resource, member, confirmation, fromWaitlist), event, locks);
+            send(BookingMails.about(booking, movedFrom, resource, recipient, confirmation, fromWaitlist), event, locks);
         }
         if (isPending(booking) && !needsAddress) {
             requestApproval(locks, List.of(booking));

@@ -3,6 +3,7 @@ package dev.bookpost.application.member;
 import dev.bookpost.application.booking.BookingLifecycle;
 import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.Reminders;
+import dev.bookpost.application.booking.internal.ConfirmationLinks;
 import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Page;
@@ -11,13 +12,11 @@ import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.member.MemberMails;
 import dev.bookpost.domain.member.MemberRepository.Account;
 import dev.bookpost.domain.member.MemberRepository.Login;
 import dev.bookpost.domain.member.MemberRepository.Proof;
 import dev.bookpost.domain.member.Passwords;
 import dev.bookpost.domain.member.Role;
-import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.member.Token.Purpose;
 import dev.bookpost.domain.member.internal.MemberFilter;
 import dev.bookpost.domain.outbox.EmailAddress;
@@ -88,12 +87,15 @@ public record Accounts(
         EmailAddress wanted = Member.parseAddress(email).orElseThrow(() -> new Refusal(Map.of("email", "fault.email")));
         prove(member, password);
         transactions.run(tx -> {
-            if (tx.members().find(wanted).isPresent()) {
+            Member current = tx.members().lock(member.id()).orElseThrow(Refusal::notFound);
+            ConfirmationLinks links = new ConfirmationLinks(tx, clock.instant());
+            boolean undoesCorrection = !current.emailConfirmed() && wanted.equals(current.email())
+                    && !wanted.equals(links.addressOf(current));
+            if (!undoesCorrection && tx.members().find(wanted).isPresent()) {
                 throw new Refusal(Code.EMAIL_TAKEN);
             }
-            tx.members().revokeEmailChanges(tx.members().lock(member.id()).orElseThrow(Refusal::notFound));
-            Token token = tx.members().issue(member, Purpose.CONFIRM, wanted.value(), clock.instant());
-            tx.outbox().add(MemberMails.emailChange(member, wanted, tx.resources().studio(), token));
+            tx.members().revokeEmailChanges(current);
+            links.send(current, wanted);
         });
     }
 

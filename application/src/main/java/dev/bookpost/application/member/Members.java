@@ -1,6 +1,7 @@
 package dev.bookpost.application.member;
 
 import dev.bookpost.application.booking.Approvals;
+import dev.bookpost.application.booking.internal.ConfirmationLinks;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
@@ -74,8 +75,7 @@ public record Members(Transactions transactions, Approvals approvals, Passwords 
         transactions.run(tx -> {
             Member member = tx.members().lock(caller.id()).orElseThrow(Refusal::notFound);
             if (!member.emailConfirmed()) {
-                Token token = tx.members().issue(member, Purpose.CONFIRM, member.email().value(), clock.instant());
-                tx.outbox().add(MemberMails.welcome(member, tx.resources().studio(), token));
+                new ConfirmationLinks(tx, clock.instant()).send(member);
             }
         });
     }

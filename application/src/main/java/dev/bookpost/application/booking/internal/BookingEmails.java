@@ -142,7 +142,7 @@ public record BookingEmails(Transaction tx) {
                         times.day(dates.getLast().slot().start()));
     }
 
-    private static MailWords withParagraph(MailWords words, String paragraph) {
+    static MailWords withParagraph(MailWords words, String paragraph) {
         return paragraph.isEmpty()
                 ? words
                 : new MailWords(words.subject(), words.first() + "\n\n" + paragraph, words.second());

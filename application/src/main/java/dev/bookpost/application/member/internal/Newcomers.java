@@ -1,5 +1,6 @@
 package dev.bookpost.application.member.internal;
 
+import dev.bookpost.application.booking.internal.ConfirmationLinks;
 import dev.bookpost.application.waitlist.Waitlists;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Transaction;
@@ -8,7 +9,6 @@ import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.MemberMails;
-import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.studio.internal.WaitlistRequestRepository;
 import dev.bookpost.domain.studio.internal.WaitlistRequestRepository.WaitlistRequest;
@@ -40,14 +40,7 @@ public record Newcomers(Transactions transactions, Waitlists waitlists, Clock cl
                 .ifPresent(member -> {
                     tx.outbox().withdraw(MemberMails.WELCOME, member.id());
                     if (upcoming(tx, member).stream().noneMatch(Newcomers::isHeld)) {
-                        Token token = tx.members()
-                                .issue(
-                                        member,
-                                        Token.Purpose.CONFIRM,
-                                        member.email().value(),
-                                        clock.instant());
-                        tx.outbox()
-                                .add(MemberMails.welcome(member, tx.resources().studio(), token));
+                        new ConfirmationLinks(tx, clock.instant()).send(member);
                     }
                 }));
     }
@@ -69,9 +62,7 @@ public record Newcomers(Transactions transactions, Waitlists waitlists, Clock cl
 
     /** Returns where the latest confirmation link went: the account's address, or its correction. */
     public EmailAddress addressToConfirm(Member member) {
-        return transactions
-                .call(tx -> tx.members().requestedAddress(member, clock.instant()))
-                .orElse(member.email());
+        return transactions.call(tx -> new ConfirmationLinks(tx, clock.instant()).addressOf(member));
     }
 
     private List<Booking> upcoming(Transaction tx, Member member) {

@@ -2,6 +2,7 @@ package dev.bookpost.domain.studio.internal;
 
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.studio.StudioRepositories;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -23,4 +24,7 @@ public interface AccountLinkRepository {
 
     /** Revokes the member's links, apart from the one with this token. Sessions stay open. */
     void revokeAllExcept(Member member, String token);
+
+    /** Revokes the member's confirmation links that were sent to this address. */
+    void revokeConfirmations(Member member, EmailAddress address);
 }

@@ -41,15 +41,15 @@ class ConfirmationSessionsTest {
         String booking = app.post("/api/bookings", TestStudio.request(STUDIO.resource("'capacity': 1"), 34, 35))
                 .expect(201)
                 .text("id");
+        String ofBooking = STUDIO.token(email);
         String reset = requestReset();
-        String change = requestChange();
 
         confirm(onPage, link, "password", PASSWORD);
 
         assertThat(app.get("/api/bookings/" + booking).expect(200).text("status"))
                 .isEqualTo("CONFIRMED");
         reset(reset).expect(400);
-        app.post("/api/members/confirm", "{'token': '" + change + "'}").expect(400);
+        app.post("/api/members/confirm", "{'token': '" + ofBooking + "'}").expect(400);
         confirm(onPage, link, "password", PASSWORD); // the button may be pressed twice
         signIn(PASSWORD).expect(201);
     }

@@ -198,7 +198,8 @@ class NewcomerTest {
         signUp("waitlist=1");
         OWNER.post("/api/bookings/" + early + "/cancel", "").expect(200);
 
-        assertThat(mailApp.send(link("confirm"), OWN_PASSWORD))
+        String accepted = "waitlist=" + Browser.valueOf("waitlist", mailApp.open(link("confirm")));
+        assertThat(mailApp.send(link("confirm"), OWN_PASSWORD, "offered=1", accepted))
                 .contains("not on the waitlist", "Confirm your booking", "16:00 – 17:00");
         assertThat(waiting()).isEmpty();
     }
@@ -292,5 +293,123 @@ class NewcomerTest {
                 .allValues("Set-Cookie")
                 .toString()
                 .replaceFirst(".*language=(\\w+).*", "$1");
+    }
+
+    private String correctTo(String address) {
+        first.send("/account", "part=email", "email=" + address, "password=typed by anyone");
+        assertThat(first.status()).isEqualTo(200);
+        return address;
+    }
+
+    private void signUpWithoutBooking() {
+        first.send("/sign-in", "who=new", "name=Zoe", "email=" + email, "newPassword=typed by anyone");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"waitlist", "booking", "resend"})
+    void after_a_correction_every_link_goes_to_the_corrected_address(String cause) {
+        signUpWithoutBooking();
+        String corrected = correctTo(TestStudio.newEmail());
+        String earlier = STUDIO.token(corrected);
+
+        switch (cause) {
+            case "waitlist" -> {
+                fill();
+                first.send(choice, "waitlist=1");
+            }
+            case "booking" -> first.send(choice, "key=first");
+            default ->
+                STUDIO.useCases
+                        .members()
+                        .resendConfirmation(STUDIO.useCases
+                                .members()
+                                .signIn(email, "typed by anyone", "app")
+                                .member());
+        }
+
+        assertThat(queued()).isEmpty();
+        assertThat(STUDIO.token(corrected)).isNotEqualTo(earlier);
+        mailApp.send("/confirm?token=" + STUDIO.token(corrected), "currentPassword=typed by anyone");
+        assertThat(mailApp.open("/account")).contains(corrected).doesNotContain(email);
+    }
+
+    @Test
+    void a_correction_ends_the_links_that_went_to_the_mistyped_address() {
+        signUp("again=");
+        String link = link("confirm");
+        correctTo(TestStudio.newEmail());
+
+        assertThat(mailApp.send(link, OWN_PASSWORD)).contains("This link has expired");
+        assertThat(isSignedIn(first)).isTrue();
+    }
+
+    @Test
+    void corrections_cannot_keep_the_owner_of_an_address_from_claiming_it() {
+        signUpWithoutBooking();
+        correctTo(TestStudio.newEmail());
+        mailApp.send("/sign-in", "forgot=1", "email=" + email);
+        String reset = link("reset");
+        String other = correctTo(TestStudio.newEmail());
+
+        mailApp.send(reset, OWN_PASSWORD);
+
+        assertThat(isSignedIn(mailApp)).isTrue();
+        assertThat(isSignedIn(first)).isFalse();
+        assertThat(first.open("/confirm?token=" + STUDIO.token(other))).contains("This link has expired");
+    }
+
+    @Test
+    void a_correction_can_be_taken_back() {
+        signUp("again=");
+        String wrong = correctTo(TestStudio.newEmail());
+        String wrongLink = "/confirm?token=" + STUDIO.token(wrong);
+        correctTo(email);
+
+        assertThat(first.open(wrongLink)).contains("This link has expired");
+        assertThat(first.send(link("confirm"))).contains("See you then");
+    }
+
+    @Test
+    void the_email_names_the_waitlist_but_not_the_note_that_a_stranger_may_have_typed() {
+        fill();
+        signUp("waitlist=1");
+        String welcome = latestText(email);
+
+        assertThat(List.of(welcome, latestText(correctTo(TestStudio.newEmail()))))
+                .allSatisfy(text -> assertThat(text)
+                        .contains("waitlist", "Room", "Tuesday 2 March, 16:00")
+                        .doesNotContain("Knee"));
+    }
+
+    private static String latestText(String address) {
+        return QueuedEmails.compose(STUDIO.db
+                        .fetch("select * from email_outbox where recipient = ? order by seq", address)
+                        .getLast())
+                .getPlainText();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"other=, more=", "offered=1, waitlist=a time that she saw earlier"})
+    void a_waitlist_that_the_confirmation_page_did_not_show_is_offered_afterwards(String offered, String answer) {
+        fill();
+        signUp("waitlist=1");
+
+        String page = mailApp.send(link("confirm"), OWN_PASSWORD, offered, answer);
+
+        assertThat(waiting()).isEmpty();
+        assertThat(page).contains("not on the waitlist", "16:00 – 17:00", "name=\"waitlist\"");
+    }
+
+    @Test
+    void a_first_sign_in_through_a_link_also_sets_the_language() {
+        new Staff(STUDIO.transactions, STUDIO.useCases.members().passwords())
+                .add(new EmailAddress(email), Role.OPERATOR, TestStudio.PASSWORD);
+        mailApp.send("/sign-in?language=ko", "forgot=1", "email=" + email);
+
+        mailApp.send(link("reset"), OWN_PASSWORD);
+
+        assertThat(mailApp.open("/account")).contains("<html lang=\"ko\"");
+        assertThat(STUDIO.column("select locale from member where email = ?", email))
+                .containsExactly("ko");
     }
 }

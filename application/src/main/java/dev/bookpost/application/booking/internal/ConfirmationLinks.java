@@ -1,0 +1,88 @@
+package dev.bookpost.application.booking.internal;
+
+import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.booking.MailWords;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Studio;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.member.MemberMails;
+import dev.bookpost.domain.member.Token;
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.NewMail;
+import dev.bookpost.domain.studio.internal.AccountLinkRepository;
+import dev.bookpost.domain.studio.internal.WaitlistRequestRepository;
+import dev.bookpost.domain.text.Texts;
+import dev.bookpost.domain.text.Times;
+import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Issues the links that confirm an address, under the member's lock. Once a member has corrected an unconfirmed address, links go only
+ * to the correction, because the first address may be a stranger's. Reset links still go there, so its owner can always claim it.
+ */
+@NullMarked
+public record ConfirmationLinks(Transaction tx, Instant now) {
+
+    /** Returns where an unconfirmed member's links go: the account's address, or its correction. */
+    public EmailAddress addressOf(Member member) {
+        return tx.members().requestedAddress(member, now).orElse(member.email());
+    }
+
+    /** Returns a new link for this address. If it is a correction, the links to the first address end. */
+    public Token issue(Member member, EmailAddress address) {
+        if (!member.emailConfirmed() && !address.equals(member.email())) {
+            AccountLinkRepository.of(tx).ifPresent(links -> links.revokeConfirmations(member, member.email()));
+            tx.outbox().withdraw(MemberMails.WELCOME, member.id());
+        }
+        return tx.members().issue(member, Token.Purpose.CONFIRM, address.value(), now);
+    }
+
+    /** Emails a new link to the address that the member has yet to confirm. */
+    public void send(Member member) {
+        send(member, addressOf(member));
+    }
+
+    /** Emails a new link to this address, and names the waitlist that the member has asked to join. */
+    public void send(Member member, EmailAddress address) {
+        Token token = issue(member, address);
+        Studio studio = tx.resources().studio();
+        NewMail email = address.equals(member.email())
+                ? MemberMails.welcome(member, studio, token)
+                : MemberMails.emailChange(member, address, studio, token);
+        tx.outbox()
+                .add(aboutWaitlist(member)
+                        .map(text -> withParagraph(email, text))
+                        .orElse(email));
+    }
+
+    private Optional<String> aboutWaitlist(Member member) {
+        Texts texts = new Texts(member.locale());
+        return WaitlistRequestRepository.of(tx)
+                .flatMap(requests -> requests.find(member.id()))
+                .filter(request ->
+                        !member.emailConfirmed() && request.slot().start().isAfter(now))
+                .map(request -> {
+                    Resource resource = tx.resources().get(request.resourceId());
+                    return texts.get(
+                            "remark.waitlist",
+                            resource.name().in(member.locale()),
+                            new Times(texts, resource.rules().zone())
+                                    .dayAndClock(request.slot().start()));
+                });
+    }
+
+    private static NewMail withParagraph(NewMail email, String paragraph) {
+        MemberMails.Contents old = (MemberMails.Contents) email.contents();
+        MailWords words = BookingEmails.withParagraph(old.words(), paragraph);
+        return new NewMail(
+                email.kind(),
+                email.reference(),
+                email.group(),
+                email.recipient(),
+                email.locale(),
+                new MemberMails.Contents(old.studio(), old.text(), words, old.page(), old.token()),
+                email.dueAt(),
+                email.expiresAt());
+    }
+}
