@@ -86,9 +86,10 @@ public enum TextEncoding {
     private static byte[] quote(byte[] text) {
         ByteArrayBuilder out = new ByteArrayBuilder(text.length + text.length / 4);
         int column = 0;
-        for (int i = 0; i < text.length; i++) {
+        int i = 0;
+        while (i < text.length) {
             if (isLineBreak(text[i])) {
-                out.append(text[i]);
+                out.append(text[i++]);
                 column = 0;
                 continue;
             }
@@ -103,12 +104,25 @@ public enum TextEncoding {
                 out.append(HEX.toHighHexDigit(text[i]));
                 out.append(HEX.toLowHexDigit(text[i]));
                 column += 3;
+                i++;
             } else {
-                out.append(text[i]);
-                column++;
+                int length = 1 + countLiteral(text, i + 1, WRAP_AFTER - column);
+                out.write(text, i, length);
+                column += length;
+                i += length;
             }
         }
         return out.toByteArray();
+    }
+
+    /** Counts bytes that can be copied in the middle of a line. A final space is left out, because the line may end there. */
+    private static int countLiteral(byte[] text, int start, int limit) {
+        int stop = Math.min(text.length, start + limit);
+        int end = start;
+        while (end < stop && text[end] >= ' ' && text[end] <= '~' && text[end] != '=') {
+            end++;
+        }
+        return end > start && text[end - 1] == ' ' ? end - start - 1 : end - start;
     }
 
     private static boolean needsEscape(byte[] text, int index, int column) {
