@@ -11,6 +11,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
@@ -23,6 +25,7 @@ final class BookingBench {
     private static final int MEMBERS = 5_000;
     private static final int SEATS = 20;
     private static final int WARM_UP_ROUNDS = 3;
+    private static final int PAIRED_ROUNDS = 7;
     private static final Duration RETRY_AFTER = Duration.ofSeconds(5);
 
     private record Round(double reads, double refusals, double accepted, double idleMillis, double busyMillis) {}
@@ -33,6 +36,7 @@ final class BookingBench {
     private final Instant firstHour;
     private final List<UUID> rooms;
     private final AtomicInteger bookings = new AtomicInteger();
+    private final List<Round> rounds = new ArrayList<>();
 
     private BookingBench(BenchRun run, Installation site) throws IOException {
         this.site = site;
@@ -47,45 +51,74 @@ final class BookingBench {
     }
 
     static void rush(BenchRun run) throws IOException, ExecutionException, InterruptedException {
-        try (Installation site = new Installation(run)) {
-            BookingBench bench = new BookingBench(run, site);
-            List<Round> rounds = new ArrayList<>();
-            for (int round = 1 - WARM_UP_ROUNDS; round <= run.rounds(); round++) {
-                run.progress(round > 0 ? "round " + round : "warm-up round " + (round + WARM_UP_ROUNDS));
-                rounds.add(bench.round());
-            }
-            rounds.subList(0, WARM_UP_ROUNDS).clear();
-            run.report(
-                    "Signed-in reads per second",
-                    rounds.stream().map(Round::reads).toList());
-            run.report(
-                    "Accepted bookings per second",
-                    rounds.stream().map(Round::accepted).toList());
-            run.report(
-                    "Refused bookings for a full class, per second",
-                    rounds.stream().map(Round::refusals).toList());
-            run.report(
-                    "Rate of refused bookings / rate of reads",
-                    rounds.stream()
-                            .map(round -> round.refusals() / round.reads())
-                            .toList());
-            run.report(
-                    "Time to book another room: during the rush / when idle",
-                    rounds.stream()
-                            .map(round -> round.busyMillis() / round.idleMillis())
-                            .toList());
-            run.report(
-                    "Rate of accepted bookings across 31 rooms / rate of reads",
-                    rounds.stream()
-                            .map(round -> round.accepted() / round.reads())
-                            .toList());
+        String baseline = System.getProperty("bench.baseline.service");
+        if (baseline == null) {
+            rushAlone(run);
+        } else {
+            rushInTurns(run, baseline);
         }
     }
 
-    private Round round() throws ExecutionException, InterruptedException {
-        while (site.sql.fetchExists(DSL.table("email_outbox"), DSL.condition("not dead and due_at <= now()"))) {
-            TimeUnit.MILLISECONDS.sleep(50); // emails from the previous round would slow down the baseline
+    /** Compares the service with another release's. Which of them goes first changes in every round. */
+    private static void rushInTurns(BenchRun run, String baselineClassPath)
+            throws IOException, ExecutionException, InterruptedException {
+        try (Installation site = new Installation(run);
+                Installation baseline = new Installation(run, baselineClassPath)) {
+            List<BookingBench> both = List.of(new BookingBench(run, site), new BookingBench(run, baseline));
+            for (int round = 1 - WARM_UP_ROUNDS; round <= (run.quick() ? 1 : PAIRED_ROUNDS); round++) {
+                for (BookingBench bench : round % 2 == 0 ? both : both.reversed()) {
+                    bench.runRound(run, round);
+                }
+            }
+            both.getFirst().report(run);
+            BiConsumer<String, Function<Round, Double>> compare = (what, rate) -> run.reportRatio(
+                    "Rate of " + what + " / the baseline's",
+                    both.getFirst().values(rate),
+                    both.getLast().values(rate));
+            compare.accept("reads", Round::reads);
+            compare.accept("accepted bookings", Round::accepted);
+            compare.accept("refused bookings", Round::refusals);
         }
+    }
+
+    private static void rushAlone(BenchRun run) throws IOException, ExecutionException, InterruptedException {
+        try (Installation site = new Installation(run)) {
+            BookingBench bench = new BookingBench(run, site);
+            for (int round = 1 - WARM_UP_ROUNDS; round <= run.rounds(); round++) {
+                bench.runRound(run, round);
+            }
+            bench.report(run);
+        }
+    }
+
+    private void report(BenchRun run) {
+        run.report("Signed-in reads per second", values(Round::reads));
+        run.report("Accepted bookings per second", values(Round::accepted));
+        run.report("Refused bookings for a full class, per second", values(Round::refusals));
+        run.reportRatio("Rate of refused bookings / rate of reads", values(Round::refusals), values(Round::reads));
+        run.reportRatio(
+                "Time to book another room: during the rush / when idle",
+                values(Round::busyMillis),
+                values(Round::idleMillis));
+        run.reportRatio(
+                "Rate of accepted bookings across 31 rooms / rate of reads",
+                values(Round::accepted),
+                values(Round::reads));
+    }
+
+    private List<Double> values(Function<Round, Double> measure) {
+        return rounds.stream().skip(WARM_UP_ROUNDS).map(measure).toList();
+    }
+
+    private void runRound(BenchRun run, int round) throws ExecutionException, InterruptedException {
+        run.progress(round > 0 ? "round " + round : "warm-up round " + (round + WARM_UP_ROUNDS));
+        rounds.add(measure());
+        while (site.sql.fetchExists(DSL.table("email_outbox"), DSL.condition("not dead and due_at <= now()"))) {
+            TimeUnit.MILLISECONDS.sleep(50); // this round's emails would slow down the next round's reads
+        }
+    }
+
+    private Round measure() throws ExecutionException, InterruptedException {
         site.sql.execute("analyze");
         Load reads = new Load(port, CONNECTIONS, millis, (http, i) -> http.send(i + 1, "GET /api/members/me", ""))
                 .await(200);

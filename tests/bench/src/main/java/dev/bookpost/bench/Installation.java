@@ -39,9 +39,16 @@ final class Installation implements AutoCloseable {
     final HikariDataSource pool = new HikariDataSource();
     final DSLContext sql = DSL.using(pool, SQLDialect.POSTGRES);
     final Sink sink;
+    private final String classPath;
     private final List<Process> processes = new CopyOnWriteArrayList<>();
 
     Installation(BenchRun run) throws IOException {
+        this(run, System.getProperty("bench.classpath", System.getProperty("java.class.path")));
+    }
+
+    /** Runs the service from this class path, on the current schema. */
+    Installation(BenchRun run, String classPath) throws IOException {
+        this.classPath = classPath;
         String name = "bench" + System.nanoTime();
         DSL.using(run.server().dataSource("postgres"), SQLDialect.POSTGRES)
                 .createDatabase(name)
@@ -63,7 +70,7 @@ final class Installation implements AutoCloseable {
         Optional.ofNullable(System.getProperty("bench.jvm")).ifPresent(command::add);
         command.addAll(List.of(
                 "-cp",
-                System.getProperty("bench.classpath", System.getProperty("java.class.path")),
+                classPath,
                 Main.class.getName(),
                 "serve",
                 "--db-url=" + pool.getJdbcUrl(),

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -31,6 +32,29 @@ final class LibraryBench {
         try (Installation site = new Installation(run)) {
             compare(run, site, "no JVM options", List.of());
             compare(run, site, "StreamProvider set on both", List.of(FAST_LOOKUP));
+        }
+        String baseline = System.getProperty("bench.baseline");
+        if (baseline != null) {
+            compareWithRelease(run, Path.of(baseline));
+        }
+    }
+
+    /** Which library goes first changes in every round. */
+    private static void compareWithRelease(BenchRun run, Path jar) throws IOException, InterruptedException {
+        try (Installation site = new Installation(run);
+                Installation otherSite = new Installation(run);
+                LibraryPeers current = new LibraryPeers(site, site.sink.port(), List.of());
+                LibraryPeers baseline = new LibraryPeers(otherSite, otherSite.sink.port(), List.of(), jar)) {
+            List<LibraryPeers> turns = new ArrayList<>(List.of(current, baseline));
+            List<Double> ratios = new ArrayList<>();
+            for (int round = -1; round <= (run.quick() ? 1 : ROUNDS); round++) {
+                run.progress(round < 1 ? "baseline: warming up" : "baseline: round " + round);
+                double first = turns.getFirst().sendWithLibrary(run.size(EMAILS));
+                double second = turns.getLast().sendWithLibrary(run.size(EMAILS));
+                ratios.add(turns.getFirst().equals(current) ? first / second : second / first);
+                Collections.reverse(turns);
+            }
+            run.report("Our rate / the baseline's, no JVM options", ratios.subList(2, ratios.size()));
         }
     }
 

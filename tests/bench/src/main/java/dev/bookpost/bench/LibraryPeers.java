@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.github.kagkarlsson.scheduler.serializer.Serializer;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -13,10 +14,16 @@ import org.jspecify.annotations.NullMarked;
 final class LibraryPeers implements AutoCloseable {
 
     private final Installation site;
+    private final String classPath;
     private final Process library;
     private final Process scheduler;
 
     LibraryPeers(Installation site, int smtpPort, List<String> jvmOptions) throws IOException {
+        this(site, smtpPort, jvmOptions, LibraryBench.library());
+    }
+
+    LibraryPeers(Installation site, int smtpPort, List<String> jvmOptions, Path jar) throws IOException {
+        classPath = LibraryBench.classPath("postgresql", jar);
         this.site = site;
         site.sql.execute("drop table if exists scheduled_tasks");
         site.sql.execute(Peers.CREATE_TASKS);
@@ -56,12 +63,7 @@ final class LibraryPeers implements AutoCloseable {
         List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java"));
         command.addAll(jvmOptions);
         command.addAll(List.of(
-                "-cp",
-                LibraryBench.classPath("postgresql"),
-                LibraryPeer.class.getName(),
-                peer,
-                site.pool.getJdbcUrl(),
-                String.valueOf(smtpPort)));
+                "-cp", classPath, LibraryPeer.class.getName(), peer, site.pool.getJdbcUrl(), String.valueOf(smtpPort)));
         return new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
