@@ -39,11 +39,12 @@ class LinksTest {
     }
 
     @Test
-    void the_readme_lists_every_page() throws IOException {
-        assertThat(Page.read(Shell.PROJECT.resolve("README.md")).links())
+    void the_index_lists_every_page() throws IOException {
+        assertThat(Page.read(Shell.PROJECT.resolve("docs/README.md")).links())
                 .containsAll(Page.all().stream()
                         .map(Page::name)
-                        .filter(name -> name.startsWith("docs/"))
+                        .filter(name -> name.startsWith("docs/") && !name.equals("docs/README.md"))
+                        .map(name -> name.substring("docs/".length()))
                         .toList());
     }
 
