@@ -17,6 +17,7 @@ import dev.bookpost.http.UseCases;
 import dev.bookpost.http.internal.ListFilters;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
+import io.javalin.http.HttpResponseException;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.UUID;
@@ -65,7 +66,7 @@ record WaitlistApi(UseCases useCases, Limits limits) {
     private static boolean isAskedByMember(Context ctx) {
         try {
             return Json.MAPPER.readTree(ctx.bodyAsBytes()).path("memberAsked").asBoolean();
-        } catch (IOException notJson) {
+        } catch (IOException | HttpResponseException unreadableOrTooLarge) {
             return false;
         }
     }

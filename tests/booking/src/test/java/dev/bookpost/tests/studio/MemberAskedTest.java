@@ -170,6 +170,11 @@ class MemberAskedTest {
     }
 
     @Test
+    void accepting_ignores_a_body_that_is_too_large_to_read() {
+        accepting_ignores_a_body_that_it_cannot_read(" ".repeat(65 * 1024));
+    }
+
+    @Test
     void her_mailbox_is_limited_to_the_emails_that_were_sent() {
         unconfirm();
         UUID room = STUDIO.resource("'capacity': 1");
