@@ -3,6 +3,8 @@ package dev.bookpost.tests.library;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.tests.providers.SesStandIn;
+import dev.bookpost.tests.providers.StandIn;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -51,6 +53,27 @@ class AddressSpellingTest extends HostApplication {
         outbox.sendDue();
         assertThat(outbox.status(id).orElseThrow().log().getLast().text())
                 .contains("case-sensitive", "verify Hello@Shop.example exactly");
+    }
+
+    @Test
+    void the_ses_api_gets_one_spelling_too() {
+        try (StandIn ses = StandIn.of("ses")) {
+            ses.always(SesStandIn.error(
+                    400, "MessageRejected", "Email address is not verified. Failed: Hello@Shop.example"));
+            outbox = MailOutbox.builder(pool)
+                    .skipMigrations()
+                    .url(ses.url())
+                    .from("Hello@Shop.example")
+                    .build();
+            UUID id = commit(welcome(ANN));
+            outbox.sendDue();
+
+            assertThat(ses.requests().getFirst().json().toString())
+                    .contains("Hello@Shop.example")
+                    .doesNotContain("hello@shop.example");
+            assertThat(outbox.status(id).orElseThrow().log().getLast().text())
+                    .contains("verify Hello@Shop.example exactly");
+        }
     }
 
     @Test
