@@ -165,30 +165,35 @@ record JooqProblems(DSLContext db) implements ProblemRepository, UndeliveredEmai
 
     @Override
     public List<UndeliveredEmail> bouncedAfter(Instant time) {
+        var bounce = EMAIL_BOUNCE.as("latest");
+        Table<?> latest = db.select(
+                        EMAIL_BOUNCE.EMAIL_ID, EMAIL_BOUNCE.TYPE, EMAIL_BOUNCE.STATUS, EMAIL_BOUNCE.RECEIVED_AT)
+                .from(EMAIL_BOUNCE)
+                .where(EMAIL_BOUNCE.RECEIVED_AT.gt(time))
+                .orderBy(EMAIL_BOUNCE.RECEIVED_AT.desc())
+                .limit(MOST_SEARCHED)
+                .asTable(bounce);
         var earlier = EMAIL_BOUNCE.as("earlier");
-        Condition isItsEmail = EMAIL.ID.eq(EMAIL_BOUNCE.EMAIL_ID);
+        Condition isItsEmail = EMAIL.ID.eq(bounce.EMAIL_ID);
         Field<Integer> earlierBounces = DSL.field(DSL.selectCount()
                 .from(earlier)
                 .where(
-                        earlier.EMAIL_ID.eq(EMAIL_BOUNCE.EMAIL_ID),
+                        earlier.EMAIL_ID.eq(bounce.EMAIL_ID),
                         earlier.TYPE.ne(BounceType.COMPLAINT.name()),
-                        earlier.RECEIVED_AT.lt(EMAIL_BOUNCE.RECEIVED_AT)));
+                        earlier.RECEIVED_AT.lt(bounce.RECEIVED_AT)));
         return db.select(
-                        EMAIL_BOUNCE.EMAIL_ID,
+                        bounce.EMAIL_ID,
                         DSL.field(DSL.select(EMAIL.RECIPIENT).from(EMAIL).where(isItsEmail)),
-                        EMAIL_BOUNCE.TYPE.convertFrom(BounceType::valueOf),
-                        EMAIL_BOUNCE.STATUS,
+                        bounce.TYPE.convertFrom(BounceType::valueOf),
+                        bounce.STATUS,
                         DSL.field(DSL.select(EMAIL_DELIVERY.FAILURE)
                                 .from(EMAIL_DELIVERY)
-                                .where(EMAIL_DELIVERY.EMAIL_ID.eq(EMAIL_BOUNCE.EMAIL_ID))),
+                                .where(EMAIL_DELIVERY.EMAIL_ID.eq(bounce.EMAIL_ID))),
                         DSL.field(DSL.select(EMAIL.FINISHED_AT).from(EMAIL).where(isItsEmail)),
-                        EMAIL_BOUNCE.RECEIVED_AT)
-                .from(EMAIL_BOUNCE)
-                .where(
-                        EMAIL_BOUNCE.RECEIVED_AT.gt(time),
-                        EMAIL_BOUNCE.TYPE.ne(BounceType.COMPLAINT.name()),
-                        earlierBounces.eq(0))
-                .orderBy(EMAIL_BOUNCE.RECEIVED_AT.desc())
+                        bounce.RECEIVED_AT)
+                .from(latest)
+                .where(bounce.TYPE.ne(BounceType.COMPLAINT.name()), earlierBounces.eq(0))
+                .orderBy(bounce.RECEIVED_AT.desc())
                 .limit(MailDesk.MOST_COUNTED)
                 .fetch(Records.mapping(UndeliveredEmail::bounced));
     }

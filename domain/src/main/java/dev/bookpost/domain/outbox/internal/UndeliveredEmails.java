@@ -12,7 +12,10 @@ import org.jspecify.annotations.NullMarked;
 /** Finds the emails that were lost without dying or expiring. The built-in stores' {@link ProblemRepository} implements it. */
 @NullMarked
 public interface UndeliveredEmails {
-    /** Returns the emails whose first bounce, or failure at the provider, was recorded after this time. Complaints are left out. */
+    /**
+     * Returns the emails whose first bounce, or failure at the provider, was recorded after this time. Complaints are left out. It reads
+     * only the newest {@link ProblemRepository#MOST_SEARCHED} bounces and complaints.
+     */
     List<UndeliveredEmail> bouncedAfter(Instant time);
 
     /** Returns the emails that were discarded after this time because their address is suppressed. */

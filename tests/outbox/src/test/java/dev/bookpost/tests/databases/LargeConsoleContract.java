@@ -2,6 +2,7 @@ package dev.bookpost.tests.databases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.BulkResult;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
@@ -9,6 +10,7 @@ import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.internal.Losses;
 import dev.bookpost.domain.outbox.internal.SendingEvidence;
+import dev.bookpost.domain.outbox.internal.UndeliveredEmail;
 import dev.bookpost.domain.outbox.internal.UndeliveredEmails;
 import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.outbox.OutboxConsole;
@@ -25,6 +27,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -104,6 +107,21 @@ abstract class LargeConsoleContract extends StoreFixture {
 
         assertThat(console.page("/mails?kind=code")).contains("Search older emails");
         assertThat(console.page("/mails?kind=code&window=" + status(id).seq())).contains("/mails/" + id);
+    }
+
+    @Test
+    void the_search_for_bounces_skips_a_limited_number_of_complaints() {
+        database.store.bounces().add(commit(welcome(ANN)), BounceType.SOFT, "5.7.26");
+        database.passTime(Duration.ofMinutes(1));
+        Supplier<List<UndeliveredEmail>> found = () -> database.store
+                .readProblems(problems -> UndeliveredEmails.after(problems, Instant.EPOCH))
+                .orElseThrow();
+
+        IntStream.range(0, 9).forEach(batch -> database.addComplaints());
+        assertThat(found.get()).hasSize(1);
+
+        database.addComplaints();
+        assertThat(found.get()).as("behind 100,000 complaints").isEmpty();
     }
 
     /** With hardly any groups, the statistics make the index of groups look useless. */

@@ -272,6 +272,14 @@ final class StoreUnderTest implements AutoCloseable {
         Jdbc.query(pool, (isPostgres ? postgres : others).replace("RECIPIENT", recipient) + " from " + numbers());
     }
 
+    /** Adds 10,000 complaints about emails whose history is gone. */
+    void addComplaints() {
+        String insert = isPostgres
+                ? "bookpost.email_bounce (email_id, type) select gen_random_uuid(), 'COMPLAINT'"
+                : "bookpost_bounce (email_id, type, received_at) select uuid(), 'COMPLAINT', unix_timestamp() * 1000000";
+        Jdbc.query(pool, "insert into " + insert + " from " + numbers());
+    }
+
     private static String numbers() {
         String digit = IntStream.range(0, 10)
                 .mapToObj(value -> "select " + value + " as d")

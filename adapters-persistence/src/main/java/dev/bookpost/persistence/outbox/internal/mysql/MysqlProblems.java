@@ -147,29 +147,36 @@ record MysqlProblems(DSLContext db) implements ProblemRepository, UndeliveredEma
 
     @Override
     public List<UndeliveredEmail> bouncedAfter(Instant time) {
+        var bounce = BOUNCE.as("latest");
+        Table<?> latest = db.select(BOUNCE.EMAIL_ID, BOUNCE.TYPE, BOUNCE.STATUS, BOUNCE.RECEIVED_AT)
+                .from(Sql.forceIndex(db, BOUNCE, "by_time"))
+                .where(BOUNCE.RECEIVED_AT.gt(time))
+                .orderBy(BOUNCE.RECEIVED_AT.desc())
+                .limit(MOST_SEARCHED)
+                .asTable(bounce);
         var earlier = BOUNCE.as("earlier");
-        Condition isItsEmail = EMAIL.ID.eq(BOUNCE.EMAIL_ID);
+        Condition isItsEmail = EMAIL.ID.eq(bounce.EMAIL_ID);
         Field<Integer> earlierBounces = DSL.field(DSL.selectCount()
                 .from(earlier)
                 .where(
-                        earlier.EMAIL_ID.eq(BOUNCE.EMAIL_ID),
+                        earlier.EMAIL_ID.eq(bounce.EMAIL_ID),
                         earlier.TYPE.ne(BounceType.COMPLAINT.name()),
-                        earlier.RECEIVED_AT.lt(BOUNCE.RECEIVED_AT)));
+                        earlier.RECEIVED_AT.lt(bounce.RECEIVED_AT)));
         return db.select(
-                        BOUNCE.EMAIL_ID,
+                        bounce.EMAIL_ID,
                         DSL.field(DSL.select(EMAIL.RECIPIENT).from(EMAIL).where(isItsEmail)),
-                        BOUNCE.TYPE.convertFrom(BounceType::valueOf),
-                        BOUNCE.STATUS,
+                        bounce.TYPE.convertFrom(BounceType::valueOf),
+                        bounce.STATUS,
                         DSL.field(DSL.select(DELIVERY.FAILURE)
                                 .from(DELIVERY)
-                                .where(DELIVERY.EMAIL_ID.eq(BOUNCE.EMAIL_ID))),
+                                .where(DELIVERY.EMAIL_ID.eq(bounce.EMAIL_ID))),
                         DSL.field(DSL.select(EMAIL.NEXT_ATTEMPT_AT)
                                 .from(EMAIL)
                                 .where(Lane.FINISHED.hasEmail(), isItsEmail)),
-                        BOUNCE.RECEIVED_AT)
-                .from(Sql.forceIndex(db, BOUNCE, "by_time"))
-                .where(BOUNCE.RECEIVED_AT.gt(time), BOUNCE.TYPE.ne(BounceType.COMPLAINT.name()), earlierBounces.eq(0))
-                .orderBy(BOUNCE.RECEIVED_AT.desc())
+                        bounce.RECEIVED_AT)
+                .from(latest)
+                .where(bounce.TYPE.ne(BounceType.COMPLAINT.name()), earlierBounces.eq(0))
+                .orderBy(bounce.RECEIVED_AT.desc())
                 .limit(MailDesk.MOST_COUNTED)
                 .fetch(Records.mapping(UndeliveredEmail::bounced));
     }
