@@ -14,7 +14,7 @@ public enum BounceCause {
     FULL_MAILBOX("2\\.2", "mailbox full", true),
     SENDER("1\\.[78]", "sender address rejected", false),
     TOO_LARGE("2\\.3|3\\.4", "message too large", false),
-    UNREACHABLE("4\\.[27]", "could not be delivered in time", false),
+    UNREACHABLE("4\\.[127]", "could not be delivered in time", true),
     AUTHENTICATION("7\\.2[0-6]", "sender authentication failed", false),
     POLICY("7\\.\\d+", "rejected by policy", false);
 
@@ -33,8 +33,11 @@ public enum BounceCause {
         return of(status).map(cause -> status + " " + cause.text).orElse(status);
     }
 
+    /** A bounce that gives no cause is taken to be about its mailbox. If the cause is the sender, such bounces soon are widespread. */
     static boolean isMailboxProblem(String status) {
-        return of(status).filter(cause -> cause.concernsMailbox).isPresent();
+        return status.isEmpty()
+                || status.endsWith(".0.0")
+                || of(status).filter(cause -> cause.concernsMailbox).isPresent();
     }
 
     private static Optional<BounceCause> of(String status) {

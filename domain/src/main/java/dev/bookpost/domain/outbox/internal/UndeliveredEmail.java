@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * An email that bounced, that its provider did not send, or that was discarded because its address is suppressed.
  *
  * @param detail a bounce's status code or the provider's explanation, without addresses; empty if there is none
- * @param isMailboxProblem whether the recipient's mailbox is missing, disabled or full, so that the operator has nothing to fix
+ * @param isMailboxProblem whether the recipient's mailbox is missing, disabled, unreachable or full, so that the operator has nothing to fix
  * @param finishedAt when it was sent or discarded
  * @param at when the loss was recorded
  */
@@ -47,7 +47,7 @@ public record UndeliveredEmail(
                 requireNonNullElse(recipient, ""),
                 providerFailure == null ? LossType.BOUNCED : LossType.NOT_SENT,
                 requireNonNullElse(providerFailure, code),
-                type == BounceType.HARD || BounceCause.isMailboxProblem(code),
+                type == BounceType.HARD || (providerFailure == null && BounceCause.isMailboxProblem(code)),
                 requireNonNullElse(finishedAt, at),
                 at);
     }
