@@ -233,7 +233,8 @@ final class DispatchRounds {
         } else if (sleep.isAllowedAfter(pollResult)) {
             if (!sleep.knowsDueTime()) {
                 readNextDueTime();
-                reports.forceNextExchange(); // an operator's request would otherwise wait for the next poll
+                // The report must last through the rest, and an operator's request must not wait for the next poll.
+                reports.forceNextExchange();
                 return true;
             }
             sleep.begin();
@@ -253,7 +254,7 @@ final class DispatchRounds {
         } finally {
             hasUnsettled = !settlements.isEmpty();
             renewal.run(this::renewLeases);
-            reporting.run(() -> reports.exchange(wallClock.instant()));
+            reporting.run(() -> reports.exchange(wallClock.instant(), sleep.knowsDueTime()));
         }
         if (isWaitingForMailServer()) {
             schedule.onProgress();

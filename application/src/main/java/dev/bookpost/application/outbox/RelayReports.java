@@ -46,8 +46,12 @@ final class RelayReports {
         this.lanes = lanes;
     }
 
-    /** To be called at each poll; it has something to do on news, during a pause, and every ten seconds. */
-    void exchange(Instant now) {
+    /**
+     * To be called at each poll; it has something to do on news, during a pause, and every ten seconds.
+     *
+     * @param mayRest whether the dispatcher may now sleep until its next poll, so that the report must last that long
+     */
+    void exchange(Instant now, boolean mayRest) {
         lanes.resumeAfterNewSettings();
         DispatcherReport report = lanes.report();
         List<ProviderStatus> providers = lanes.statuses(now);
@@ -60,7 +64,8 @@ final class RelayReports {
             return;
         }
         // A problem is reported every ten seconds, so that it does not outlive a process that is killed.
-        Duration extraLifetime = state == RelayState.REACHABLE ? longestPoll.minusNanos(EVERY) : Duration.ZERO;
+        Duration extraLifetime =
+                mayRest && state == RelayState.REACHABLE ? longestPoll.minusNanos(EVERY) : Duration.ZERO;
         boolean hasStoppedSending = toldRate > 0 && report.sendsPerSecond() == 0;
         boolean isIdle = unchanged && attempts == toldAttempts && !hasStoppedSending && state == RelayState.REACHABLE;
         if (isIdle && transactions.renewReport(dispatcher, retryAt, extraLifetime.isPositive() ? extraLifetime : Duration.ZERO)) {

@@ -12,7 +12,7 @@ public interface SendingEvidence {
     /**
      * What one running dispatcher has reported.
      *
-     * @param isResting whether it has a long poll interval, and its next poll is not overdue
+     * @param isResting whether it is sleeping through a long poll interval, and its next poll is not overdue
      */
     record Heartbeat(RelayState state, boolean isResting) {}
 
