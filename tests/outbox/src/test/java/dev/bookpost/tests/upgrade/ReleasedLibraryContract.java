@@ -157,15 +157,16 @@ public abstract class ReleasedLibraryContract {
                     .as("the resting dispatcher")
                     .isEqualTo(RelayState.REACHABLE);
 
+            outbox.pause(); // so that the report has only the losses of 0.7
             outbox.start();
+            Eventually.until(() -> !alerts.isEmpty());
+            outbox.resume();
             Eventually.within(Duration.ofMinutes(2), () -> alerts.size() >= 2); // A recovery must last 30 seconds.
         }
 
         assertThat(alerts)
                 .satisfiesExactlyInAnyOrder(
-                        // This process skips two queued emails, just before or after its first report.
-                        report -> assertThat(
-                                        report.replaceFirst(" and [12] \\w+ \\w+ skipped \\(suppressed address\\)", ""))
+                        report -> assertThat(report)
                                 .startsWith("Since ")
                                 .endsWith(" UTC, 3 emails are dead (rejected: " + reply + ")."),
                         recovery -> assertThat(recovery)
