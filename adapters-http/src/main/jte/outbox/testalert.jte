@@ -7,7 +7,7 @@
   <div class="${works ? "panel ok stack" : "panel bad stack"}"><p class="state">@template.outbox.icon(name = works ? "ok" : "alert")${visit.text("alert.tested")}</p>
     <h1>${visit.text(works ? "alert.accepted" : "alert.failed")}</h1>
     <p>${visit.text(works ? "alert.accepted.do" : "alert.failed.do")}</p>
-    @if(!test.result().answer().isEmpty())<pre>${test.result().answer()}</pre>@endif
+    @if(!test.answer().isEmpty())<pre>${test.answer()}</pre>@endif
   </div>
   <form method="post">@template.outbox.hidden(visit = visit)
     <p class="line"><button class="go">${visit.text("relay.again")}</button><a class="btn" href="${visit.home()}">${visit.text("console.overview")}</a></p>

@@ -18,4 +18,10 @@ public record TestAlertPage(Visit visit, AlertChannelCheck.Result result) {
                 })
                 .orElseGet(() -> visit.redirect(""));
     }
+
+    /** Returns the answer with a capital letter, because the channel words its errors to follow a colon in the log. */
+    public String answer() {
+        String answer = result.answer();
+        return answer.isEmpty() ? "" : Character.toUpperCase(answer.charAt(0)) + answer.substring(1);
+    }
 }

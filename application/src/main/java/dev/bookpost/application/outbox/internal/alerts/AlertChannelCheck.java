@@ -41,6 +41,7 @@ public record AlertChannelCheck(AlertChannel channel, AlertRepository store, Ins
     }
 
     private Result post() {
+        log.warn("Alert: {}", TEXT);
         try {
             if (channel instanceof AnsweringChannel webhook) {
                 return new Result(true, webhook.exchange(TEXT));
@@ -48,7 +49,9 @@ public record AlertChannelCheck(AlertChannel channel, AlertRepository store, Ins
             channel.post(TEXT);
             return new Result(true, "");
         } catch (IOException | RuntimeException e) {
-            log.warn("Could not deliver a test alert: {}", e.toString());
+            log.warn(
+                    "Could not deliver a test alert: {}",
+                    channel instanceof AnsweringChannel ? e.getMessage() : e.toString());
             // The error of an application's own channel may quote a secret URL.
             return new Result(false, channel instanceof AnsweringChannel ? String.valueOf(e.getMessage()) : "");
         }
