@@ -16,6 +16,7 @@ import dev.bookpost.application.member.Accounts;
 import dev.bookpost.application.member.Members;
 import dev.bookpost.application.member.Staff;
 import dev.bookpost.application.outbox.internal.Running;
+import dev.bookpost.application.outbox.internal.alerts.AlertPoster;
 import dev.bookpost.application.studio.StudioLifecycle;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.events.internal.WebhookEndpoint;
@@ -97,9 +98,10 @@ final class BookingService {
         running.every(Duration.ofSeconds(1), delivery::deliverDue);
         running.add(delivery); // Closed first, so that a long backlog does not hold up a shutdown.
         String alertUrl = settings.delivery.alertWebhookUrl;
-        AlertChannel alerts = alertUrl == null
-                ? text -> {}
+        AlertChannel channel = alertUrl == null
+                ? null
                 : new WebhookAlertChannel(URI.create(alertUrl), settings.publicUrl + "/studio/api");
+        AlertPoster alerts = new AlertPoster(channel, factory.events().clock());
         running.every(Duration.ofSeconds(15), () -> factory.webhookMonitor().postDueAlerts(alerts));
     }
 

@@ -1,5 +1,6 @@
 package dev.bookpost.application.outbox;
 
+import dev.bookpost.application.outbox.internal.alerts.AlertPoster;
 import dev.bookpost.application.outbox.internal.alerts.OperatorAlerts;
 import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.outbox.AlertRepository;
@@ -32,7 +33,7 @@ public final class AlertOperatorUseCase {
             AlertRepository alerts,
             AlertChannel channel,
             InstantSource clock) {
-        delegate = new OperatorAlerts(overviewSince, alerts, channel, clock);
+        delegate = new OperatorAlerts(overviewSince, alerts, new AlertPoster(channel, clock), clock);
     }
 
     /** Takes the store, and a check of whether this process has stopped sending for no known reason. */
@@ -48,7 +49,7 @@ public final class AlertOperatorUseCase {
             BooleanSupplier isStalled,
             AlertChannel channel,
             InstantSource clock) {
-        delegate = new OperatorAlerts(store, alerts, isStalled, channel, clock);
+        delegate = new OperatorAlerts(store, alerts, isStalled, new AlertPoster(channel, clock), clock);
     }
 
     /** Sends the alerts that are due. One that cannot be delivered is tried again by a later call. */

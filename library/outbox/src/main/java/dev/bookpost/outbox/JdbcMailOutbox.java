@@ -328,8 +328,8 @@ public abstract class JdbcMailOutbox implements MailOutbox {
     /**
      * Waits up to the timeout until the due emails have been sent. Call it before {@link #close} in a program that
      * sends and exits. It returns early if this process is not sending, sending is paused, the login is refused or the mail server has
-     * been unavailable for four seconds. It logs a warning with the number of emails that are left. If this process knows of no due email, it
-     * waits only a second for the database.
+     * been unavailable for four seconds. It logs a warning with the number of emails that are left. If sends are still in flight,
+     * {@link #close} logs that number after finishing them. If this process knows of no due email, it waits only a second for the database.
      */
     public void drain(Duration timeout) {
         runtime.drain(isRunning() ? timeout : Duration.ZERO);

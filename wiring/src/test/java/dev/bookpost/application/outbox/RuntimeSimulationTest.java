@@ -13,9 +13,11 @@ import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.smtp.outbox.ParsedReplies;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -154,5 +156,34 @@ class RuntimeSimulationTest extends SimulationFixture {
         assertThat(alertsWithin(ofMinutes(10)))
                 .as("%s", simulation.store.stats())
                 .anyMatch(text -> text.contains("has stopped"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DOT, 421 4.3.0 Temporary system problem", "DOT, 450 Busy", "RCPT, 450 4.2.0 Greylisted"})
+    void a_job_reports_the_emails_that_it_leaves_waiting_for_a_retry(String step, String reply) {
+        List<SimulatedEmail> deferred = enqueue(2, i -> Duration.ZERO);
+        enqueue(1, i -> ofSeconds(3));
+        simulation.primary.behaviour = (email, now) -> deferred.contains(email)
+                ? SimulatedProvider.Response.failure(ParsedReplies.of(step, reply, email.from(), email.recipient()))
+                : SimulatedProvider.ACCEPT;
+        simulation.at(ofSeconds(8), start(simulation.primary)::exit);
+
+        assertThat(alertsWithin(ofMinutes(1))).singleElement().asString().contains("has exited", "Unsent emails: 2.");
+    }
+
+    @Test
+    void a_process_with_a_long_poll_interval_counts_as_resting_only_while_it_rests() {
+        SimulatedProcess process = new SimulatedProcess(simulation, ofHours(1), simulation.primary);
+        List<Boolean> resting = new ArrayList<>();
+        // A commit in every round keeps it awake.
+        LongStream.range(0, 100).forEach(i -> simulation.at(ofSeconds(60).plusMillis(5 * i), process.work::onCommit));
+        Stream.of(ofSeconds(59), ofSeconds(60).plusMillis(400), ofSeconds(120))
+                .forEach(time -> simulation.at(
+                        time,
+                        () -> resting.add(
+                                simulation.store.heartbeats().getFirst().isResting())));
+
+        assertThat(alertsWithin(ofMinutes(5))).isEmpty();
+        assertThat(resting).containsExactly(true, false, true);
     }
 }

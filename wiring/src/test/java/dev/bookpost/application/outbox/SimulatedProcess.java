@@ -3,6 +3,7 @@ package dev.bookpost.application.outbox;
 import dev.bookpost.application.outbox.internal.WorkTracker;
 import dev.bookpost.application.outbox.internal.WrittenEmails;
 import dev.bookpost.application.outbox.internal.alerts.AlertChecks;
+import dev.bookpost.application.outbox.internal.alerts.AlertPoster;
 import dev.bookpost.application.outbox.internal.blame.FailurePolicy;
 import dev.bookpost.domain.outbox.MailGateway;
 import java.time.Duration;
@@ -33,7 +34,8 @@ final class SimulatedProcess {
                 store,
                 () -> false,
                 false,
-                text -> simulation.alerts.add(new Simulation.Alert(simulation.now(), text)),
+                new AlertPoster(
+                        text -> simulation.alerts.add(new Simulation.Alert(simulation.now(), text)), store::now),
                 () -> {},
                 poll,
                 store::now);

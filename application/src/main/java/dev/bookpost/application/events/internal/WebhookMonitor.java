@@ -3,13 +3,12 @@ package dev.bookpost.application.events.internal;
 import static java.util.Objects.requireNonNull;
 
 import dev.bookpost.application.member.Access;
+import dev.bookpost.application.outbox.internal.alerts.AlertPoster;
 import dev.bookpost.domain.events.internal.WebhookRepository;
 import dev.bookpost.domain.events.internal.WebhookRepository.Alert;
 import dev.bookpost.domain.events.internal.WebhookRepository.State;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.text.Texts;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
@@ -22,7 +21,9 @@ import org.slf4j.LoggerFactory;
 @NullMarked
 public record WebhookMonitor(EventFeed feed) {
     private static final Logger log = LoggerFactory.getLogger(WebhookMonitor.class);
-    private static final Duration ALERT_RETRY = Duration.ofMinutes(15);
+
+    /** How long other processes leave an alert to the one that is posting it. */
+    private static final Duration RESERVED_FOR = Duration.ofMinutes(1);
 
     /** The webhook's state, and how many events it has yet to accept. */
     public record Status(State state, int backlog) {}
@@ -39,18 +40,12 @@ public record WebhookMonitor(EventFeed feed) {
     }
 
     /** Logs and posts the alerts that are due. Of several processes, only one does. */
-    public void postDueAlerts(AlertChannel channel) {
+    public void postDueAlerts(AlertPoster poster) {
         Instant now = feed.clock().instant();
         for (Alert alert : Alert.values()) {
-            if (feed.call(events -> events.webhook().claimAlert(alert, now, now.plus(ALERT_RETRY)))) {
-                String text = describe(alert);
-                log.warn(text);
-                try {
-                    channel.post(text);
-                    feed.updateWebhook(webhook -> webhook.schedule(alert, null));
-                } catch (IOException e) {
-                    log.warn("Could not post that alert, and will try again: {}", e.getMessage());
-                }
+            if (feed.call(events -> events.webhook().claimAlert(alert, now, now.plus(RESERVED_FOR)))
+                    && poster.post(describe(alert), log)) {
+                feed.updateWebhook(webhook -> webhook.schedule(alert, null));
             }
         }
     }

@@ -1,6 +1,7 @@
 package dev.bookpost.application.outbox.internal;
 
 import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.OutboxActivity;
 import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.RelayState;
@@ -16,6 +17,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +42,7 @@ final class Drain {
     private final OutboxStore store;
     private final InstantSource clock;
     private volatile long unavailableUntil = System.nanoTime();
+    private final AtomicBoolean isCountPostponed = new AtomicBoolean();
 
     Drain(OutboxStore store, InstantSource clock) {
         this.store = store;
@@ -66,17 +69,38 @@ final class Drain {
         }
     }
 
-    /** Waits until no email is due or in flight, or until waiting longer is pointless. It then logs how many are left. */
-    void await(Duration timeout, Runnable beforeCounting) {
+    /**
+     * Waits until no email is due or in flight, or until waiting longer is pointless. It then logs how many are left, unless this
+     * process is running and sends are in flight. Closing finishes those, so the count is left to {@link #afterLastSend}.
+     */
+    void await(Duration timeout, boolean isRunning, Runnable beforeCounting) {
         long end = System.nanoTime() + timeout.toNanos();
+        logEmailsLeft(timeout.plus(TIME_TO_COUNT), () -> {
+            while (isSending(store.stats()) && end - System.nanoTime() > 0) {
+                Thread.sleep(POLL); // other processes send too, so only the store knows when it is done
+            }
+            beforeCounting.run();
+            OutboxActivity activity = store.activitySince(clock.instant());
+            isCountPostponed.set(isRunning && activity.stats().sending() > 0);
+            if (isCountPostponed.get()) {
+                log.warn("The wait for due emails has ended while some are still being sent");
+                return 0;
+            }
+            return activity.waiting();
+        });
+    }
+
+    /** Logs the count that {@link #await} has postponed, if any. */
+    void afterLastSend() {
+        if (isCountPostponed.getAndSet(false)) {
+            logEmailsLeft(
+                    TIME_TO_COUNT, () -> store.activitySince(clock.instant()).waiting());
+        }
+    }
+
+    private static void logEmailsLeft(Duration limit, Callable<Integer> count) {
         try {
-            int left = within(timeout.plus(TIME_TO_COUNT), () -> {
-                while (isSending(store.stats()) && end - System.nanoTime() > 0) {
-                    Thread.sleep(POLL); // other processes send too, so only the store knows when it is done
-                }
-                beforeCounting.run();
-                return store.activitySince(clock.instant()).waiting();
-            });
+            int left = within(limit, count);
             if (left > 0) {
                 log.warn(
                         "{} still queued at shutdown. Sending continues when a dispatcher runs again",

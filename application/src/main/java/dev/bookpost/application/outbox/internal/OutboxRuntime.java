@@ -10,6 +10,7 @@ import dev.bookpost.application.outbox.RecordBounceUseCase;
 import dev.bookpost.application.outbox.SendDueUseCase;
 import dev.bookpost.application.outbox.internal.OutboxAdapters.DispatcherRole;
 import dev.bookpost.application.outbox.internal.alerts.AlertChecks;
+import dev.bookpost.application.outbox.internal.alerts.AlertPoster;
 import dev.bookpost.application.outbox.internal.alerts.FloodAlert;
 import dev.bookpost.application.outbox.internal.events.ReadBouncesUseCase;
 import dev.bookpost.application.outbox.internal.events.ReceiveEventsUseCase;
@@ -87,13 +88,14 @@ public final class OutboxRuntime implements AutoCloseable {
     /** Starts the background work. Call it after everything else that can fail, so that a failed start claims nothing. */
     public synchronized void start(OutboxAdapters adapters) {
         Set<DispatcherRole> roles = adapters.providers().keySet();
-        FloodAlert floods = new FloodAlert(
-                this::busyRecipients, options.recipientLimit(), store.alerts(), adapters.alerts(), clock);
+        AlertPoster poster = new AlertPoster(adapters.alerts(), clock);
+        FloodAlert floods =
+                new FloodAlert(this::busyRecipients, options.recipientLimit(), store.alerts(), poster, clock);
         floodAlert = floods;
         DispatchObserver observer = new GivenUpLog(store)
                 .before(new WrittenEmails(
                         mail -> floods.onWritten(), new WrittenEmails(work::onWritten, adapters.metrics())));
-        AlertChecks alerts = newAlertChecks(adapters, observer);
+        AlertChecks alerts = newAlertChecks(adapters, observer, poster);
         if (!roles.isEmpty()) {
             running.add((AutoCloseable) alerts::afterLastSend); // parts are closed in reverse order
         }
@@ -159,11 +161,10 @@ public final class OutboxRuntime implements AutoCloseable {
         }
     }
 
-    private AlertChecks newAlertChecks(OutboxAdapters adapters, DispatchObserver observer) {
+    private AlertChecks newAlertChecks(OutboxAdapters adapters, DispatchObserver observer, AlertPoster poster) {
         // A process that only runs the console would take the events from the application that sends.
         Runnable endExpired = adapters.providers().isEmpty() ? () -> {} : new ExpiredEmails(store, observer)::end;
-        return new AlertChecks(
-                store, this::isStalled, adapters.sendsAll(), adapters.alerts(), endExpired, poll(), clock);
+        return new AlertChecks(store, this::isStalled, adapters.sendsAll(), poster, endExpired, poll(), clock);
     }
 
     private MailDesk.Stats readStats() {
@@ -277,7 +278,8 @@ public final class OutboxRuntime implements AutoCloseable {
         if (!isPointlessToWait()) {
             work.wakeDispatchers();
             // A short job ends before the periodic check for floods.
-            drain.await(timeout, () -> Optional.ofNullable(floodAlert).ifPresent(FloodAlert::check));
+            drain.await(
+                    timeout, isRunning(), () -> Optional.ofNullable(floodAlert).ifPresent(FloodAlert::check));
         }
     }
 
@@ -369,6 +371,7 @@ public final class OutboxRuntime implements AutoCloseable {
             running.closeWithoutWaiting();
         } else {
             running.close();
+            drain.afterLastSend();
         }
     }
 }

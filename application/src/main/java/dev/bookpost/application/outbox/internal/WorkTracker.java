@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>Whatever makes or finds a due email wakes the dispatchers.
  *   <li>Each poll of a resting dispatcher rereads the next due time. {@code IdleSleep} does that.
  * </ol>
+ *
+ * <p>Each {@link Worker} supplies the result of its own claims, because with Kafka one can be idle while another is busy. When to check
+ * for alerts is a separate question, which {@link AlertChecks} answers: a bounce needs a check, but is no work for a dispatcher.
  */
 @NullMarked
 public final class WorkTracker {

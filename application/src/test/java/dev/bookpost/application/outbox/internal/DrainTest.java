@@ -33,7 +33,7 @@ class DrainTest {
                     case "activitySince" -> new OutboxActivity(stats, 1, 0, 0, null);
                     default -> Optional.empty();
                 });
-        new Drain(store, () -> Instant.ofEpochSecond(second.get())).await(Duration.ofMinutes(1), () -> {});
+        new Drain(store, () -> Instant.ofEpochSecond(second.get())).await(Duration.ofMinutes(1), true, () -> {});
         return second.get();
     }
 

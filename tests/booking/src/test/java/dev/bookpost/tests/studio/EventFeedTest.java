@@ -7,6 +7,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.application.events.internal.EventFeed;
 import dev.bookpost.application.events.internal.WebhookDelivery;
 import dev.bookpost.application.events.internal.WebhookMonitor;
+import dev.bookpost.application.outbox.internal.alerts.AlertPoster;
 import dev.bookpost.application.token.internal.ApiTokens;
 import dev.bookpost.db.backup.Backup;
 import dev.bookpost.db.backup.Restore;
@@ -146,7 +147,7 @@ class EventFeedTest extends EventsFixture {
             Member owner = STUDIO.operator.member();
             List<String> alerts = new ArrayList<>();
             new WebhookDelivery(feed, endpoint).deliverDue();
-            new WebhookMonitor(feed).postDueAlerts(alerts::add);
+            new WebhookMonitor(feed).postDueAlerts(new AlertPoster(alerts::add, CLOCK));
 
             assertThat(feed.read(owner, new Page.Request(after, 9))).isEmpty();
             assertThat(feed.read(owner, new Page.Request(before, 9))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.events.internal.WebhookDelivery;
 import dev.bookpost.application.events.internal.WebhookMonitor;
+import dev.bookpost.application.outbox.internal.alerts.AlertPoster;
 import dev.bookpost.domain.events.internal.StudioEvent;
 import dev.bookpost.domain.events.internal.WebhookEndpoint;
 import java.io.IOException;
@@ -76,12 +77,14 @@ class WebhookDeliveryTest extends EventsFixture {
         addEvent();
         tick(0);
         pass(Duration.ofMinutes(10));
-        monitor.postDueAlerts(text -> {
-            throw new IOException("down");
-        });
+        monitor.postDueAlerts(new AlertPoster(
+                text -> {
+                    throw new IOException("down");
+                },
+                FEED.clock()));
         tick(15);
         assertThat(alerts).isEmpty();
-        tick(900);
+        tick(45);
         assertThat(alerts).singleElement().asString().contains("no answer in time");
     }
 
@@ -131,7 +134,7 @@ class WebhookDeliveryTest extends EventsFixture {
     private void tick(int seconds) {
         pass(Duration.ofSeconds(seconds));
         delivery.deliverDue();
-        monitor.postDueAlerts(alerts::add);
+        monitor.postDueAlerts(new AlertPoster(alerts::add, FEED.clock()));
     }
 
     private List<String> postedIds() {

@@ -3,6 +3,8 @@ package dev.bookpost.tests.databases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.outbox.AlertOperatorUseCase;
+import dev.bookpost.application.outbox.internal.OutboxRuntime;
+import dev.bookpost.application.outbox.internal.alerts.AlertChannelCheck;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.Mail;
@@ -10,6 +12,7 @@ import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
+import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.WaitRepository;
 import dev.bookpost.http.outbox.WebhookAlertChannel;
 import dev.bookpost.outbox.JdbcMailOutbox;
@@ -26,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
@@ -140,6 +144,24 @@ abstract class LossContract extends StoreFixture {
         assertThat(reports()).containsExactly("3 emails have bounced (5.1.1 no such address).");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        ", 1, true",
+        "5.0.0, 1, true",
+        "4.4.7, 1, true",
+        "4.4.1, 1, true",
+        ", 3, false",
+        "4.4.7, 3, false",
+        "5.7.1, 1, false"
+    })
+    void soft_bounces_that_do_not_blame_the_sender_are_routine_unless_they_are_widespread(
+            String status, int emails, boolean isRoutine) {
+        bounce(send(emails, "member"), BounceType.SOFT, status);
+        report(dispatcher, RelayState.REACHABLE);
+
+        assertThat(console.page("/").contains("Sending normally")).isEqualTo(isRoutine);
+    }
+
     @Test
     void many_emails_to_one_suppressed_address_are_routine() {
         bounce(send(1, "typo"), BounceType.HARD, "5.1.1");
@@ -250,8 +272,61 @@ abstract class LossContract extends StoreFixture {
         assertThat(alertsOfJobThatLeavesEmails())
                 .singleElement()
                 .asString()
-                .contains("Due emails: " + outbox.stats().due() + ".", "shutdown-wait");
+                .contains("Unsent emails: " + outbox.stats().due() + ".", "shutdown-wait");
         assertThat(alertsOfJobThatLeavesEmails()).as("within the hour").isEmpty();
+    }
+
+    @Test
+    void a_restart_that_leaves_only_a_scheduled_email_and_its_group_alerts_nobody() {
+        List<String> alerts = new CopyOnWriteArrayList<>();
+        commit(welcome(ANN).group("order").dueAt(Instant.now().plus(HOUR)));
+        commit(welcome(ANN).group("order"));
+
+        builder().alerts(alerts::add).open().close();
+
+        assertThat(alerts).isEmpty();
+    }
+
+    @Test
+    void the_log_at_exit_does_not_count_a_send_that_closing_finishes() {
+        CompletableFuture<SendOutcome> reply = new CompletableFuture<>();
+        CompletableFuture<Mail> started = new CompletableFuture<>();
+        gateway.answerWith(mail -> {
+            started.complete(mail);
+            return reply.join();
+        });
+        IntStream.range(0, 5).forEach(number -> commit(welcome(ANN)));
+
+        try (LogRecorder log = new LogRecorder(OutboxRuntime.class.getName())) {
+            try (JdbcMailOutbox job = builder().maxPerSecond(0.01).open()) {
+                Eventually.until(started::isDone);
+                job.drain(Duration.ZERO);
+                reply.complete(new SendOutcome.Delivered(new Reply(250, "250 OK"), false));
+            }
+
+            assertThat(log.messages())
+                    .filteredOn(line -> line.contains("still queued"))
+                    .singleElement()
+                    .asString()
+                    .startsWith("4 emails");
+        }
+    }
+
+    @Test
+    void a_test_alert_and_its_failure_are_logged_in_plain_words() throws IOException {
+        try (MockEndpoint webhook = new MockEndpoint(number -> "No");
+                LogRecorder log = new LogRecorder(AlertChannelCheck.class.getName())) {
+            webhook.status = 400;
+            outbox = builder().alertWebhook(webhook.url()).build();
+
+            String page = ConsoleClient.textOf(console.post("/alerts", ""));
+
+            assertThat(log.messages())
+                    .containsExactly(
+                            "Alert: This is a test alert from the console. No action is needed.",
+                            "Could not deliver a test alert: the webhook answered with HTTP 400 No");
+            assertThat(page).contains("The webhook answered with HTTP 400 No");
+        }
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.bookpost.application.outbox.SendDueUseCase;
 import dev.bookpost.application.outbox.internal.LimitingTransactions;
 import dev.bookpost.application.outbox.internal.OutboxOptions;
 import dev.bookpost.application.outbox.internal.WrittenEmails;
+import dev.bookpost.application.outbox.internal.alerts.AlertPoster;
 import dev.bookpost.application.outbox.internal.alerts.FloodAlert;
 import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.outbox.Mail;
@@ -84,7 +85,7 @@ class RunawayLoopTest extends StoreFixture {
                 },
                 RecipientLimit.NONE,
                 database.store.alerts(),
-                null,
+                new AlertPoster(null, () -> Instant.EPOCH),
                 () -> Instant.EPOCH);
         commit(welcome(ANN));
 
@@ -133,7 +134,7 @@ class RunawayLoopTest extends StoreFixture {
                         ((OperatorStore) database.store).manage(desk -> desk.busyRecipients(emails, period)),
                 limit,
                 database.store.alerts(),
-                channel,
+                new AlertPoster(channel, () -> now),
                 () -> now);
     }
 

@@ -2,6 +2,7 @@ package dev.bookpost.application.outbox.internal;
 
 import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.application.outbox.internal.alerts.AlertChecks;
+import dev.bookpost.application.outbox.internal.alerts.AlertPoster;
 import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.outbox.OutboxStore;
 import java.time.Duration;
@@ -16,7 +17,7 @@ public final class AlertingProcess {
                 store,
                 () -> false,
                 false,
-                webhook,
+                new AlertPoster(webhook, clock),
                 new ExpiredEmails(store, new WrittenEmails(mail -> onNews(), new DispatchObserver() {}))::end,
                 poll,
                 clock);

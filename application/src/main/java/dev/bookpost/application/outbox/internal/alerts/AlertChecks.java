@@ -1,6 +1,5 @@
 package dev.bookpost.application.outbox.internal.alerts;
 
-import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
@@ -10,9 +9,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,14 +35,17 @@ public final class AlertChecks implements AutoCloseable {
 
     private static final Duration TIME_AT_EXIT = Duration.ofSeconds(5);
 
+    /** Longer, because no later check can make up for it. */
+    private static final Duration TIME_AFTER_LAST_SEND = Duration.ofSeconds(10);
+
     private final OperatorAlerts alerts;
     private final Optional<CaptureAlert> captures;
     private final Runnable endExpired;
     private final boolean hasChannel;
     private final Duration poll;
     private final InstantSource clock;
-    private volatile boolean hasNews;
-    private volatile boolean wasBusyAtExit;
+    private volatile boolean isCheckRequested;
+    private volatile boolean mayLeaveEmails;
     private volatile Instant watchUntil = Instant.EPOCH;
     private volatile Instant checkedAt;
 
@@ -49,14 +54,14 @@ public final class AlertChecks implements AutoCloseable {
             OutboxStore store,
             BooleanSupplier isStalled,
             boolean sendsAll,
-            @Nullable AlertChannel channel,
+            AlertPoster poster,
             Runnable endExpired,
             Duration poll,
             InstantSource clock) {
         this.endExpired = endExpired;
         this.clock = clock;
         this.poll = poll;
-        hasChannel = channel != null;
+        hasChannel = poster.hasChannel();
         checkedAt = clock.instant();
         if (hasChannel) {
             onNews(); // an earlier process may have left something to report
@@ -64,7 +69,7 @@ public final class AlertChecks implements AutoCloseable {
         AlertRepository alertStates = hasChannel ? store.alerts() : new MemoryAlerts(clock);
 
         // A stall is logged anyway.
-        alerts = new OperatorAlerts(store, alertStates, hasChannel ? isStalled : () -> false, channel, clock);
+        alerts = new OperatorAlerts(store, alertStates, hasChannel ? isStalled : () -> false, poster, clock);
         captures = sendsAll ? store.captures().map(stored -> new CaptureAlert(stored, clock)) : Optional.empty();
     }
 
@@ -83,13 +88,13 @@ public final class AlertChecks implements AutoCloseable {
     /** Makes the next check due, because this process has seen something that may need an alert. */
     public void onNews() {
         watchUntil = clock.instant().plus(WATCH_FOR);
-        hasNews = true;
+        isCheckRequested = true;
     }
 
     /** Ask it every few seconds. It does not block. */
     public boolean isDue(boolean isIdle) {
         Instant now = clock.instant();
-        if (hasNews || alerts.isReportDue() || (!alerts.isCalm() && now.isBefore(watchUntil))) {
+        if (isCheckRequested || alerts.isReportDue() || (!alerts.isCalm() && now.isBefore(watchUntil))) {
             return true;
         }
         Duration elapsed = Duration.between(checkedAt, now).abs(); // the clock may have been set back
@@ -104,7 +109,7 @@ public final class AlertChecks implements AutoCloseable {
 
     /** Runs a check, and returns whether it has found due emails. */
     public boolean check() {
-        hasNews = false;
+        isCheckRequested = false;
         checkedAt = clock.instant();
         if (!alerts.isDatabaseFailing()) { // or each check would wait for it twice
             endExpired.run();
@@ -131,34 +136,37 @@ public final class AlertChecks implements AutoCloseable {
         if (!hasChannel && !clock.instant().isBefore(watchUntil)) {
             return;
         }
-        runAtExit(() -> {
+        boolean wasDatabaseFailing = alerts.isDatabaseFailing();
+        boolean hasFinished = runAtExit(TIME_AT_EXIT, () -> {
             endExpired.run();
             alerts.checkAtExit();
-            wasBusyAtExit = !alerts.isCalm() && !alerts.isDatabaseFailing();
             checkCaptures();
         });
+        mayLeaveEmails = hasFinished ? !alerts.hasNothingLeft() : !wasDatabaseFailing;
     }
 
-    /** Checks once more after the dispatchers have stopped, unless {@link #close} found nothing to send. */
+    /** Checks once more after the dispatchers have stopped, unless {@link #close} found nothing to send or was kept waiting by a known outage. */
     public void afterLastSend() {
-        if (wasBusyAtExit) {
-            runAtExit(alerts::checkAfterLastSend);
+        if (mayLeaveEmails) {
+            runAtExit(TIME_AFTER_LAST_SEND, alerts::checkAfterLastSend);
         }
     }
 
-    /** The store has no time limit of its own, so the check runs on another thread. */
-    private static void runAtExit(Runnable check) {
-        Thread last = Thread.ofPlatform()
-                .daemon()
-                .name("outbox-alerts")
-                .uncaughtExceptionHandler((thread, e) -> log.warn("Could not check for alerts at shutdown", e))
-                .start(check);
+    /** Returns whether the check has finished. The store has no time limit of its own, so the check runs on another thread. */
+    private static boolean runAtExit(Duration limit, Runnable check) {
+        FutureTask<Boolean> task = new FutureTask<>(check, true);
+        Thread.ofPlatform().daemon().name("outbox-alerts").start(task);
         try {
-            last.join(TIME_AT_EXIT);
+            return task.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (ExecutionException e) {
+            log.warn("Could not check for alerts at shutdown", e.getCause());
+        } catch (TimeoutException e) {
+            log.warn("A check for alerts at shutdown did not finish within {} seconds", limit.toSeconds());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            last.interrupt();
+            task.cancel(true);
         }
+        return false;
     }
 }

@@ -7,8 +7,11 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /** Posts alerts, and remembers in the store what the operator has been told, so that no other process repeats it. */
 @NullMarked
@@ -19,13 +22,18 @@ final class AlertLog {
     private final AlertRepository store;
     private final AlertPoster poster;
     private final InstantSource clock;
+    private final Logger log;
 
     /** This is the only copy if the store keeps no values. */
     private final Map<String, Long> values = new HashMap<>();
 
     private Map<String, AlertRepository.State> states = new HashMap<>();
 
-    AlertLog(AlertRepository store, AlertPoster poster, InstantSource clock) {
+    /** What {@link #FAILING_SINCE} should become, after a post that could not rely on the store. */
+    private @Nullable Instant unsavedFailingSince;
+
+    AlertLog(AlertRepository store, AlertPoster poster, InstantSource clock, Logger log) {
+        this.log = log;
         this.store = store;
         this.poster = poster;
         this.clock = clock;
@@ -38,6 +46,14 @@ final class AlertLog {
         values.putAll(store.values());
         if (wasFailing && value(FAILING_SINCE) == 0) { // a test alert, or another process's, has been delivered
             poster.endBackOff();
+        }
+        Instant unsaved = unsavedFailingSince;
+        if (unsaved != null) {
+            try {
+                saveFailingSince(unsaved);
+            } catch (RuntimeException e) { // the database may be refusing writes
+                log.debug("Could not record whether alerts are being delivered", e);
+            }
         }
     }
 
@@ -115,13 +131,22 @@ final class AlertLog {
 
     /** Returns whether the message was delivered. */
     boolean post(String message) {
+        try {
+            return postWithoutStore(message);
+        } finally {
+            Optional.ofNullable(unsavedFailingSince).ifPresent(this::saveFailingSince);
+        }
+    }
+
+    /** Posts while the database may be unavailable. The console learns the result at the next {@link #refresh}. */
+    boolean postWithoutStore(String message) {
         boolean isDelivered = false;
         try {
-            isDelivered = poster.post(message);
+            isDelivered = poster.post(message, log);
             return isDelivered;
         } finally {
-            if (poster.hasChannel()
-                    && !Thread.currentThread().isInterrupted()) { // a shutdown is not the channel's failure
+            // A shutdown is not the channel's failure.
+            if (poster.hasChannel() && !Thread.currentThread().isInterrupted()) {
                 noteDelivery(isDelivered);
             }
         }
@@ -129,9 +154,16 @@ final class AlertLog {
 
     private void noteDelivery(boolean isDelivered) {
         if (isDelivered) {
-            set(FAILING_SINCE, Instant.EPOCH);
-        } else if (value(FAILING_SINCE) == 0) {
-            set(FAILING_SINCE, clock.instant());
+            unsavedFailingSince = Instant.EPOCH;
+        } else if (unsavedFailingSince == null || unsavedFailingSince.equals(Instant.EPOCH)) {
+            unsavedFailingSince = clock.instant();
         }
+    }
+
+    private void saveFailingSince(Instant time) {
+        if (time.equals(Instant.EPOCH) || value(FAILING_SINCE) == 0) {
+            set(FAILING_SINCE, time);
+        }
+        unsavedFailingSince = null;
     }
 }

@@ -18,12 +18,13 @@ import org.slf4j.Logger;
 
 /**
  * The one way to post an alert. It logs the text, makes it safe for a chat, and backs off while the channel fails.
+ * All alerts to one channel share a poster, from any thread.
  *
  * <p>After a refusal or a missing answer, it waits for as long as the channel has been failing, from one to 30 minutes. If the channel
  * is only unavailable, a retry costs nothing and alerts should follow its return quickly, so those waits begin after an hour.
  */
 @NullMarked
-final class AlertPoster {
+public final class AlertPoster {
     private static final Duration SHORTEST_WAIT = Duration.ofMinutes(1);
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(30);
     private static final Duration QUICK_RETRIES_FOR = Duration.ofHours(1);
@@ -32,24 +33,22 @@ final class AlertPoster {
 
     private final @Nullable AlertChannel channel;
     private final InstantSource clock;
-    private final Logger log;
 
     /** The texts that have been logged but not delivered, so that retries do not log them again. */
     private final Set<String> logged = new HashSet<>();
 
     private @Nullable Instant failingSince;
-    private Instant nextTry = Instant.MIN;
-    private Instant undeliveredAt = Instant.EPOCH;
+    private volatile Instant nextTry = Instant.MIN;
+    private volatile Instant undeliveredAt = Instant.EPOCH;
 
     /** Without a channel, logging an alert delivers it. */
-    AlertPoster(@Nullable AlertChannel channel, InstantSource clock, Logger log) {
+    public AlertPoster(@Nullable AlertChannel channel, InstantSource clock) {
         this.channel = channel;
         this.clock = clock;
-        this.log = log;
     }
 
     /** Returns whether the message was delivered. If not, the caller offers it again later. */
-    boolean post(String message) {
+    public synchronized boolean post(String message, Logger log) {
         if (logged.size() >= MOST_REMEMBERED) {
             logged.clear();
         }
@@ -58,7 +57,7 @@ final class AlertPoster {
         }
         Instant earlier = undeliveredAt;
         undeliveredAt = clock.instant(); // until it has succeeded, because a channel may throw anything
-        if (channel != null && (isBackingOff() || !send(channel, message))) {
+        if (channel != null && (isBackingOff() || !send(channel, message, log))) {
             return false;
         }
         undeliveredAt = earlier;
@@ -85,7 +84,7 @@ final class AlertPoster {
         return now.isBefore(nextTry) && !now.plus(LONGEST_WAIT).isBefore(nextTry); // unless the clock was set back
     }
 
-    private boolean send(AlertChannel target, String message) {
+    private boolean send(AlertChannel target, String message, Logger log) {
         try {
             target.post(AlertText.inert(message));
             failingSince = null;

@@ -1,6 +1,5 @@
 package dev.bookpost.application.outbox.internal.alerts;
 
-import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.BusyRecipient;
 import dev.bookpost.domain.outbox.MailDesk;
@@ -12,7 +11,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,18 +32,18 @@ public final class FloodAlert {
     private volatile boolean hasNewEmails;
     private volatile Instant nextCheck = Instant.MIN;
 
-    /** Takes a function that calls {@link MailDesk#busyRecipients}, and logs the alert if there is no channel. */
+    /** Takes a function that calls {@link MailDesk#busyRecipients}. */
     public FloodAlert(
             BiFunction<Integer, Duration, List<BusyRecipient>> busyRecipients,
             RecipientLimit limit,
             AlertRepository alerts,
-            @Nullable AlertChannel channel,
+            AlertPoster poster,
             InstantSource clock) {
         this.busyRecipients = busyRecipients;
         this.limit = limit;
-        poster = new AlertPoster(channel, clock, log);
-        alertLog = new AlertLog(alerts, poster, clock);
-        kind = channel == null ? "flood-logged" : "flood"; // a log line must not silence another process's webhook
+        this.poster = poster;
+        alertLog = new AlertLog(alerts, poster, clock, log);
+        kind = poster.hasChannel() ? "flood" : "flood-logged"; // a log line must not silence another process's webhook
         this.clock = clock;
     }
 

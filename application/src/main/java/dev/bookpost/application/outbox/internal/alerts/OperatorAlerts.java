@@ -2,14 +2,12 @@ package dev.bookpost.application.outbox.internal.alerts;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.DelayedEmails;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.OutboxActivity;
 import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.ProblemRepository;
-import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.internal.Impact;
 import dev.bookpost.domain.outbox.internal.Losses;
 import java.time.Duration;
@@ -54,9 +52,9 @@ public final class OperatorAlerts {
     public OperatorAlerts(
             Function<Instant, MailDesk.Overview> overviewSince,
             AlertRepository alerts,
-            @Nullable AlertChannel channel,
+            AlertPoster poster,
             InstantSource clock) {
-        this(overviewSince.andThen(OutboxActivity::of), null, () -> false, alerts, channel, clock);
+        this(overviewSince.andThen(OutboxActivity::of), null, () -> false, alerts, poster, clock);
     }
 
     /** Takes where to remember what was announced, and a check of whether this process has stalled. */
@@ -64,9 +62,9 @@ public final class OperatorAlerts {
             OutboxStore store,
             AlertRepository alerts,
             BooleanSupplier isStalled,
-            @Nullable AlertChannel channel,
+            AlertPoster poster,
             InstantSource clock) {
-        this(store::activitySince, store, isStalled, alerts, channel, clock);
+        this(store::activitySince, store, isStalled, alerts, poster, clock);
     }
 
     private OperatorAlerts(
@@ -74,15 +72,15 @@ public final class OperatorAlerts {
             @Nullable OutboxStore store,
             BooleanSupplier isStalled,
             AlertRepository alerts,
-            @Nullable AlertChannel channel,
+            AlertPoster poster,
             InstantSource clock) {
         this.activitySince = activitySince;
         this.store = store;
         this.isStalled = isStalled;
         this.clock = clock;
         startedAt = clock.instant();
-        poster = new AlertPoster(channel, clock, log);
-        alertLog = new AlertLog(alerts, poster, clock);
+        this.poster = poster;
+        alertLog = new AlertLog(alerts, poster, clock, log);
         stops = new StopAlerts(
                 alertLog,
                 since -> read(problems -> Losses.since(problems, since)),
@@ -107,7 +105,7 @@ public final class OperatorAlerts {
                 true);
     }
 
-    /** Reports what the last sends have lost, and the due emails if no process is left to send them. */
+    /** Reports what the last sends have lost, and the unsent emails if no process is left to send them. */
     synchronized void checkAfterLastSend() {
         Instant now = clock.instant();
         OutboxActivity activity = readActivity(now);
@@ -115,19 +113,16 @@ public final class OperatorAlerts {
             return;
         }
         alertLog.refresh();
-        checkProblems(activity, now, true);
-        MailDesk.Stats stats = activity.stats();
-        int left = stats.due() + stats.published();
-        boolean isExplained = stats.paused() || (stops.isStopped() && stops.isAnnounced());
-        if (left > 0 && stats.relay().state() == RelayState.UNKNOWN && !isExplained) {
-            alertLog.postAtMostEvery(
-                    Duration.ofHours(1),
-                    "left-at-exit",
-                    "The last sending process has exited with emails still queued. Due emails: "
-                            + ReportText.number(left)
-                            + ". They will be sent when a process starts again."
-                            + " If this is a batch job, raise shutdown-wait or the timeout of drain().");
+        boolean isExplained = activity.stats().paused() || (stops.isStopped() && stops.isAnnounced());
+        if (store != null && !isExplained) { // first, because the next process can still make the report
+            new ExitAlert(store, alertLog).check(activity, reports.knownDelays());
         }
+        checkProblems(activity, now, true);
+    }
+
+    /** Whether the last check found no unsent email and nothing to announce. */
+    boolean hasNothingLeft() {
+        return calmUntil.equals(Instant.MAX);
     }
 
     /** Runs a further alert's check with this one's log, so that they share the channel's back-off. */
@@ -179,13 +174,14 @@ public final class OperatorAlerts {
             Instant since = requireNonNullElse(databaseFailingSince, now);
             databaseFailingSince = since;
             if (!databaseAlertSent && !now.isBefore(since.plus(StopAlerts.STABLE_AFTER))) {
-                databaseAlertSent = poster.post("Email sending has stopped: the database is unavailable.");
+                databaseAlertSent =
+                        alertLog.postWithoutStore("Email sending has stopped: the database is unavailable.");
             }
             return null;
         }
         databaseFailingSince = null;
         if (databaseAlertSent) {
-            databaseAlertSent = !poster.post("The database is available again.");
+            databaseAlertSent = !alertLog.postWithoutStore("The database is available again.");
         }
         return activity;
     }
@@ -222,7 +218,7 @@ public final class OperatorAlerts {
         String message = stalled
                 ? "A dispatcher has made no progress for a minute, although emails are waiting. See its log."
                 : "The dispatcher is no longer stalled.";
-        if (stalled != stallAlertSent && poster.post(message)) {
+        if (stalled != stallAlertSent && alertLog.postWithoutStore(message)) {
             stallAlertSent = stalled;
         }
     }

@@ -146,6 +146,11 @@ final class ProblemReports {
         }
     }
 
+    /** Returns how many emails were reported as delayed, and may still be. */
+    long knownDelays() {
+        return alertLog.value(KNOWN_DELAYS);
+    }
+
     /** Forgets reported delays that are over, so that they hide no new ones. */
     void limitKnownDelays(long most) {
         if (alertLog.value(KNOWN_DELAYS) > most) {

@@ -41,8 +41,8 @@
  *     <td>At each change, from each process</td>
  *   </tr>
  *   <tr>
- *     <td>{@code OperatorAlerts}</td>
- *     <td>The last sending process exits with due emails left</td>
+ *     <td>{@code ExitAlert}</td>
+ *     <td>The last sending process leaves emails that are due or waiting for a retry</td>
  *     <td>{@code left-at-exit}</td>
  *     <td>Hourly</td>
  *   </tr>

@@ -17,7 +17,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Asks every five seconds of a simulated clock whether a check is due, as the runtime does. */
 class AlertChecksTest {
@@ -37,6 +41,8 @@ class AlertChecksTest {
     private Instant lastSent = Instant.EPOCH;
     private Instant lastDeath;
     private boolean isDatabaseDown;
+    private boolean isStalled;
+    private Runnable endExpired = () -> {};
     private long channelFailsUntil;
     private AlertChecks checks;
 
@@ -51,7 +57,14 @@ class AlertChecksTest {
                     case "delayed" -> DelayedEmails.NONE;
                     default -> List.of();
                 });
-        checks = new AlertChecks(store, () -> false, false, this::post, () -> {}, poll, () -> now);
+        checks = new AlertChecks(
+                store,
+                () -> isStalled,
+                false,
+                new AlertPoster(this::post, () -> now),
+                () -> endExpired.run(),
+                poll,
+                () -> now);
     }
 
     private OutboxActivity activitySince(Instant since) {
@@ -59,8 +72,8 @@ class AlertChecksTest {
         if (isDatabaseDown) {
             throw new IllegalStateException("Unavailable");
         }
-        MailDesk.Stats stats =
-                new MailDesk.Stats(waiting, due, 0, 0, 1, 0, false, new MailDesk.Relay(relay, now, lastError), null);
+        MailDesk.Stats stats = new MailDesk.Stats(
+                waiting, due, 0, 0, 1, due > 0 ? 1 : 0, false, new MailDesk.Relay(relay, now, lastError), null);
         return new OutboxActivity(stats, waiting, 0, lastSent.isBefore(since) ? 0 : 1, lastDeath);
     }
 
@@ -228,5 +241,51 @@ class AlertChecksTest {
 
         assertThat(console.failingSince()).isEmpty();
         assertThat(alerts).last().asString().contains("Some emails failed");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void an_undelivered_alert_about_a_stall_or_the_database_is_shown_in_the_console(boolean isStall) {
+        start(HOUR);
+        isChannelRefusing = true;
+        isStalled = isStall;
+        isDatabaseDown = !isStall;
+        runUntil(60);
+        isDatabaseDown = false;
+        runUntil(70);
+
+        assertThat(new AlertChannelCheck(this::post, states, () -> now).failingSince())
+                .contains(START.plusSeconds(isStall ? 0 : 30));
+    }
+
+    @Test
+    void unsent_emails_are_reported_at_exit_although_the_check_before_has_failed() {
+        assertReportsExitAfter(() -> {
+            throw new IllegalStateException("Failed");
+        });
+    }
+
+    @Test
+    @Tag("slow")
+    void unsent_emails_are_reported_at_exit_although_the_check_before_has_timed_out() {
+        CompletableFuture<Void> answer = new CompletableFuture<>();
+        try {
+            assertReportsExitAfter(answer::join);
+        } finally {
+            answer.complete(null);
+        }
+    }
+
+    private void assertReportsExitAfter(Runnable startOfCheck) {
+        start(HOUR);
+        waiting = 3;
+        due = 3;
+        endExpired = startOfCheck;
+
+        checks.close();
+        relay = RelayState.UNKNOWN;
+        checks.afterLastSend();
+
+        assertThat(alerts).singleElement().asString().contains("has exited", "Unsent emails: 3.");
     }
 }

@@ -10,11 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;
+import org.slf4j.Logger;
 import org.slf4j.event.SubstituteLoggingEvent;
 import org.slf4j.helpers.SubstituteLogger;
 
 class AlertPosterTest {
     private final Queue<SubstituteLoggingEvent> logged = new ArrayDeque<>();
+    private final Logger log = new SubstituteLogger("alerts", logged, false);
     private final List<Long> triedAtMinutes = new ArrayList<>();
     private Instant now = Instant.EPOCH;
     private IOException failure;
@@ -26,11 +28,11 @@ class AlertPosterTest {
     });
 
     private AlertPoster posterTo(AlertChannel channel) {
-        return new AlertPoster(channel, () -> now, new SubstituteLogger("alerts", logged, false));
+        return new AlertPoster(channel, () -> now);
     }
 
     private void offerFor(int minutes) {
-        for (int minute = 0; minute < minutes && !poster.post("Report"); minute++) {
+        for (int minute = 0; minute < minutes && !poster.post("Report", log); minute++) {
             now = now.plusSeconds(60);
         }
     }
@@ -40,7 +42,7 @@ class AlertPosterTest {
         failure = new AnsweringChannel.SlowRetryException("HTTP 400");
 
         offerFor(100);
-        assertThat(poster.post("Another")).isFalse();
+        assertThat(poster.post("Another", log)).isFalse();
 
         assertThat(triedAtMinutes).containsExactly(0L, 1L, 3L, 7L, 15L, 31L, 61L, 91L);
         assertThat(logged)
@@ -75,7 +77,7 @@ class AlertPosterTest {
     void any_channel_gets_inert_text() {
         List<String> posted = new ArrayList<>();
 
-        posterTo(posted::add).post("550 <!channel>");
+        posterTo(posted::add).post("550 <!channel>", log);
 
         assertThat(posted).containsExactly("550 ‹!channel>");
     }

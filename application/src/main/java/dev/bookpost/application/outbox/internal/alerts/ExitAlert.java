@@ -1,0 +1,52 @@
+package dev.bookpost.application.outbox.internal.alerts;
+
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.OutboxActivity;
+import dev.bookpost.domain.outbox.OutboxStore;
+import dev.bookpost.domain.outbox.RelayState;
+import java.time.Duration;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Tells the operator that the last sending process has left emails that are due or waiting for a retry. Scheduled emails, those behind
+ * them in a group, and delays that were already reported do not cause it, so an ordinary restart alerts nobody.
+ */
+@NullMarked
+record ExitAlert(OutboxStore store, AlertLog alertLog) {
+    /** It is separate from the reports' hour, because no process remains to post this alert when that hour ends. */
+    private static final Duration INTERVAL = Duration.ofHours(1);
+
+    /** Call it after this process's dispatchers have stopped. */
+    void check(OutboxActivity activity, long reportedDelays) {
+        MailDesk.Stats stats = activity.stats();
+        if (stats.relay().state() != RelayState.UNKNOWN) {
+            return; // another process is running
+        }
+        int due = stats.due() + stats.published();
+        if (isAnyReady(stats)) {
+            post(
+                    Math.max(due, activity.waiting()),
+                    "If this is a batch job, raise shutdown-wait or the timeout of drain().");
+        } else if (activity.waiting() - due > reportedDelays) {
+            post(
+                    activity.waiting(),
+                    "A temporary failure has deferred them. If this is only a restart, no action is needed.");
+        }
+    }
+
+    /** The count of due emails includes those that wait behind their group. The age leaves them out, but is in whole seconds. */
+    private boolean isAnyReady(MailDesk.Stats stats) {
+        return stats.published() > 0
+                || (stats.due() > 0
+                        && (stats.oldestDueSeconds() > 0
+                                || !store.call(outbox -> outbox.lockDue(1)).isEmpty()));
+    }
+
+    private void post(int emails, String advice) {
+        alertLog.postAtMostEvery(
+                INTERVAL,
+                "left-at-exit",
+                "The last sending process has exited. Unsent emails: " + ReportText.number(emails)
+                        + ". They stay queued until a process starts. " + advice);
+    }
+}
