@@ -201,16 +201,21 @@ public record JooqBookingRepository(DSLContext db) implements BookingRepository 
                 BOOKING.ENDS_AT.eq(slot.end())));
     }
 
+    /** The limit makes PostgreSQL look up each member by id. For a plain join, it may read all members to find a few dozen. */
     private Map<Booking, Member> withMembers(Condition condition) {
+        var member = MEMBER.as("booker");
         return db.select(BOOKING.fields())
-                .select(MEMBER.fields())
+                .select(member.fields())
                 .from(BOOKING)
-                .join(MEMBER).on(MEMBER.ID.eq(BOOKING.MEMBER_ID))
+                .crossJoin(DSL.lateral(DSL.selectFrom(MEMBER)
+                        .where(MEMBER.ID.eq(BOOKING.MEMBER_ID))
+                        .limit(DSL.inline(1))
+                        .asTable(member.getName())))
                 .where(condition)
-                .orderBy(BOOKING.STARTS_AT, MEMBER.NAME, BOOKING.ID)
+                .orderBy(BOOKING.STARTS_AT, member.NAME, BOOKING.ID)
                 .fetchMap(
                         row -> toBooking(row.into(BOOKING)),
-                        row -> JooqMemberRepository.toMember(row.into(MEMBER)));
+                        row -> JooqMemberRepository.toMember(row.into(member)));
     }
 
     static Condition matches(Filter filter) {
