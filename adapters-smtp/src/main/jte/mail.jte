@@ -60,6 +60,11 @@ ${line.get()}@if(!line.isLast())<br>@endif
 <tr><td class="soft" width="104" valign="top" style="padding:8px 12px 8px 0;border-top:1px solid #e0e5e7;font-size:14px;color:#566167">${fact.getKey()}</td><td valign="top" style="padding:8px 0;border-top:1px solid #e0e5e7;font-size:15px;white-space:pre-line">${fact.getValue()}</td></tr>
 @endfor
 </table>
+@else
+<%-- Account emails are short. Without this, spam filters take them for an image with hardly any text. --%>
+<table role="presentation" width="100%" cellpadding="0" cellspacing="0" border="0">
+<tr><td class="soft" style="padding:16px 0 0;border-top:1px solid #e0e5e7;font-size:14px;color:#566167">${mail.texts().get("mail.link")}<br><a class="soft" href="${mail.link()}" style="color:#566167;word-break:break-all">${mail.link()}</a></td></tr>
+</table>
 @endif
 </td></tr>
 </table>

@@ -11,6 +11,7 @@ import dev.bookpost.domain.booking.BookingMails;
 import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.booking.BookingState.Actor;
 import dev.bookpost.domain.booking.BookingState.Failure;
+import dev.bookpost.domain.booking.MailWords;
 import dev.bookpost.domain.booking.OpeningHours;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Resource.Approval;
@@ -286,5 +287,19 @@ class BookpostComposerTest {
 
     private static Localized text(String english, String korean) {
         return new Localized(Map.of("en", english, "ko", korean));
+    }
+
+    /** SpamAssassin's HTML_IMAGE_ONLY rules add up to 2.8 points if HTML with an image is no longer than this. */
+    @ParameterizedTest
+    @ValueSource(strings = {"en", "ko"})
+    void the_shortest_email_is_not_mostly_its_logo(Locale locale) throws Exception {
+        Studio bare = new Studio(text("A", "A"), text("", ""), text("", ""), "", null, STUDIO.zone(), List.of(), Brand.USUAL);
+        Member member = member(locale, "A");
+        MemberMails.Contents shortest = new MemberMails.Contents(
+                bare.letterhead(locale), MemberMails.EMAIL_CHANGED, new MailWords("A", "A", ""), "/", null);
+
+        Email email = compose(new NewMail(MemberMails.EMAIL_CHANGE, BOOKING, null, member.email(), locale, shortest, null, null));
+
+        assertThat(email.getHTMLText().replace("\r", "").length()).isGreaterThan(3_200);
     }
 }
