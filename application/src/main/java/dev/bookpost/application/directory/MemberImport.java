@@ -50,7 +50,7 @@ public record MemberImport(Transactions transactions, Clock clock) {
                             List.of(),
                             ""))
                     .toList();
-            return new ImportFile(lines, nameColumn, emailColumn, 0, true);
+            return new ImportFile(lines, nameColumn, emailColumn, true);
         }
     }
     /** A member before and after the import. */

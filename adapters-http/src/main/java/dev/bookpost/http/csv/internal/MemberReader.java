@@ -106,7 +106,7 @@ public final class MemberReader {
                 rows.stream().map(row -> toLine(row, order)).toList(),
                 nameColumn(),
                 column(ColumnMeaning.EMAIL),
-                column(ColumnMeaning.EXPIRY),
+                
                 hasNames());
         file.checkDuplicates(errors);
         errors.refuse();

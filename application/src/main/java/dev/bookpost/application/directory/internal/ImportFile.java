@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** The lines of a member list, with the column numbers to name in errors, and whether it has a column of names. */
 @NullMarked
-public record ImportFile(List<ImportLine> lines, int nameColumn, int emailColumn, int expiryColumn, boolean hasNames) {
+public record ImportFile(List<ImportLine> lines, int nameColumn, int emailColumn,  boolean hasNames) {
 
     /** Adds the errors that only show when lines are compared with each other. */
     public void checkDuplicates(LineErrors errors) {
@@ -24,11 +24,6 @@ public record ImportFile(List<ImportLine> lines, int nameColumn, int emailColumn
         } else {
             errors.add(1, nameColumn, "fault.csv.nameless", "");
         }
-    }
-
-    /** Reports a pass that could never be used, because it ends before its first day. */
-    void reportPeriod(ImportLine line, ImportLine.Balance balance, LineErrors errors) {
-        errors.add(line.number(), expiryColumn, "fault.csv.period", String.valueOf(balance.validFrom()));
     }
 
     /** Groups the lines that describe the same person, and reports those that might be different people. */

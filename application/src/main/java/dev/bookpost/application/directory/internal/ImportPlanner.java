@@ -53,8 +53,7 @@ final class ImportPlanner {
                         .flatMap(match ->
                                 Stream.concat(Stream.ofNullable(match.known()), Stream.ofNullable(match.namesake())))
                         .map(Member::id)
-                        .toList()),
-                (line, balance) -> file.reportPeriod(line, balance, errors));
+                        .toList()));
         Stream<ImportPlan.Entry> skipped =
                 file.lines().stream().filter(line -> !choices.includes(line)).map(this::skipped);
         List<ImportPlan.Entry> entries = Stream.concat(matches.stream().map(match -> entry(match, passes)), skipped)

@@ -29,10 +29,9 @@ final class ImportedPasses {
     private final Map<UUID, List<Pass>> stored;
 
     private final Map<String, Set<UUID>> resources = new HashMap<>();
-    private final BiConsumer<ImportLine, Balance> reportPeriod;
+    
 
-    ImportedPasses(List<Resource> known, List<Pass> passes, BiConsumer<ImportLine, Balance> reportPeriod) {
-        this.reportPeriod = reportPeriod;
+    ImportedPasses(List<Resource> known, List<Pass> passes) {
         known.forEach(resource -> resource.name()
                 .byLanguage()
                 .values()
@@ -51,7 +50,7 @@ final class ImportedPasses {
                 notes.add("import.note.repeated|" + line.number());
             } else if (isWanted(line, choices, notes)) {
                 line.balances()
-                        .forEach(balance -> toPass(id(memberId, passes.size()), memberId, line, balance, notes)
+                        .forEach(balance -> toPass(id(memberId, passes.size()), memberId, balance, notes)
                                 .ifPresent(passes::add));
             }
         }
@@ -87,7 +86,7 @@ final class ImportedPasses {
         return wanted;
     }
 
-    private Optional<Pass> toPass(UUID id, UUID memberId, ImportLine line, Balance balance, List<String> notes) {
+    private Optional<Pass> toPass(UUID id, UUID memberId, Balance balance, List<String> notes) {
         Integer visits = balance.visits();
         Optional<String> unknown = balance.resources().stream()
                 .filter(name -> resources.getOrDefault(key(name), Set.of()).size() != 1)
@@ -97,7 +96,7 @@ final class ImportedPasses {
         } else if (visits > 0 && unknown.isPresent()) {
             notes.add("import.note.resource|" + LineErrors.shown(unknown.get()));
         } else if (visits > 0 && !PassTerms.isValidPeriod(balance.validFrom(), balance.validUntil())) {
-            reportPeriod.accept(line, balance);
+            notes.add("import.note.period|" + balance.validFrom());
         } else if (visits > 0) {
             List<UUID> ids = balance.resources().stream()
                     .flatMap(name -> resources.getOrDefault(key(name), Set.of()).stream())

@@ -254,7 +254,6 @@ class ImportLimitsTest extends StudioFixture {
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
             Credits,Expires,Activation Date; 5,2027-06-30,03/04/2027; Activation Date; dateOrder; 5 until 2027-06-30
-            Credits,Expires,Activation Date; 5,2027-06-30,2027-07-01; Activation Date; 2027-07-01; 5 until 2027-06-30
             Punches remaining,Expires; 5,03/04/2027; Punches remaining,Expires; dateOrder; ''
             Punches remaining,Expires; 5,soon; Punches remaining,Expires; soon; ''
             Punches remaining,Renews; 5,2027-06-30; Punches remaining,Renews; may limit; ''
@@ -292,4 +291,13 @@ class ImportLimitsTest extends StudioFixture {
                 .containsExactly("3:Locker", "7:", "8:Plan");
         assertThat(passes()).containsExactly("5 from 2027-06-01");
     }
+
+@Test
+void an_inferred_first_day_after_the_expiry_leaves_out_the_pass_with_a_warning() {
+JsonNode answer = upload(OWNER, file("Expires,Activation Date", "2027-06-30,2027-07-01")).expect(200).json();
+
+assertThat(answer.path("created").asInt()).isOne();
+assertThat(answer.path("warnings").toString()).contains("before its first day, 2027-07-01");
+assertThat(passes()).isEmpty();
+}
 }
