@@ -152,6 +152,11 @@ public record BookingPages(Pages pages) {
             return summaries.request(booking, resource, page().texts());
         }
 
+        /** Names the state, with the closure's reason if the time is closed. */
+        String stateText() {
+            return page().join(page().text("look." + look), look == Look.CLOSED ? page().closureReason(resource, booking.slot()) : "");
+        }
+
         /** Says what has happened and who did it, to the member or to staff. */
         String statusText(BookingTerms terms) {
             BookingState state = booking.state();

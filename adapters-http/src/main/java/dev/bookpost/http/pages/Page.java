@@ -4,12 +4,14 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.waitlist.Waitlists;
 import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.booking.Studio.Letterhead;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.ProviderCheck;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.studio.internal.CalledOff;
 import dev.bookpost.domain.text.Localized;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.domain.text.Times;
@@ -158,5 +160,10 @@ record Page(
 
     String advice(ProviderCheck check) {
         return text(check.adviceKey(), requireNonNullElse(check.provider(), text("relay")), check.urlSetting());
+    }
+
+    /** Returns why a resource is closed in this period, or an empty string. */
+    String closureReason(Resource resource, Slot period) {
+        return requireNonNullElse(CalledOff.closureReason(resource.rules(), period), "");
     }
 }

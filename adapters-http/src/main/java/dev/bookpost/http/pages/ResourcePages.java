@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.toList;
 import dev.bookpost.application.booking.Resources.Offer;
 import dev.bookpost.domain.booking.Occupancy.FreeSlot;
 import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.http.pages.BookingPages.Booked;
 import io.javalin.config.RoutesConfig;
@@ -79,13 +80,14 @@ public record ResourcePages(Pages pages) {
             return resource.rules().zone();
         }
 
-        /** Why nothing is free on this day: a key of the catalogue. */
+        /** Why nothing is free on this day. */
         String reason(LocalDate day) {
             return switch (resource.rules().whyNothingIsFree(day, minutes, page.now())) {
-                case FULL -> "full";
-                case CLOSED -> "resource.closed";
-                case TOO_LATE -> "resource.over";
-                case NOT_OPEN_YET -> "resource.ahead";
+                case FULL -> page.text("full");
+                case CLOSED -> page.join(
+                        page.text("resource.closed"), page.closureReason(resource, Slot.ofDays(day, day.plusDays(1), zone())));
+                case TOO_LATE -> page.text("resource.over");
+                case NOT_OPEN_YET -> page.text("resource.ahead");
             };
         }
 

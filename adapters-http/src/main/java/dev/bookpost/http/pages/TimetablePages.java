@@ -98,14 +98,18 @@ record TimetablePages(Pages pages) {
                 lesson.resource().ownRules().isClosed(lesson.slot()) ? "schedule.cancelled" : "resource.closed");
     }
 
-    static String teacher(Page page, Lesson lesson) {
+    private static String cancelledWithReason(Page page, Lesson lesson) {
+return page.join(cancelledText(page, lesson), page.closureReason(lesson.resource(), lesson.slot()));
+}
+
+static String teacher(Page page, Lesson lesson) {
         return lesson.hasSubstitute() ? page.text("timetable.substitute", lesson.teacher()) : lesson.teacher();
     }
 
     private static Entry forMember(Page page, Lesson lesson) {
         Slot slot = lesson.slot();
         if (lesson.isCancelled()) {
-            return entry(page, lesson, cancelledText(page, lesson), null);
+            return entry(page, lesson, cancelledWithReason(page, lesson), null);
         }
         if (!lesson.bookable()) {
             return entry(page, lesson, page.text("timetable.unavailable"), null);
@@ -155,7 +159,7 @@ record TimetablePages(Pages pages) {
 
     private static Entry forStaff(Page page, Lesson lesson) {
         String status = lesson.isCancelled()
-                ? cancelledText(page, lesson)
+                ? cancelledWithReason(page, lesson)
                 : page.join(
                         page.text(
                                 "timetable.booked",

@@ -41,7 +41,8 @@ public record CalledOff(Cause cause, @Nullable String reason) {
         return isDropped ? Optional.of(new CalledOff(Cause.DROPPED, null)) : Optional.empty();
     }
 
-    private static @Nullable String closureReason(TimeRules rules, Slot slot) {
+    /** Returns the first reason that staff gave for a closure in this period. */
+public static @Nullable String closureReason(TimeRules rules, Slot slot) {
         return rules.closures().stream()
                 .filter(closure -> rules.withOnlyClosures(List.of(closure)).isClosed(slot))
                 .map(Closure::reason)
