@@ -43,6 +43,6 @@
         @endfor
       </tbody>
     </table>
-    <p class="soft small">${page.text("month.hint")}</p>
+    <p class="soft small">${page.text("month.hint")} ${page.text("month.overlap")}</p>
   </div>
 `)

@@ -5,10 +5,12 @@ import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.report.ReportRepository.Totals;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.TermsRepository;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -26,7 +28,10 @@ import org.jspecify.annotations.NullMarked;
 /** The monthly figures of a studio. */
 @NullMarked
 public record MonthlyReports(Transactions transactions) {
-    /** Occupancy is booked seat time as a percentage of what the current timetable offers in the month. */
+    /** Whole days can be longer when the clocks change. */
+private static final Duration LONGEST_BOOKING = TimeRules.LONGEST.plusDays(1);
+
+/** Occupancy is booked seat time as a percentage of what the current timetable offers in the month. */
     public record Figures(long bookings, long occupancy, long noShows, long lateCancellations) {}
     /** The figures of one resource. */
     public record ResourceFigures(UUID resourceId, String name, Figures figures) {}
@@ -44,8 +49,10 @@ public record MonthlyReports(Transactions transactions) {
             Slot period = Slot.ofDays(month.atDay(1), next, zone);
             Map<UUID, Integer> capacities =
                     tx.resources().all().stream().collect(Collectors.toMap(Resource::id, Resource::capacity));
-            List<Totals> all = StudioRepositories.of(tx).reports().startingIn(period).stream()
-                    .map(row -> countingSeatsOnce(row, capacities.getOrDefault(row.resourceId(), row.bookings())))
+            Slot possibleStarts = new Slot(period.start().minus(LONGEST_BOOKING), period.end());
+List<Totals> all = StudioRepositories.of(tx).reports().startingIn(possibleStarts).stream()
+                    .map(row -> shareOf(period, row, capacities.getOrDefault(row.resourceId(), row.bookings())))
+.filter(row -> row.minutes() > 0 || !row.start().isBefore(period.start()))
                     .toList();
             Map<UUID, Instant> archiveDates = TermsRepository.of(tx).archiveDates();
             List<ResourceFigures> resources = new ArrayList<>();
@@ -57,7 +64,7 @@ public record MonthlyReports(Transactions transactions) {
                 boolean wasOffered = !resource.archived()
                         || !own.isEmpty()
                         || archiveDates.getOrDefault(resource.id(), Instant.MIN).isAfter(period.start());
-                long offered = wasOffered ? Math.max(offeredMinutes(resource, days), sum(own, Totals::minutes)) : 0;
+                long offered = wasOffered ? Math.max(offeredMinutes(resource, period), sum(own, Totals::minutes)) : 0;
                 offeredInAll += offered;
                 if (offered > 0 || !own.isEmpty()) {
                     resources.add(
@@ -71,13 +78,20 @@ public record MonthlyReports(Transactions transactions) {
         });
     }
 
-    /** A walk-in and the no-show whose seat she took are two bookings, but use the time of one seat. */
-    private static Totals countingSeatsOnce(Totals row, int capacity) {
-        int seats = NoShows.headCount(row.bookings(), row.noShows(), capacity);
-        long minutes = row.bookings() == 0 ? 0 : row.minutes() / row.bookings() * seats;
-        return new Totals(
-                row.resourceId(), row.start(), row.bookings(), minutes, row.noShows(), row.lateCancellations());
-    }
+    /**
+ * Returns what counts in a month: the seat time that lies in it, and the bookings that start in it. A walk-in and the no-show whose
+ * seat she took are two bookings, but use the time of one seat.
+ */
+private static Totals shareOf(Slot month, Totals row, int capacity) {
+int seats = NoShows.headCount(row.bookings(), row.noShows(), capacity);
+long minutes = row.minutes() == 0 ? 0 : seats * minutesIn(month, Slot.of(row.start(), Duration.ofMinutes(row.minutes()).dividedBy(row.bookings())));
+return row.start().isBefore(month.start()) ? new Totals(row.resourceId(), row.start(), 0, minutes, 0, 0)
+ : new Totals(row.resourceId(), row.start(), row.bookings(), minutes, row.noShows(), row.lateCancellations());
+}
+
+private static long minutesIn(Slot month, Slot slot) {
+return month.overlaps(slot) ? month.intersection(slot).length().toMinutes() : 0;
+}
 
     private static DayFigures day(List<Totals> all, LocalDate day, ZoneId zone) {
         List<Totals> rows = all.stream()
@@ -86,16 +100,18 @@ public record MonthlyReports(Transactions transactions) {
         return new DayFigures(day, sum(rows, Totals::bookings), sum(rows, Totals::noShows));
     }
     /** Start times can overlap, so this counts only those that can be booked one after another. */
-    private static long offeredMinutes(Resource resource, List<LocalDate> days) {
-        List<Slot> slots = days.stream()
-                .flatMap(day -> resource.rules().scheduledOn(day).stream())
+    private static long offeredMinutes(Resource resource, Slot month) {
+TimeRules rules = resource.rules();
+Instant earliest = month.start().minus(Duration.ofMinutes(rules.shortestLength()));
+List<Slot> slots = LocalDate.ofInstant(earliest, rules.zone()).datesUntil(LocalDate.ofInstant(month.end(), rules.zone()).plusDays(1))
+                .flatMap(day -> rules.scheduledOn(day).stream())
                 .sorted(Comparator.comparing(Slot::start))
                 .toList();
         long minutes = 0;
         Instant freeFrom = Instant.MIN;
         for (Slot slot : slots) {
             if (!slot.start().isBefore(freeFrom)) {
-                minutes += slot.length().toMinutes();
+                minutes += minutesIn(month, slot);
                 freeFrom = resource.ownRules().withBreak(slot).end();
             }
         }
