@@ -7,7 +7,7 @@
 !{var times = page.times(page.studio().zone());}
 !{var date = day.date();}
 !{var hours = day.hours();}
-!{var title = times.format("day", date);}
+!{var title = page.withYear(times.format("day", date), date);}
 @template.layout(page = page, title = title, live = true, script = "calls.js", content = @`
   <div class="stack loose">
     <div class="line">
@@ -32,7 +32,7 @@
           @for(var request : day.requests().shown())
             !{var booking = request.booking();}
             <div class="panel wait stack">
-              <div><h3><a id="request-${booking.id().toString()}" href="${base}/bookings/${booking.id().toString()}">${page.name(request.member())}</a></h3><p>${times.near(booking.slot().start(), page.now())}<br>${page.text(request.resource().name())}, ${page.text("minutes", booking.slot().length().toMinutes())}</p>
+              <div><h3><a id="request-${booking.id().toString()}" href="${base}/bookings/${booking.id().toString()}">${page.name(request.member())}</a></h3><p>${times.near(booking.slot().start(), page.now())}<br>${page.text(request.resource().name())}, ${page.length(booking.slot().length().toMinutes())}</p>
                 @if(!request.seriesText().isEmpty())<p>${request.seriesText()}</p>@endif
                 @if(booking.details().offered())@template.state(booked = request, css = "small")<p>@template.phone(number = request.member().phone(), id = "phone-" + booking.id())</p>@endif
                 <p class="soft small">@if(!booking.note().isEmpty())“${booking.note()}”<br>@endif${request.deadlineText()}</p></div>

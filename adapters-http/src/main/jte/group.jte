@@ -8,7 +8,7 @@
     <div class="stack">
       @template.back(page = page, start = group.span().start())
       <h1>${title}</h1>
-      <p class="soft">@template.joined(one = times.dayAndSpan(group.span()), other = resource == null ? "" : page.join(page.text(resource.location()), group.teacher().name()))</p>
+      <p class="soft">@template.joined(one = page.dayAndSpan(times, group.span()), other = resource == null ? "" : page.join(page.text(resource.location()), group.teacher().name()))</p>
       <p><strong>${group.headCount()}</strong></p>
       @if(group.closure().isPresent() && group.closedBookings() == 0)
         <p class="state off">@template.icon(name = "x")${page.text(resource != null && resource.isClass() ? "schedule.cancelled" : "resource.closed")}</p>

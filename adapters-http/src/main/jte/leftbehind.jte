@@ -11,7 +11,7 @@
   @if(calledOff.isEmpty())<p>${page.text("settings.stranded.stays")}</p>@elseif(!canMove)<p>${page.text("untold.text")}</p>@endif
   @if(left.total() > left.visits().size())<p>${page.text("settings.stranded.more", left.visits().size())}</p>@endif
   @for(var visit : left.visits())
-    !{var when = page.times(resource.rules().zone()).dayAndSpan(visit.booking().slot());}
+    !{var when = page.dayAndSpan(page.times(resource.rules().zone()), visit.booking().slot());}
     <a href="${page.base()}/bookings/${visit.booking().id().toString()}">${page.join(when, visit.member().name())}</a>
     @if(!visit.member().hasEmail())<small>${page.text("group.noEmail")} @template.phone(number = visit.member().phone())</small>@endif
   @endfor

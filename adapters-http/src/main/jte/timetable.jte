@@ -10,7 +10,7 @@
     <div class="line">
       @template.arrows(previous = "?week=" + view.first().minusWeeks(1), previousLabel = page.text("resource.earlier"),
           next = "?week=" + view.first().plusWeeks(1), nextLabel = page.text("resource.later"))
-      <h2>${times.days(view.first(), view.days().getLast())}</h2>
+      <h2>${page.withYear(times.days(view.first(), view.days().getLast()), view.first())}</h2>
     </div>
     <div class="timetable">
       @for(var day : view.days())

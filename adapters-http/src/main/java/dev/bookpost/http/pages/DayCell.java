@@ -55,7 +55,7 @@ record DayCell(Page page, Agenda agenda, Agenda.Piece piece, List<WaitingMember>
                 teacher(),
                 inLine == 0 ? "" : page.text("waitlist.count", inLine),
                 isUnconfirmed() ? page.text("schedule.waits") : "",
-                page.text("minutes", slot().length().toMinutes()));
+                page.length(slot().length().toMinutes()));
     }
 
     /** The column's heading names the regular teacher. */

@@ -11,6 +11,7 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.ProviderCheck;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.DistantDates;
 import dev.bookpost.domain.studio.internal.CalledOff;
 import dev.bookpost.domain.text.Localized;
 import dev.bookpost.domain.text.Texts;
@@ -19,6 +20,7 @@ import dev.bookpost.http.UseCases;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -95,12 +97,24 @@ record Page(
 
     /** {@code 60, 120 or 180 min} */
     String lengths(Resource resource) {
-        List<String> lengths = resource.rules().lengths().stream().map(String::valueOf).toList();
-        if (lengths.size() < 2) {
-            return text("minutes", resource.rules().shortestLength());
-        }
-        String others = String.join(text("minutes.next"), lengths.subList(0, lengths.size() - 1));
-        return text("minutes.or", others, lengths.getLast());
+        List<Integer> lengths = resource.rules().lengths();
+        return lengths.size() < 2 ? length(resource.rules().shortestLength()) : new Lengths(texts).anyOf(lengths);
+    }
+
+    String length(long minutes) {
+        return new Lengths(texts).of(minutes);
+    }
+
+    /** Adds the year to the text of a distant date, unless it has one. */
+    String withYear(String text, LocalDate date) {
+        String year = times(studio.zone()).format("year", date);
+        return DistantDates.needsYear(ChronoUnit.DAYS.between(today(), date)) && !text.contains(year)
+                ? text("with.year", text, year)
+                : text;
+    }
+
+    String dayAndSpan(Times times, Slot slot) {
+        return withYear(times.dayAndSpan(slot), LocalDate.ofInstant(slot.start(), times.zone()));
     }
 
     /** On the clock of the member, if it shows another time at this moment. */
