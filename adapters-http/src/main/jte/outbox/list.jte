@@ -22,7 +22,7 @@
     <input type="hidden" name="reason" value="${fields.get("reason")}">
     <div class="filters">
       <div class="field main"><label for="q">${words.text("console.search")}</label><input id="q" name="q" type="search" value="${fields.get("q")}" placeholder="${words.text("console.search.hint")}"></div>
-      <div class="field"><label for="subject">${words.text("console.subject")}</label><input id="subject" name="subject" type="search" maxlength="200" value="${fields.get("subject")}"></div>
+      @if(list.offersSubjectSearch())<div class="field"><label for="subject">${words.text("console.subject")}</label><input id="subject" name="subject" type="search" maxlength="200" value="${fields.get("subject")}"></div>@endif
       <button>${words.text("console.search")}</button>
     </div>
     <details open="${list.hasMoreFilters()}"><summary class="plain">${words.text("console.filters")}</summary>

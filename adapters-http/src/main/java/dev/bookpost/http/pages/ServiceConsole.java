@@ -174,4 +174,9 @@ record ServiceConsole(Pages pages, Mails mails, Context ctx, Page page, Member m
                 ? page.base() + "/bookings/" + email.reference()
                 : null;
     }
+
+@Override
+public boolean mayKeepSubjects() {
+return page.consoleOnly();
+}
 }

@@ -62,7 +62,12 @@ public interface ConsoleHost {
         return EmailAddress.parseAnyHost(search).isPresent();
     }
 
-    /** Returns what this host calls one of the service's variables. */
+    /** Whether the emails may come from an application that keeps their subjects. */
+default boolean mayKeepSubjects() {
+return true;
+}
+
+/** Returns what this host calls one of the service's variables. */
     default String nameOfSetting(String variable) {
         return variable;
     }

@@ -141,7 +141,12 @@ public record ListPage(
         return !SubjectSearch.textOf(visit).isEmpty();
     }
 
-    /** Says how many emails a search covers at a time. */
+    /** Whether a search by subject could match. An application that shares the booking service's outbox may keep subjects. */
+public boolean offersSubjectSearch() {
+return visit.host().mayKeepSubjects() || !subjects.isEmpty() || isBySubject();
+}
+
+/** Says how many emails a search covers at a time. */
     public String windowNote() {
         return isBySubject()
                 ? visit.text("console.window.subject", SubjectSearch.WINDOW)
@@ -151,7 +156,7 @@ public record ListPage(
     /** Returns the link that looks for the text of the search box in subjects, unless it cannot be one. */
     public Optional<String> subjectSearchLink() {
         String text = visit.parameters().first("q");
-        return text.isEmpty() || text.length() > KeptSubjects.MAX_CHARACTERS || isBySubject()
+        return text.isEmpty() || text.length() > KeptSubjects.MAX_CHARACTERS || isBySubject() || !offersSubjectSearch()
                 ? Optional.empty()
                 : Optional.of(visit.search()
                         .with("q", "")
