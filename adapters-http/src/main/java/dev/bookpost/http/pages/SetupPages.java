@@ -73,7 +73,7 @@ public record SetupPages(Pages pages) {
 
     private void show(Context ctx, Step step) {
         Page page = authorize(ctx, step);
-        Form form = step == Step.RESOURCE ? resourceDefaults(page) : Form.of(page, ctx);
+        Form form = step == Step.RESOURCE ? exampleClass(page) : Form.of(page, ctx);
         pages.render(ctx, "setup.jte", new View(step, form, null));
     }
 
@@ -155,7 +155,15 @@ public record SetupPages(Pages pages) {
         pages.render(ctx, "setup.jte", new View(Step.EMAIL, form, result));
     }
 
-    private static Form resourceDefaults(Page page) {
+    private static Form exampleClass(Page page) {
+Form form = resourceDefaults(page);
+form.fields().put("capacity", List.of("10"));
+form.fields().keySet().removeIf(field -> field.startsWith("hours."));
+List.of("mon", "wed").forEach(day -> form.fields().put("hours." + day, List.of("18:00-19:00")));
+return form;
+}
+
+private static Form resourceDefaults(Page page) {
         Form form = SettingsPages.showing(page, SettingsPages.example(page.studio()));
         form.fields().remove("archived"); // a checkbox, so any value would turn it on
         return form;

@@ -31,7 +31,7 @@ class FirstRunTest {
                             "timeZone=Europe/Berlin",
                             "address=1 River Road",
                             "phone=030-000-1170"))
-                    .contains("Step 3 of 4");
+                    .contains("Step 3 of 4", "value=\"10\"", "value=\"18:00-19:00\"").doesNotContain("09:00-18:00");
             assertThat(owner.send("/setup/resource", "name=Hatha", "hours.mon=1-5"))
                     .contains("ambiguous", "Hatha", "Requires a pass");
             assertThat(owner.send("/setup/resource", "name=Hatha", "capacity=8", "requiresPass=true"))
