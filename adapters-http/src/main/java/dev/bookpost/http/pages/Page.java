@@ -11,7 +11,7 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.ProviderCheck;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.domain.outbox.internal.DistantDates;
+import dev.bookpost.domain.outbox.internal.text.DistantDates;
 import dev.bookpost.domain.studio.internal.CalledOff;
 import dev.bookpost.domain.text.Localized;
 import dev.bookpost.domain.text.Texts;

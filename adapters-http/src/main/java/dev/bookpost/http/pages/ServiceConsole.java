@@ -175,8 +175,8 @@ record ServiceConsole(Pages pages, Mails mails, Context ctx, Page page, Member m
                 : null;
     }
 
-@Override
-public boolean mayKeepSubjects() {
-return page.consoleOnly();
-}
+    @Override
+    public boolean mayKeepSubjects() {
+        return page.consoleOnly();
+    }
 }

@@ -156,14 +156,14 @@ public record SetupPages(Pages pages) {
     }
 
     private static Form exampleClass(Page page) {
-Form form = resourceDefaults(page);
-form.fields().put("capacity", List.of("10"));
-form.fields().keySet().removeIf(field -> field.startsWith("hours."));
-List.of("mon", "wed").forEach(day -> form.fields().put("hours." + day, List.of("18:00-19:00")));
-return form;
-}
+        Form form = resourceDefaults(page);
+        form.fields().put("capacity", List.of("10"));
+        form.fields().keySet().removeIf(field -> field.startsWith("hours."));
+        List.of("mon", "wed").forEach(day -> form.fields().put("hours." + day, List.of("18:00-19:00")));
+        return form;
+    }
 
-private static Form resourceDefaults(Page page) {
+    private static Form resourceDefaults(Page page) {
         Form form = SettingsPages.showing(page, SettingsPages.example(page.studio()));
         form.fields().remove("archived"); // a checkbox, so any value would turn it on
         return form;

@@ -99,10 +99,10 @@ record TimetablePages(Pages pages) {
     }
 
     private static String cancelledWithReason(Page page, Lesson lesson) {
-return page.join(cancelledText(page, lesson), page.closureReason(lesson.resource(), lesson.slot()));
-}
+        return page.join(cancelledText(page, lesson), page.closureReason(lesson.resource(), lesson.slot()));
+    }
 
-static String teacher(Page page, Lesson lesson) {
+    static String teacher(Page page, Lesson lesson) {
         return lesson.hasSubstitute() ? page.text("timetable.substitute", lesson.teacher()) : lesson.teacher();
     }
 

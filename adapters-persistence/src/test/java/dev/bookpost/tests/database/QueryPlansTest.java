@@ -217,24 +217,26 @@ class QueryPlansTest {
         });
     }
 
-@Test
-void the_bookings_of_a_week_are_read_without_the_other_members() {
-UUID room = UUID.fromString(database.value("select id from resource order by position limit 1"));
-database.execute(ADD_HOURLY_BOOKINGS.formatted(room));
-database.execute("""
+    @Test
+    void the_bookings_of_a_week_are_read_without_the_other_members() {
+        UUID room = UUID.fromString(database.value("select id from resource order by position limit 1"));
+        database.execute(ADD_HOURLY_BOOKINGS.formatted(room));
+        database.execute("""
                 insert into member (id, email, name, locale, time_zone)
                 select md5(i::text)::uuid, i || '@plans.example', 'Member', 'en', 'UTC' from generate_series(0, 2999) i""");
-database.execute("update booking set member_id = md5((extract(epoch from starts_at)::bigint / 3600 % 3000)::text)::uuid");
-database.execute("vacuum analyze");
-Filter week = new Filter(null, room, null, Instant.parse("2040-04-24T00:00:00Z"), Instant.parse("2040-05-01T00:00:00Z"));
+        database.execute(
+                "update booking set member_id = md5((extract(epoch from starts_at)::bigint / 3600 % 3000)::text)::uuid");
+        database.execute("vacuum analyze");
+        Filter week = new Filter(
+                null, room, null, Instant.parse("2040-04-24T00:00:00Z"), Instant.parse("2040-05-01T00:00:00Z"));
 
-new Database(pool).transactions(() -> {}).run(tx -> {
-DSLContext db = ((JooqMailDesk) tx.mailDesk()).db();
-for (int request = 0; request < 15; request++) {
-long before = rowsReadSoFar(db);
-assertThat(tx.bookings().withMembers(week)).hasSize(168);
-assertThat(rowsReadSoFar(db) - before).isBetween(168L, 499L);
-}
-});
-}
+        new Database(pool).transactions(() -> {}).run(tx -> {
+            DSLContext db = ((JooqMailDesk) tx.mailDesk()).db();
+            for (int request = 0; request < 15; request++) {
+                long before = rowsReadSoFar(db);
+                assertThat(tx.bookings().withMembers(week)).hasSize(168);
+                assertThat(rowsReadSoFar(db) - before).isBetween(168L, 499L);
+            }
+        });
+    }
 }

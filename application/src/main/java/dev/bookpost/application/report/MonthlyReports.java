@@ -29,9 +29,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record MonthlyReports(Transactions transactions) {
     /** Whole days can be longer when the clocks change. */
-private static final Duration LONGEST_BOOKING = TimeRules.LONGEST.plusDays(1);
+    private static final Duration LONGEST_BOOKING = TimeRules.LONGEST.plusDays(1);
 
-/** Occupancy is booked seat time as a percentage of what the current timetable offers in the month. */
+    /** Occupancy is booked seat time as a percentage of what the current timetable offers in the month. */
     public record Figures(long bookings, long occupancy, long noShows, long lateCancellations) {}
     /** The figures of one resource. */
     public record ResourceFigures(UUID resourceId, String name, Figures figures) {}
@@ -50,9 +50,9 @@ private static final Duration LONGEST_BOOKING = TimeRules.LONGEST.plusDays(1);
             Map<UUID, Integer> capacities =
                     tx.resources().all().stream().collect(Collectors.toMap(Resource::id, Resource::capacity));
             Slot possibleStarts = new Slot(period.start().minus(LONGEST_BOOKING), period.end());
-List<Totals> all = StudioRepositories.of(tx).reports().startingIn(possibleStarts).stream()
+            List<Totals> all = StudioRepositories.of(tx).reports().startingIn(possibleStarts).stream()
                     .map(row -> shareOf(period, row, capacities.getOrDefault(row.resourceId(), row.bookings())))
-.filter(row -> row.minutes() > 0 || !row.start().isBefore(period.start()))
+                    .filter(row -> row.minutes() > 0 || !row.start().isBefore(period.start()))
                     .toList();
             Map<UUID, Instant> archiveDates = TermsRepository.of(tx).archiveDates();
             List<ResourceFigures> resources = new ArrayList<>();
@@ -79,19 +79,28 @@ List<Totals> all = StudioRepositories.of(tx).reports().startingIn(possibleStarts
     }
 
     /**
- * Returns what counts in a month: the seat time that lies in it, and the bookings that start in it. A walk-in and the no-show whose
- * seat she took are two bookings, but use the time of one seat.
- */
-private static Totals shareOf(Slot month, Totals row, int capacity) {
-int seats = NoShows.headCount(row.bookings(), row.noShows(), capacity);
-long minutes = row.minutes() == 0 ? 0 : seats * minutesIn(month, Slot.of(row.start(), Duration.ofMinutes(row.minutes()).dividedBy(row.bookings())));
-return row.start().isBefore(month.start()) ? new Totals(row.resourceId(), row.start(), 0, minutes, 0, 0)
- : new Totals(row.resourceId(), row.start(), row.bookings(), minutes, row.noShows(), row.lateCancellations());
-}
+     * Returns what counts in a month: the seat time that lies in it, and the bookings that start in it. A walk-in and the no-show whose
+     * seat she took are two bookings, but use the time of one seat.
+     */
+    private static Totals shareOf(Slot month, Totals row, int capacity) {
+        int seats = NoShows.headCount(row.bookings(), row.noShows(), capacity);
+        long minutes = row.minutes() == 0
+                ? 0
+                : seats
+                        * minutesIn(
+                                month,
+                                Slot.of(
+                                        row.start(),
+                                        Duration.ofMinutes(row.minutes()).dividedBy(row.bookings())));
+        return row.start().isBefore(month.start())
+                ? new Totals(row.resourceId(), row.start(), 0, minutes, 0, 0)
+                : new Totals(
+                        row.resourceId(), row.start(), row.bookings(), minutes, row.noShows(), row.lateCancellations());
+    }
 
-private static long minutesIn(Slot month, Slot slot) {
-return month.overlaps(slot) ? month.intersection(slot).length().toMinutes() : 0;
-}
+    private static long minutesIn(Slot month, Slot slot) {
+        return month.overlaps(slot) ? month.intersection(slot).length().toMinutes() : 0;
+    }
 
     private static DayFigures day(List<Totals> all, LocalDate day, ZoneId zone) {
         List<Totals> rows = all.stream()
@@ -101,9 +110,10 @@ return month.overlaps(slot) ? month.intersection(slot).length().toMinutes() : 0;
     }
     /** Start times can overlap, so this counts only those that can be booked one after another. */
     private static long offeredMinutes(Resource resource, Slot month) {
-TimeRules rules = resource.rules();
-Instant earliest = month.start().minus(Duration.ofMinutes(rules.shortestLength()));
-List<Slot> slots = LocalDate.ofInstant(earliest, rules.zone()).datesUntil(LocalDate.ofInstant(month.end(), rules.zone()).plusDays(1))
+        TimeRules rules = resource.rules();
+        Instant earliest = month.start().minus(Duration.ofMinutes(rules.shortestLength()));
+        List<Slot> slots = LocalDate.ofInstant(earliest, rules.zone())
+                .datesUntil(LocalDate.ofInstant(month.end(), rules.zone()).plusDays(1))
                 .flatMap(day -> rules.scheduledOn(day).stream())
                 .sorted(Comparator.comparing(Slot::start))
                 .toList();

@@ -106,7 +106,6 @@ public final class MemberReader {
                 rows.stream().map(row -> toLine(row, order)).toList(),
                 nameColumn(),
                 column(ColumnMeaning.EMAIL),
-                
                 hasNames());
         file.checkDuplicates(errors);
         errors.refuse();

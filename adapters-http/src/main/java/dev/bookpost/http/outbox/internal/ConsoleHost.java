@@ -63,11 +63,11 @@ public interface ConsoleHost {
     }
 
     /** Whether the emails may come from an application that keeps their subjects. */
-default boolean mayKeepSubjects() {
-return true;
-}
+    default boolean mayKeepSubjects() {
+        return true;
+    }
 
-/** Returns what this host calls one of the service's variables. */
+    /** Returns what this host calls one of the service's variables. */
     default String nameOfSetting(String variable) {
         return variable;
     }

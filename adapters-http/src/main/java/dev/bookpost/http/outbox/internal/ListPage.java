@@ -142,11 +142,11 @@ public record ListPage(
     }
 
     /** Whether a search by subject could match. An application that shares the booking service's outbox may keep subjects. */
-public boolean offersSubjectSearch() {
-return visit.host().mayKeepSubjects() || !subjects.isEmpty() || isBySubject();
-}
+    public boolean offersSubjectSearch() {
+        return visit.host().mayKeepSubjects() || !subjects.isEmpty() || isBySubject();
+    }
 
-/** Says how many emails a search covers at a time. */
+    /** Says how many emails a search covers at a time. */
     public String windowNote() {
         return isBySubject()
                 ? visit.text("console.window.subject", SubjectSearch.WINDOW)

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.Reason;
-import dev.bookpost.domain.outbox.internal.DistantDates;
+import dev.bookpost.domain.outbox.internal.text.DistantDates;
 import dev.bookpost.domain.outbox.internal.RecipientLimit;
 import java.text.MessageFormat;
 import java.time.Instant;
@@ -84,7 +84,7 @@ public record Words(Function<String, @Nullable String> patterns, Locale locale, 
     private String withDay(Instant time, String clock) {
         long days = daysUntil(time);
         String pattern = DistantDates.needsYear(days) ? "day.short.year" : "day.short";
-String day = days == 0 || days == 1 ? text(days == 0 ? "today" : "tomorrow") : format(pattern, time);
+        String day = days == 0 || days == 1 ? text(days == 0 ? "today" : "tomorrow") : format(pattern, time);
         return text("day.time", day, clock);
     }
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** The lines of a member list, with the column numbers to name in errors, and whether it has a column of names. */
 @NullMarked
-public record ImportFile(List<ImportLine> lines, int nameColumn, int emailColumn,  boolean hasNames) {
+public record ImportFile(List<ImportLine> lines, int nameColumn, int emailColumn, boolean hasNames) {
 
     /** Adds the errors that only show when lines are compared with each other. */
     public void checkDuplicates(LineErrors errors) {

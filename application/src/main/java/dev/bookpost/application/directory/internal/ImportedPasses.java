@@ -15,7 +15,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
@@ -29,7 +28,6 @@ final class ImportedPasses {
     private final Map<UUID, List<Pass>> stored;
 
     private final Map<String, Set<UUID>> resources = new HashMap<>();
-    
 
     ImportedPasses(List<Resource> known, List<Pass> passes) {
         known.forEach(resource -> resource.name()

@@ -42,7 +42,7 @@ public record CalledOff(Cause cause, @Nullable String reason) {
     }
 
     /** Returns the first reason that staff gave for a closure in this period. */
-public static @Nullable String closureReason(TimeRules rules, Slot slot) {
+    public static @Nullable String closureReason(TimeRules rules, Slot slot) {
         return rules.closures().stream()
                 .filter(closure -> rules.withOnlyClosures(List.of(closure)).isClosed(slot))
                 .map(Closure::reason)

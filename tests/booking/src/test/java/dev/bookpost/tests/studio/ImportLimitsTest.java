@@ -292,12 +292,14 @@ class ImportLimitsTest extends StudioFixture {
         assertThat(passes()).containsExactly("5 from 2027-06-01");
     }
 
-@Test
-void an_inferred_first_day_after_the_expiry_leaves_out_the_pass_with_a_warning() {
-JsonNode answer = upload(OWNER, file("Expires,Activation Date", "2027-06-30,2027-07-01")).expect(200).json();
+    @Test
+    void an_inferred_first_day_after_the_expiry_leaves_out_the_pass_with_a_warning() {
+        JsonNode answer = upload(OWNER, file("Expires,Activation Date", "2027-06-30,2027-07-01"))
+                .expect(200)
+                .json();
 
-assertThat(answer.path("created").asInt()).isOne();
-assertThat(answer.path("warnings").toString()).contains("before its first day, 2027-07-01");
-assertThat(passes()).isEmpty();
-}
+        assertThat(answer.path("created").asInt()).isOne();
+        assertThat(answer.path("warnings").toString()).contains("before its first day, 2027-07-01");
+        assertThat(passes()).isEmpty();
+    }
 }

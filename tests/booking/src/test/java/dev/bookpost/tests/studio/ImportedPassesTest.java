@@ -75,13 +75,16 @@ class ImportedPassesTest {
         String csv = file("First day,Expiry date", "2027-06-02,2027-06-01");
 
         assertThat(preview(csv).expect(200).text("created")).isEqualTo("1");
-assertThat(preview(csv).text("passes")).isEqualTo("0");
-assertThat(warnings(csv)).contains("Line 2", "before its first day, 2027-06-02");
-assertThat(preview(file("First day,Expiry date", "2027-06-02 | 2027-05-01,2027-06-01 | 2027-06-01").replace(",7,", ",7 | 3,")).text("passes")).isEqualTo("1");
-ImportBrowser page = new ImportBrowser(STUDIO.operator.client(), csv);
-assertThat(page.text()).contains("before its first day");
-page.save();
-assertThat(preview(csv).text("unchanged")).isEqualTo("1");
+        assertThat(preview(csv).text("passes")).isEqualTo("0");
+        assertThat(warnings(csv)).contains("Line 2", "before its first day, 2027-06-02");
+        assertThat(preview(file("First day,Expiry date", "2027-06-02 | 2027-05-01,2027-06-01 | 2027-06-01")
+                                .replace(",7,", ",7 | 3,"))
+                        .text("passes"))
+                .isEqualTo("1");
+        ImportBrowser page = new ImportBrowser(STUDIO.operator.client(), csv);
+        assertThat(page.text()).contains("before its first day");
+        page.save();
+        assertThat(preview(csv).text("unchanged")).isEqualTo("1");
         assertThat(preview(csv.replace("06-02", "06-01")).text("passes")).isEqualTo("1");
         preview(csv.replace(",7,", ",0,")).expect(200);
     }

@@ -124,8 +124,10 @@ class PageTextsTest extends StudioFixture {
         assertThat(desk.page(feed)).containsOnlyOnce(name + " · 2/2").doesNotContain(name + " · Reader");
     }
 
-@Test
-void the_console_offers_no_subject_search_for_emails_that_keep_no_subject() {
-assertThat(STUDIO.operator.page("/console/mails?q=nothing")).contains("name=\"q\"").doesNotContain("name=\"subject\"", "subject=", "keep-subjects");
-}
+    @Test
+    void the_console_offers_no_subject_search_for_emails_that_keep_no_subject() {
+        assertThat(STUDIO.operator.page("/console/mails?q=nothing"))
+                .contains("name=\"q\"")
+                .doesNotContain("name=\"subject\"", "subject=", "keep-subjects");
+    }
 }
