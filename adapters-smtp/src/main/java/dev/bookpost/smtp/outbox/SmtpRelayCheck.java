@@ -9,6 +9,7 @@ import dev.bookpost.domain.outbox.SendOutcome.Delivered;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
 import dev.bookpost.domain.outbox.internal.RelayDenial;
+import dev.bookpost.domain.outbox.internal.TestEmail;
 import dev.bookpost.smtp.outbox.Relay.Security;
 import dev.bookpost.smtp.outbox.internal.mime.Recipients;
 import jakarta.mail.Message;
@@ -44,9 +45,14 @@ public record SmtpRelayCheck(Relay relay, EmailAddress sender, Duration deadline
 
     /** Sends the test email with the headers that this provider needs. */
     public Result run(EmailAddress recipient, SmtpProvider provider) {
+        return run(recipient, provider, Locale.ENGLISH);
+    }
+
+    /** Sends the test email in Korean if that is the given language, and otherwise in English. */
+    public Result run(EmailAddress recipient, SmtpProvider provider, Locale language) {
         UUID id = UUID.randomUUID();
         Mail mail = new Mail(
-                id, "relay-test", id, recipient.value(), Locale.ENGLISH, "", Instant.EPOCH, null, false, Instant.EPOCH,
+                id, "relay-test", id, recipient.value(), language, "", Instant.EPOCH, null, false, Instant.EPOCH,
                 null, List.of());
         try (SmtpMailGateway gateway =
                 new SmtpMailGateway(relay, sender, this::compose, deadline, options, provider,
@@ -62,11 +68,12 @@ public record SmtpRelayCheck(Relay relay, EmailAddress sender, Duration deadline
     }
 
     private MimeMessage compose(Mail mail) {
+        TestEmail text = TestEmail.in(mail.locale());
         return EmailConverter.emailToMimeMessage(EmailBuilder.startingBlank()
                 .from(sender.value())
                 .withRecipients(Recipients.of(null, mail.recipient(), Message.RecipientType.TO))
-                .withSubject("Test email from Bookpost")
-                .withPlainText("Your email settings work.\r\n")
+                .withSubject(text.subject())
+                .withPlainText(text.sentence() + "\r\n")
                 .buildEmail());
     }
 

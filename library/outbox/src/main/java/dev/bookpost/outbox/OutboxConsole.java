@@ -230,9 +230,9 @@ public final class OutboxConsole {
                         new MessageComposer(sender, sending.fromName()),
                         outbox.wiring().key()),
                 sender == null ? List.of("to", "from") : List.of("to"),
-                addresses -> new TestEmails(
+                (addresses, language) -> new TestEmails(
                                 sending.providers(), requireNonNull(addresses.getOrDefault("from", sender)), deadline)
-                        .runAll(requireNonNull(addresses.get("to"))),
+                        .runAll(requireNonNull(addresses.get("to")), language),
                 outbox::wakeUp,
                 outbox.alertCheck());
     }

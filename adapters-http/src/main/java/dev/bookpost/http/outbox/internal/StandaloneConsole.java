@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -76,7 +77,7 @@ public final class StandaloneConsole {
             Function<Operator, Operations> operations,
             MailPreview preview,
             List<String> testFields,
-            Function<Map<String, EmailAddress>, List<ProviderCheck>> sendTest,
+            BiFunction<Map<String, EmailAddress>, Locale, List<ProviderCheck>> sendTest,
             Runnable afterChange,
             Optional<AlertChannelCheck> alerts) {}
 
@@ -309,7 +310,7 @@ public final class StandaloneConsole {
 
         @Override
         public List<ProviderCheck> sendTest(Map<String, EmailAddress> addresses) {
-            return backend.sendTest().apply(addresses);
+            return backend.sendTest().apply(addresses, words.locale());
         }
     }
 }

@@ -2,9 +2,10 @@ package dev.bookpost.providers.outbox.internal;
 
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.RelayCheck;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.SendOutcome;
+import dev.bookpost.domain.outbox.internal.LocalizedCheck;
+import dev.bookpost.domain.outbox.internal.TestEmail;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -14,21 +15,21 @@ import org.jspecify.annotations.NullMarked;
 
 /** Sends a test email through a provider's API. The reply names the fix. */
 @NullMarked
-record ApiCheck(Supplier<ApiGateway> gateways) implements RelayCheck {
-
-    private static final String CONTENTS = """
-            {"message":{"subject":"Test email from Bookpost","text":"Your email settings work.\\r\\n"}}""";
+record ApiCheck(Supplier<ApiGateway> gateways) implements LocalizedCheck {
 
     @Override
-    public Result run(EmailAddress recipient) {
+    public Result run(EmailAddress recipient, Locale language) {
+        TestEmail text = TestEmail.in(language);
+        String contents = """
+                {"message":{"subject":"%s","text":"%s\\r\\n"}}""".formatted(text.subject(), text.sentence());
         UUID id = UUID.randomUUID();
         Mail mail = new Mail(
                 id,
                 "relay-test",
                 id,
                 recipient.value(),
-                Locale.ENGLISH,
-                CONTENTS,
+                language,
+                contents,
                 Instant.EPOCH,
                 null,
                 false,

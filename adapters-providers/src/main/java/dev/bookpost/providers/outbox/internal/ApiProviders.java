@@ -1,8 +1,8 @@
 package dev.bookpost.providers.outbox.internal;
 
-import dev.bookpost.domain.outbox.RelayCheck;
 import dev.bookpost.domain.outbox.internal.ComposedEmails;
 import dev.bookpost.domain.outbox.internal.EventParser;
+import dev.bookpost.domain.outbox.internal.LocalizedCheck;
 import dev.bookpost.domain.outbox.internal.ProviderUrl;
 import java.time.Clock;
 import java.time.Duration;
@@ -58,7 +58,7 @@ public final class ApiProviders {
     }
 
     /** Returns a check for the URL of an API. The emails must be able to compose an application's payload. */
-    public static RelayCheck check(ProviderUrl url, ComposedEmails emails, Duration deadline) {
+    public static LocalizedCheck check(ProviderUrl url, ComposedEmails emails, Duration deadline) {
         return new ApiCheck(() -> gateway(url, emails, deadline, Duration.ZERO));
     }
 

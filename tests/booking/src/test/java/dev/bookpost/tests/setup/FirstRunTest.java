@@ -31,7 +31,8 @@ class FirstRunTest {
                             "timeZone=Europe/Berlin",
                             "address=1 River Road",
                             "phone=030-000-1170"))
-                    .contains("Step 3 of 4", "value=\"10\"", "value=\"18:00-19:00\"").doesNotContain("09:00-18:00");
+                    .contains("Step 3 of 4", "value=\"10\"", "value=\"18:00-19:00\"")
+                    .doesNotContain("09:00-18:00");
             assertThat(owner.send("/setup/resource", "name=Hatha", "hours.mon=1-5"))
                     .contains("ambiguous", "Hatha", "Requires a pass");
             assertThat(owner.send("/setup/resource", "name=Hatha", "capacity=8", "requiresPass=true"))
@@ -52,6 +53,12 @@ class FirstRunTest {
                             .path("member")
                             .toString())
                     .contains("operator", "Europe/Berlin", "\"locale\":\"en\"");
+
+            owner.open("/setup/email?language=ko");
+            owner.send("/setup/email");
+            assertThat(empty.inbox.mails())
+                    .map(mail -> mail.mail().getSubject())
+                    .containsExactlyInAnyOrder("Test email from Bookpost", "Bookpost 테스트 메일");
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.bookpost.tests.providers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.bookpost.domain.outbox.RelayCheck.Finding;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
@@ -13,9 +14,12 @@ import dev.bookpost.providers.outbox.internal.ApiGateway;
 import dev.bookpost.providers.outbox.internal.ApiProviders;
 import dev.bookpost.tests.providers.StandIn.Behaviour;
 import dev.bookpost.tests.providers.StandIn.Response;
+import jakarta.mail.MessagingException;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -190,5 +194,23 @@ class ApiRepliesTest {
         return ApiProviders.check(ProviderUrl.parse(url), Emails.COMPOSED, Duration.ofSeconds(20))
                 .run(Emails.SENDER)
                 .finding();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ses", "resend", "postmark"})
+    void a_test_email_is_in_its_readers_language(String provider) throws MessagingException, IOException {
+        try (StandIn standIn = StandIn.of(provider)) {
+            ApiProviders.check(ProviderUrl.parse(standIn.url()), Emails.COMPOSED, Duration.ofSeconds(20))
+                    .run(Emails.SENDER, Locale.KOREAN);
+
+            JsonNode sent = standIn.requests().getLast().json();
+            assertThat(
+                            provider.equals("ses")
+                                    ? Arrived.ofMime(
+                                                    sent.at("/Content/Raw/Data").binaryValue())
+                                            .subject()
+                                    : sent.toString())
+                    .contains("Bookpost 테스트 메일");
+        }
     }
 }

@@ -2,8 +2,8 @@ package dev.bookpost.wiring.outbox.internal;
 
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.ProviderCheck;
-import dev.bookpost.domain.outbox.RelayCheck;
 import dev.bookpost.domain.outbox.Reply;
+import dev.bookpost.domain.outbox.internal.LocalizedCheck;
 import dev.bookpost.domain.outbox.internal.NoServer;
 import dev.bookpost.domain.outbox.internal.Provider;
 import dev.bookpost.domain.outbox.internal.ProviderUrl;
@@ -15,6 +15,7 @@ import dev.bookpost.smtp.outbox.SmtpRelayCheck;
 import dev.bookpost.smtp.outbox.provider.internal.SmtpProviders;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -23,21 +24,26 @@ import org.jspecify.annotations.NullMarked;
  * @param checkServer tests the primary if it has no URL
  */
 @NullMarked
-public record TestEmails(ProviderChoice choice, EmailAddress sender, Duration deadline, RelayCheck checkServer)
-        implements RelayCheck {
+public record TestEmails(ProviderChoice choice, EmailAddress sender, Duration deadline, LocalizedCheck checkServer)
+        implements LocalizedCheck {
 
     private static final Result CAPTURED = new Result(Finding.CAPTURED, new Reply(0, "No provider was contacted."));
 
     /** Tests the chosen mail server as it is. */
     public TestEmails(ProviderChoice choice, EmailAddress sender, Duration deadline) {
-        this(choice, sender, deadline, recipient -> checkChosenServer(choice, sender, deadline, recipient));
+        this(
+                choice,
+                sender,
+                deadline,
+                (recipient, language) -> checkChosenServer(choice, sender, deadline, recipient, language));
     }
 
     private static Result checkChosenServer(
-            ProviderChoice choice, EmailAddress sender, Duration deadline, EmailAddress recipient) {
+            ProviderChoice choice, EmailAddress sender, Duration deadline, EmailAddress recipient, Locale language) {
         if (choice.source() != null) {
             return switch (new ServerLookup(choice.source()).get()) {
-                case ServerSource.Server answer -> checkChosenServer(choice.with(answer), sender, deadline, recipient);
+                case ServerSource.Server answer ->
+                    checkChosenServer(choice.with(answer), sender, deadline, recipient, language);
                 case ServerSource.Unavailable(Reply reply) ->
                     new Result(reply.equals(NoServer.REPLY) ? Finding.NOT_CONFIGURED : Finding.OTHER, reply);
             };
@@ -45,39 +51,42 @@ public record TestEmails(ProviderChoice choice, EmailAddress sender, Duration de
         return choice.server() == null || choice.gateway() != null
                 ? new Result(Finding.NOT_CONFIGURED, CAPTURED.reply())
                 : new SmtpRelayCheck(choice.server(), sender, deadline, choice.options())
-                        .run(recipient, choice.configure(SmtpProvider.of(choice.server())));
+                        .run(recipient, choice.configure(SmtpProvider.of(choice.server())), language);
     }
 
     @Override
-    public Result run(EmailAddress recipient) {
-        return checkPrimary(recipient).result();
+    public Result run(EmailAddress recipient, Locale language) {
+        return checkPrimary(recipient, language).result();
     }
 
     @Override
-    public List<ProviderCheck> runAll(EmailAddress recipient) {
-        ProviderCheck primary = checkPrimary(recipient);
+    public List<ProviderCheck> runAll(EmailAddress recipient, Locale language) {
+        ProviderCheck primary = checkPrimary(recipient, language);
         ProviderUrl fallback = choice.fallbackUrl();
         return fallback == null || !choice.allows(recipient.value())
                 ? List.of(primary)
-                : List.of(primary, check(fallback, choice.fallbackOptions(), "BOOKPOST_MAIL_FALLBACK_URL", recipient));
+                : List.of(
+                        primary,
+                        check(fallback, choice.fallbackOptions(), "BOOKPOST_MAIL_FALLBACK_URL", recipient, language));
     }
 
-    private ProviderCheck checkPrimary(EmailAddress recipient) {
+    private ProviderCheck checkPrimary(EmailAddress recipient, Locale language) {
         if (!choice.allows(recipient.value())) {
             return new ProviderCheck(CAPTURED, Provider.CAPTURE.id(), null);
         }
         return choice.url() == null || choice.gateway() != null
-                ? new ProviderCheck(checkServer.run(recipient), null, null)
-                : check(choice.url(), choice.options(), "BOOKPOST_MAIL_URL", recipient);
+                ? new ProviderCheck(checkServer.run(recipient, language), null, null)
+                : check(choice.url(), choice.options(), "BOOKPOST_MAIL_URL", recipient, language);
     }
 
-    private ProviderCheck check(ProviderUrl url, SmtpOptions smtp, String setting, EmailAddress recipient) {
-        RelayCheck check = url.isSmtp()
+    private ProviderCheck check(
+            ProviderUrl url, SmtpOptions smtp, String setting, EmailAddress recipient, Locale language) {
+        LocalizedCheck check = url.isSmtp()
                 ? SmtpProviders.check(url, sender, deadline, smtp, choice::configure)
                 : ApiProviders.check(
                         url, SmtpProviders.emails(new MessageComposer(sender, null), sender, smtp), deadline);
         return new ProviderCheck(
-                check.run(recipient),
+                check.run(recipient, language),
                 url.isSmtp() ? url.toString() : url.provider().title(),
                 setting);
     }

@@ -1,8 +1,8 @@
 package dev.bookpost.smtp.outbox.provider.internal;
 
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.RelayCheck;
 import dev.bookpost.domain.outbox.internal.ComposedEmails;
+import dev.bookpost.domain.outbox.internal.LocalizedCheck;
 import dev.bookpost.domain.outbox.internal.ProviderUrl;
 import dev.bookpost.smtp.outbox.Composer;
 import dev.bookpost.smtp.outbox.Relay;
@@ -56,14 +56,14 @@ public final class SmtpProviders {
     }
 
     /** Returns a check of the server of an SMTP URL. */
-    public static RelayCheck check(
+    public static LocalizedCheck check(
             ProviderUrl url,
             EmailAddress sender,
             Duration deadline,
             SmtpOptions options,
             UnaryOperator<SmtpProvider> settings) {
         SmtpRelayCheck check = new SmtpRelayCheck(relay(url), sender, deadline, withoutOAuth(options));
-        return recipient -> check.run(recipient, settings.apply(providerOf(url)));
+        return (recipient, language) -> check.run(recipient, settings.apply(providerOf(url)), language);
     }
 
     /** Returns the emails for a provider's API. It holds nothing that needs closing. */
