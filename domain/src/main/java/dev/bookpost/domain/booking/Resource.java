@@ -131,12 +131,13 @@ public record Resource(
                 .toList()));
     }
 
-    /** Returns the location and, unless that already names it, the room. Either may be missing. */
+    /** Returns the location and, unless that already names or translates it, the room. Either may be missing. */
     public String place(Locale locale) {
         String where = location.in(locale);
         String room = requirements.room();
         Pattern wholeName = Pattern.compile("(?iU)(?<!\\w)" + Pattern.quote(room) + "(?!\\w)");
-        if (room.isEmpty() || wholeName.matcher(where).find()) {
+        boolean isSameName = location.byLanguage().values().stream().anyMatch(room::equalsIgnoreCase);
+        if (room.isEmpty() || isSameName || wholeName.matcher(where).find()) {
             return where;
         }
         return where.isEmpty() ? room : where + " · " + room;
