@@ -18,10 +18,14 @@
           <div class="field"><label for="address">${page.text("inbox.address")}</label><input id="address" name="address" type="email" value="${shown == null ? "" : shown.recipient()}"></div>
           <button class="go">${page.text("inbox.do")}</button>
         </form></details></div>
+    <div class="stack loose" id="received" hx-get="${base}/inbox?seen=${Mails.versionOf(inbox.mails(), inbox.fault())}" hx-trigger="every 1s" hx-select="#received" hx-select-oob="${shown == null ? "#address" : null}" hx-swap="outerHTML">
     @if(inbox.fault() == Fault.NONE)
       <p class="soft">${page.text("inbox.about")}</p>
     @else
-      <form class="panel bad line" method="post" action="${base}/inbox" role="alert"><strong>${page.text("inbox." + inbox.fault())}</strong><button class="small-btn end" name="fault" value="NONE">${page.text("inbox.end")}</button></form>
+      <form class="panel bad stack" method="post" action="${base}/inbox" role="alert">
+        <p><strong>${page.text("failure." + inbox.fault())}</strong><br>${page.text("failure." + inbox.fault() + ".text")}</p>
+        <p class="line"><span>${page.text("failure.how")} <a id="console" href="${base}/console">${page.text("demo.console")}</a></span><button class="small-btn end" id="stop" name="fault" value="NONE">${page.text("inbox.end")}</button></p>
+      </form>
     @endif
     @if(shown == null)
       <div class="empty"><p class="soft">${page.text("inbox.none")}</p></div>
@@ -29,7 +33,7 @@
       <div class="inbox">
         <nav aria-label="${page.text("inbox.title")}"><ul class="menu" id="mails">
           @for(var mail : inbox.mails())
-            <li><a href="?mail=${mail.number()}#mail" hx-get="?mail=${mail.number()}" hx-select="#mail" hx-target="#mail" hx-swap="outerHTML show:top" aria-current="${mail == shown}"><strong>${mail.subject()}</strong><br><span class="soft small">${mail.recipient()}, ${times.recent(mail.at(), page.now())}</span></a></li>
+            <li><a id="mail-${mail.number()}" href="?mail=${mail.number()}#mail" hx-get="?mail=${mail.number()}" hx-select="#mail" hx-target="#mail" hx-swap="outerHTML show:top" aria-current="${mail == shown}"><strong>${mail.subject()}</strong><br><span class="soft small">${mail.recipient()}, ${times.recent(mail.at(), page.now())}</span></a></li>
           @endfor
         </ul></nav>
         <section class="stack" id="mail">
@@ -43,5 +47,6 @@
         </section>
       </div>
     @endif
+    </div>
   </div>
 `)

@@ -5,6 +5,7 @@
 @param Content content
 @param boolean live = false
 @param String script = null
+@param boolean framed = true
 !{var base = page.base();}
 !{var studio = page.letterhead();}
 !{var width = page.isOfStudio() ? "wrap wide" : "wrap";}
@@ -18,7 +19,10 @@
     <link rel="stylesheet" href="${base}/assets/css/bookpost.css">
     <link rel="stylesheet" href="${base}/assets/css/brand.css?${studio.colour().code().substring(1)}">
     <link rel="icon" href="${page.logo()}">
-    @if(live)
+    @if(page.tour() != null)
+      <link rel="stylesheet" href="${base}/assets/css/demo.css">
+    @endif
+    @if(live || page.tour() != null)
       <meta name="htmx-config" content='{"includeIndicatorStyles": false}'>
       <script src="${base}/assets/htmx/dist/htmx.min.js" defer></script>
     @endif
@@ -36,6 +40,8 @@
       <symbol id="i-cal" viewBox="0 0 24 24"><rect x="3" y="5" width="18" height="16" rx="3"/><path d="M3 10h18M8 2.5V6m8-3.5V6"/></symbol>
     </svg>
     <a class="skip" href="#main">${page.text("skip")}</a>
+    @if(page.tour() != null)@template.demobar(bar = DemoBar.of(page, page.path()))@endif
+    @if(framed)
     <header class="${page.isOfStudio() && !page.consoleOnly() ? "top staff" : "top"}"><div class="${width}">
         <a class="brand" href="${base}${page.isOfStudio() ? "/studio/day" : "/"}"><img src="${page.logo()}" alt="${studio.name().isEmpty() ? page.text("back.home") : ""}" width="32" height="32"><span>${studio.name()}</span></a>
         @if(page.isOfStudio() && !page.consoleOnly())
@@ -59,6 +65,7 @@
         @template.usermenu(page = page)
         @endif
     </div></header>
+    @endif
     <main id="main" class="${width}">
       @if(page.isOfStudio())
         !{var outage = page.reach().outage();}
@@ -66,6 +73,7 @@
       @endif
       ${content}
     </main>
+    @if(framed)
     <footer class="foot"><div class="${width} line"><span>${studio.address()}</span><span>@template.phone(number = studio.phone())</span>
       @if(page.isOfStudio() && !page.consoleOnly())
         <a href="${base}/account">${page.member().get().name()}</a>
@@ -74,5 +82,6 @@
         <a href="${page.studio().privacyUrl()}">${page.text("privacy")}</a>
       @endif
       <span class="end"><a href="${page.inOtherLanguage()}" lang="${page.text("other.language.code")}" hreflang="${page.text("other.language.code")}">${page.text("other.language")}</a></span></div></footer>
+    @endif
   </body>
 </html>

@@ -114,6 +114,9 @@ final class BookingService {
             HttpSettings http, Monitoring monitoring, InboxPages.@Nullable Inbox inbox, List<HttpExtension> routes) {
         List<HttpExtension> extensions = new ArrayList<>(routes);
         extensions.add(new LegacyRoutes(useCases));
+        if (settings.tour != null) {
+            extensions.add(settings.tour.extension(useCases));
+        }
         if (settings.eventWebhook.url != null) {
             extensions.add(
                     (config, limits) -> config.routes.before(ctx -> ctx.attribute(SignedWebhook.IS_CONFIGURED, true)));

@@ -3,6 +3,7 @@ package dev.bookpost.bootstrap;
 import dev.bookpost.db.schema.Migrator;
 import dev.bookpost.db.schema.SchemaPart;
 import dev.bookpost.db.schema.Scripts;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 
@@ -17,5 +18,14 @@ public final class DemoWeek {
                 transaction.execute(Scripts.read("demo/week.sql"));
             }
         });
+    }
+
+    /** Whether the sample's members were added. They were not if {@code serve --embedded} used the database first. */
+    static boolean isIn(DataSource database) {
+        AtomicBoolean found = new AtomicBoolean();
+        Migrator.run(
+                database,
+                transaction -> found.set(transaction.exists("select from member where id = md5('demo0')::uuid")));
+        return found.get();
     }
 }

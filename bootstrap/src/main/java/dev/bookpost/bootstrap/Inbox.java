@@ -1,5 +1,6 @@
 package dev.bookpost.bootstrap;
 
+import dev.bookpost.application.demo.internal.TestMailServer;
 import dev.bookpost.http.pages.InboxPages;
 import dev.bookpost.http.pages.InboxPages.Fault;
 import dev.bookpost.http.pages.InboxPages.ShownMail;
@@ -21,12 +22,15 @@ import org.subethamail.smtp.RejectException;
 import org.subethamail.smtp.auth.EasyAuthenticationHandlerFactory;
 import org.subethamail.smtp.auth.LoginFailedException;
 import org.subethamail.smtp.server.SMTPServer;
+import org.subethamail.smtp.server.Session;
+import org.subethamail.smtp.server.SessionHandler;
 
 /** An SMTP server that sends nothing on and keeps the latest mails in memory. It can pretend to be in trouble. */
 public final class Inbox implements AutoCloseable {
 
     private static final int MOST_MAILS = 1_000;
     private static final int REFUSALS = 3;
+    private static final String UNAVAILABLE = "4.3.2 Service not available";
     private static final Duration AWAY = Duration.ofMinutes(1);
     private static final Duration SILENCE = Duration.ofSeconds(30); // longer than anybody waits
 
@@ -46,8 +50,10 @@ public final class Inbox implements AutoCloseable {
     private volatile Fault fault = Fault.NONE;
     private volatile String refused = "";
     private volatile long pretendsSince;
+    private volatile boolean staysAway;
     private final SMTPServer server = SMTPServer.port(0)
             .bindAddress(InetAddress.getLoopbackAddress())
+            .sessionHandler(new Connections())
             .messageHandlerFactory(context -> new Handler())
             .authenticationHandlerFactory(new EasyAuthenticationHandlerFactory((user, password, context) -> {
                 if (fault() == Fault.WRONG_PASSWORD) {
@@ -60,6 +66,17 @@ public final class Inbox implements AutoCloseable {
         server.start();
     }
 
+    private final class Connections implements SessionHandler {
+
+        @Override
+        public SessionAcceptance accept(Session session) {
+            return fault() == Fault.AWAY ? SessionAcceptance.failure(421, UNAVAILABLE) : SessionAcceptance.success();
+        }
+
+        @Override
+        public void onSessionEnd(Session session) {}
+    }
+
     private final class Handler implements MessageHandler {
 
         private String recipient;
@@ -67,7 +84,7 @@ public final class Inbox implements AutoCloseable {
         @Override
         public void from(String sender) throws RejectException {
             if (fault() == Fault.AWAY || fault() == Fault.WRONG_PASSWORD) { // ends connections from before
-                throw new DropConnectionException(421, "4.3.2 Not now");
+                throw new DropConnectionException(421, UNAVAILABLE);
             }
         }
 
@@ -75,16 +92,19 @@ public final class Inbox implements AutoCloseable {
         public void recipient(String address) throws RejectException {
             recipient = address;
             if (fault() == Fault.REFUSES_ADDRESS && address.equalsIgnoreCase(refused)) {
-                throw new RejectException(550, "5.1.1 <" + address + ">: User unknown");
+                throw new RejectException(550, "5.1.1 <" + address + ">: User unknown " + TestMailServer.SIMULATED);
             }
         }
 
         @Override
         public String data(InputStream source) throws RejectException, IOException {
             byte[] bytes = source.readAllBytes();
-            if (fault() == Fault.SILENT) {
-                LockSupport.parkNanos(SILENCE.toNanos());
-                throw new DropConnectionException(421, "4.4.2 Timeout");
+            long start = System.nanoTime();
+            while (fault() == Fault.SILENT) {
+                if (System.nanoTime() - start > SILENCE.toNanos()) {
+                    throw new DropConnectionException(421, "4.4.2 Timeout");
+                }
+                LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
             }
             if (fault() == Fault.REFUSES_THREE && refusals.decrementAndGet() >= 0) {
                 throw new RejectException(451, "4.2.0 Try again later");
@@ -105,15 +125,22 @@ public final class Inbox implements AutoCloseable {
         }
     }
 
-    private void pretend(Fault next, String address) {
+    /** Like {@link Fault#AWAY}, but without its time limit. */
+    void turnOff() {
+        staysAway = true;
+        fault = Fault.AWAY;
+    }
+
+    void pretend(Fault next, String address) {
         refused = address;
         refusals.set(REFUSALS);
         pretendsSince = System.nanoTime();
         fault = next;
+        staysAway = false;
     }
 
-    private Fault fault() {
-        boolean isOver = fault == Fault.AWAY && System.nanoTime() - pretendsSince > AWAY.toNanos()
+    Fault fault() {
+        boolean isOver = fault == Fault.AWAY && !staysAway && System.nanoTime() - pretendsSince > AWAY.toNanos()
                 || fault == Fault.REFUSES_THREE && refusals.get() <= 0;
         return isOver ? Fault.NONE : fault;
     }

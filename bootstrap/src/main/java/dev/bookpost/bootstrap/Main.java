@@ -117,7 +117,7 @@ public final class Main implements IVersionProvider {
         }
         settings.requireConfirmedEmail = requireNonNullElse(settings.requireConfirmedEmail, false);
         settings.embedded = true;
-        settings.outboxRetryDelay = Duration.ofSeconds(10); // so that people see a mail being tried again
+        settings.outboxRetryDelay = DemoTour.RETRY_DELAY;
         return Service.run(settings, true);
     }
 

@@ -3,6 +3,7 @@ package dev.bookpost.bootstrap;
 import static java.util.Objects.requireNonNullElse;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.application.demo.internal.SampleAccounts;
 import dev.bookpost.application.outbox.internal.Running;
 import dev.bookpost.bootstrap.settings.DatabaseUrl;
 import dev.bookpost.db.Migrations;
@@ -23,7 +24,8 @@ final class Service {
     private final Settings settings;
     private final Running running = new Running();
     private InboxPages.Inbox inbox;
-    private String owner;
+    private SampleAccounts.Owner owner;
+    private String whyNoTour;
 
     private Service(Settings settings) {
         this.settings = settings;
@@ -36,6 +38,7 @@ final class Service {
         }
         boolean externalDatabase = settings.dbUrl != null;
         Service service = new Service(settings);
+        service.whyNoTour = sample ? DemoTour.obstacle(settings).orElse(null) : null;
         Runtime.getRuntime().addShutdownHook(new Thread(service.running::close));
         if (settings.embedded) {
             service.embedDatabase(sample);
@@ -45,7 +48,7 @@ final class Service {
         service.choosePorts();
         if (settings.embedded) {
             settings.lacksMailServer = !settings.hasProvider() && !sample;
-            service.embedInbox();
+            service.embedInbox(sample);
         }
         return service.run();
     }
@@ -85,18 +88,21 @@ final class Service {
             if (settings.adminEmail == null) {
                 settings.adminEmail = new EmailAddress("owner@hangang.example");
                 settings.adminPassword = server.password(); // the same at every start, and known here only
-                owner = "%s, password %s".formatted(settings.adminEmail.value(), settings.adminPassword);
+                owner = new SampleAccounts.Owner(settings.adminEmail, settings.adminPassword);
             }
             settings.operatorsMail = requireNonNullElse(settings.operatorsMail, settings.adminEmail);
             try (HikariDataSource pool = settings.pool()) {
                 Migrations.migrate(pool);
                 Migrations.addSample(pool);
                 DemoWeek.addTo(pool);
+                if (!DemoWeek.isIn(pool)) {
+                    whyNoTour = "it needs the sample data, but this database has other data. Use a new --data-dir";
+                }
             }
         }
     }
 
-    private void embedInbox() {
+    private void embedInbox(boolean sample) {
         if (settings.mailFrom == null && settings.hasProvider()) {
             System.err.println("bookpost: Set BOOKPOST_MAIL_FROM. Mail servers will reject the sample sender.");
         }
@@ -110,6 +116,7 @@ final class Service {
             settings.smtpPassword = UUID.randomUUID().toString();
             if (settings.http().isLocal() && !settings.console.hasPassword()) { // else the world could read other people's mails
                 inbox = server.toShow(UUID.randomUUID().toString());
+                settings.tour = sample && whyNoTour == null ? new DemoTour(server, owner) : null;
             }
         }
     }
@@ -154,9 +161,15 @@ final class Service {
             System.out.printf("Inbox      at %s/inbox?secret=%s%n", settings.publicUrl, inbox.secret());
         }
         if (owner != null) {
-            System.out.printf("Studio     at %s/studio/day (%s)%n", settings.publicUrl, owner);
+            System.out.printf("Studio     at %s/studio/day (%s, password %s)%n",
+                    settings.publicUrl, owner.email().value(), owner.password());
         }
         System.out.printf("Bookpost   at %s%n%n", settings.publicUrl);
+        if (settings.tour != null) {
+            System.out.printf("Start here: %s/demo?secret=%s%n%n", settings.publicUrl, inbox.secret());
+        } else if (whyNoTour != null) {
+            System.out.printf("There is no tour: %s.%n%n", whyNoTour);
+        }
         Thread.currentThread().join();
         return ExitCode.OK;
     }

@@ -144,6 +144,9 @@ public final class Settings extends DatabaseSettings {
     @Mixin
     public LegacySettings legacy = new LegacySettings();
 
+    /** Null unless this is a demo that has a tour. */
+    DemoTour tour;
+
     /** Whether emails go to the embedded inbox although this is not a demo. */
     boolean lacksMailServer;
 

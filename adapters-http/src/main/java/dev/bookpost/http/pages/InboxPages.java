@@ -2,6 +2,7 @@ package dev.bookpost.http.pages;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.bookpost.application.demo.internal.FailureCleanup;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
@@ -43,6 +44,7 @@ public record InboxPages(Pages pages, Inbox inbox) {
 
     public void addTo(RoutesConfig routes) {
         routes.before("/console/inbox", ctx -> ctx.attribute(Console.HAS_TEST_INBOX, true));
+        new DemoPages(pages, inbox.secret()).addTo(routes);
         routes.get("/inbox", this::list);
         routes.post("/inbox", this::pretend);
         routes.get("/inbox/{number}", ctx -> pages.showMail(ctx, pages.page(ctx), there(mail(ctx).html())));
@@ -55,7 +57,12 @@ public record InboxPages(Pages pages, Inbox inbox) {
     }
 
     /** @param shown null: there is no mail yet */
-    record Mails(Page page, List<ShownMail> mails, ShownMail shown, Fault fault) {}
+    record Mails(Page page, List<ShownMail> mails, ShownMail shown, Fault fault) {
+
+        static String versionOf(List<ShownMail> mails, Fault fault) {
+            return (mails.isEmpty() ? 0 : mails.getFirst().number()) + "-" + fault;
+        }
+    }
 
     private void list(Context ctx) {
         Page page = pages.page(ctx);
@@ -64,6 +71,10 @@ public record InboxPages(Pages pages, Inbox inbox) {
             ctx.redirect(page.base() + "/inbox");
         } else if (isOpenTo(ctx)) {
             List<ShownMail> mails = inbox.mails().get();
+            if (Mails.versionOf(mails, inbox.fault().get()).equals(ctx.queryParam("seen"))) {
+                ctx.status(204); // htmx keeps what it shows
+                return;
+            }
             ShownMail shown = mails.stream()
                     .filter(mail -> String.valueOf(mail.number()).equals(ctx.queryParam("mail")))
                     .findFirst()
@@ -79,12 +90,18 @@ public record InboxPages(Pages pages, Inbox inbox) {
             throw new Refusal(Code.FORBIDDEN);
         }
         Fault fault = Faults.readOne("fault", ctx.formParam("fault"), Fault.NONE, "fault.unreadable", Fault::valueOf);
-        inbox.pretend().accept(fault, requireNonNullElse(ctx.formParam("address"), "").strip());
+        FailureCleanup cleanup = pages.factory().failureCleanup();
+        inbox.pretend().accept(Fault.NONE, "");
+        cleanup.run();
+        if (fault != Fault.NONE) {
+            cleanup.awaitEmptyQueue();
+            inbox.pretend().accept(fault, requireNonNullElse(ctx.formParam("address"), "").strip());
+        }
         pages.go(ctx, "/inbox");
     }
 
     private boolean isOpenTo(Context ctx) {
-        return inbox.secret().equals(pages.cookie(ctx, SECRET));
+        return inbox.secret().equals(pages.cookie(ctx, SECRET)) || DemoPages.tourOf(ctx) != null;
     }
 
     private ShownMail mail(Context ctx) {

@@ -2,6 +2,7 @@ package dev.bookpost.http.pages;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.bookpost.application.demo.internal.Tour;
 import dev.bookpost.application.waitlist.Waitlists;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
@@ -33,10 +34,11 @@ import java.util.stream.Stream;
  * @param base what stands before every path of ours; may be empty
  * @param path of this page
  * @param consoleOnly there are no booking or account pages to link to
+ * @param tour null unless this browser has opened the demo's link
  */
 record Page(
         Studio studio, Optional<Member> member, Texts texts, Instant now, String base, String path,
-        String inOtherLanguage, boolean consoleOnly, UseCases useCases) {
+        String inOtherLanguage, boolean consoleOnly, UseCases useCases, Tour tour) {
 
     String text(String key, Object... arguments) {
         return texts.get(key, arguments);
@@ -57,7 +59,7 @@ record Page(
     }
 
     Page with(Member signedIn) {
-        return new Page(studio, Optional.of(signedIn), texts, now, base, path, inOtherLanguage, consoleOnly, useCases);
+        return new Page(studio, Optional.of(signedIn), texts, now, base, path, inOtherLanguage, consoleOnly, useCases, tour);
     }
 
     /** @param form of its name: a newer program beside this one may send kinds that have none here */
@@ -73,7 +75,7 @@ record Page(
 
     /** For what staff see in place of a member. */
     Page ofStudio() {
-        return new Page(studio, member, texts, now, base, "/studio" + path, inOtherLanguage, consoleOnly, useCases);
+        return new Page(studio, member, texts, now, base, "/studio" + path, inOtherLanguage, consoleOnly, useCases, tour);
     }
 
     /** On these pages staff see a menu of their own. */

@@ -53,6 +53,9 @@ public record Pages(UseCases useCases, HttpSettings settings, LimitedMembers lim
     /** @param signIn offers that to whoever is not signed in */
     record Message(Page page, String text, boolean signIn) {}
 
+    /** @param back the page to return to after signing in as someone else */
+    record Forbidden(Page page, String text, String back) {}
+
     /** Everything but the API. */
     public static boolean isFor(Context ctx) {
         return !ctx.path().startsWith("/api/") && !isWebhook(ctx);
@@ -70,16 +73,23 @@ public record Pages(UseCases useCases, HttpSettings settings, LimitedMembers lim
             return;
         }
         if (refusal.code() == Code.UNAUTHENTICATED) {
-            String query = ctx.queryString() == null ? "" : "?" + ctx.queryString();
-            go(ctx, "/sign-in?back=" + encode(ctx.path() + query));
+            go(ctx, "/sign-in?back=" + encode(pathAndQuery(ctx)));
             return;
         }
         boolean isOverloaded = Problem.status(refusal.code()) >= 500 || refusal.code() == Code.TOO_MANY_REQUESTS;
         Page page = isOverloaded ? page(ctx, UNKNOWN, Optional.empty()) : page(ctx); // which asks the database
+        if (refusal.code() == Code.FORBIDDEN && READING.contains(ctx.method()) && page.member().isPresent()) {
+            render(ctx, "forbidden.jte", new Forbidden(page, page.texts().fault(refusal.detail()), pathAndQuery(ctx)));
+            return;
+        }
         String key = refusal.faults().isEmpty()
                 ? refusal.detail()
                 : refusal.faults().values().iterator().next();
         render(ctx, "message.jte", new Message(page, page.texts().fault(key), refusal.faults().containsKey("token")));
+    }
+
+    private static String pathAndQuery(Context ctx) {
+        return ctx.path() + (ctx.queryString() == null ? "" : "?" + ctx.queryString());
     }
 
     /** Internal use cases are not in {@link UseCases}, whose signatures are public API. */
@@ -145,7 +155,8 @@ public record Pages(UseCases useCases, HttpSettings settings, LimitedMembers lim
         return new Page(
                 studio, member, texts, useCases.clock().instant(), settings.basePath(), ctx.path(),
                 "?" + (query.isEmpty() ? "" : query + "&") + "language=" + texts.get("other.language.code"),
-                ctx.attribute(ConsoleOnly.ATTRIBUTE) != null, useCases);
+                ctx.attribute(ConsoleOnly.ATTRIBUTE) != null, useCases,
+                studio.equals(UNKNOWN) ? null : DemoPages.tourOf(ctx));
     }
 
     void signIn(Context ctx, Session session) {

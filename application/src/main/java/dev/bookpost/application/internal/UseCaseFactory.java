@@ -3,6 +3,7 @@ package dev.bookpost.application.internal;
 import dev.bookpost.application.attendance.AttendanceRegister;
 import dev.bookpost.application.booking.Approvals;
 import dev.bookpost.application.booking.Bookings;
+import dev.bookpost.application.demo.internal.FailureCleanup;
 import dev.bookpost.application.desk.Deliveries;
 import dev.bookpost.application.desk.internal.StaffOperations;
 import dev.bookpost.application.directory.Exports;
@@ -189,6 +190,10 @@ public final class UseCaseFactory {
 
     public Deliveries deliveries() {
         return new Deliveries(transactions);
+    }
+
+    public FailureCleanup failureCleanup() {
+        return new FailureCleanup(staffOperations());
     }
 
     public StaffOperations staffOperations() {

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class Catalogue extends ResourceBundle {
 
-    /** Bookings and common words; accounts and the member directory; the pages that staff use; the API; the console. */
-    static final List<String> FILES = List.of("texts", "members", "staff", "api", "outbox/console");
+    /** Bookings and common words; accounts and the member directory; the pages that staff use; the API; the demo; the console. */
+    static final List<String> FILES = List.of("texts", "members", "staff", "api", "demo", "outbox/console");
 
     /** Without it, English readers get the language of the server. */
     private static final Control NO_FALLBACK = Control.getNoFallbackControl(Control.FORMAT_PROPERTIES);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import dev.bookpost.tests.Client.Answer;
+import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -77,6 +78,11 @@ public final class Browser {
             cookies.put(parts[0], parts[1]);
         });
         status = answer.status();
+        if (status == 307) {
+            String target = answer.response().headers().firstValue("Location").orElseThrow();
+            return read(target, HttpRequest.newBuilder(request.build(), (name, value) -> !name.equals("Cookie"))
+                    .uri(URI.create(client.url() + target)));
+        }
         return status == 302 || status == 303
                 ? open(answer.response().headers().firstValue("Location").orElseThrow())
                 : answer.response().body();

@@ -1,0 +1,154 @@
+package dev.bookpost.http.pages;
+
+import dev.bookpost.application.booking.Bookings;
+import dev.bookpost.application.demo.internal.Step;
+import dev.bookpost.application.demo.internal.Tour;
+import dev.bookpost.application.member.Members.Session;
+import dev.bookpost.domain.Faults;
+import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.member.Member;
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import io.javalin.http.HttpStatus;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The demo's tour and bar. They exist only under {@code demo}, and only for a browser that has opened the printed link. */
+@NullMarked
+record DemoPages(Pages pages, String secret) {
+    private static final String COOKIE = "demo";
+    private static final String ADMITTED = DemoPages.class.getName();
+
+    /** Returns null unless this browser may use the tour. */
+    static @Nullable Tour tourOf(Context ctx) {
+        return ctx.attribute(ADMITTED);
+    }
+
+    void addTo(RoutesConfig routes) {
+        routes.before(ctx -> {
+            if (isSecret(pages.cookie(ctx, COOKIE))) {
+                ctx.attribute(ADMITTED, ctx.attribute(Tour.class.getName()));
+            }
+        });
+        routes.get("/demo", this::show);
+        routes.post("/demo", this::act);
+        routes.get("/demo/bar", this::refreshBar);
+        routes.after("/docs", this::addBarToApiReference);
+        routes.before("/inbox", ctx -> {
+            Tour tour = tourOf(ctx);
+            if (tour != null && ctx.method().name().equals("POST")) {
+                tour.leave(); // The inbox's own form takes over the mail server.
+            }
+        });
+    }
+
+    private boolean isSecret(@Nullable String given) {
+        return given != null
+                && MessageDigest.isEqual(
+                        given.getBytes(StandardCharsets.UTF_8), secret.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static boolean isDemo(Context ctx) {
+        return ctx.attribute(Tour.class.getName()) != null;
+    }
+
+    private static Tour requireTour(Context ctx) {
+        return Optional.ofNullable(tourOf(ctx))
+                .orElseThrow(() ->
+                        isDemo(ctx) ? Refusal.because(Refusal.Code.NOT_FOUND, "tour.closed") : Refusal.notFound());
+    }
+
+    private void show(Context ctx) {
+        if (isDemo(ctx) && isSecret(ctx.queryParam("secret"))) {
+            pages.setCookie(ctx, COOKIE, secret, Duration.ofDays(30));
+            pages.go(ctx, "/demo");
+        } else {
+            pages.render(ctx, "tour.jte", TourPage.of(requireTour(ctx), pages.page(ctx)));
+        }
+    }
+
+    private void act(Context ctx) {
+        Tour tour = requireTour(ctx);
+        Form form = Form.of(pages.page(ctx), ctx);
+        Page page = form.page();
+        switch (form.typed("do")) {
+            case "member" -> {
+                becomeMember(ctx, page);
+                pages.go(ctx, "/");
+            }
+            case "owner" ->
+                openAsOwner(
+                        ctx, page, form.typed("back").matches("/\\w\\p{Graph}*") ? form.typed("back") : "/studio/day");
+            case "console" -> openAsOwner(ctx, page, "/console");
+            case "end" -> {
+                tour.end();
+                pages.go(ctx, "/demo");
+            }
+            case "RECOVERY" -> pages.go(ctx, tour.recover() ? "/inbox" : "/demo");
+            default ->
+                begin(ctx, page, Faults.readOne("do", form.typed("do"), null, "fault.unreadable", Step::valueOf));
+        }
+    }
+
+    private void begin(Context ctx, Page page, Step step) {
+        if (step.isFailure()) {
+            page.tour().begin(step, page.tour().accounts().member(page.texts().locale()));
+            openAsOwner(ctx, page, "/console");
+            return;
+        }
+        Bookings.Wish wish = page.tour().begin(step, becomeMember(ctx, page));
+        // A taken time's page has no button to book it, so a 307 makes the browser post to it, as a stale form would.
+        ctx.redirect(
+                page.base() + Destination.choice(wish.resourceId(), wish.slot()),
+                step == Step.TAKEN ? HttpStatus.TEMPORARY_REDIRECT : HttpStatus.SEE_OTHER);
+    }
+
+    private Member becomeMember(Context ctx, Page page) {
+        Session session = page.tour().accounts().signInMember(page.texts().locale());
+        switchTo(ctx, session);
+        return session.member();
+    }
+
+    private void openAsOwner(Context ctx, Page page, String path) {
+        if (page.isForOperator()) {
+            pages.go(ctx, path);
+            return;
+        }
+        Optional<Session> session =
+                page.tour().accounts().signInOwner(page.texts().locale());
+        session.ifPresent(owner -> switchTo(ctx, owner));
+        pages.go(ctx, session.isPresent() ? path : "/sign-in?back=" + Pages.encode(path));
+    }
+
+    private void switchTo(Context ctx, Session session) {
+        pages.useCases().members().signOut(pages.session(ctx));
+        pages.signIn(ctx, session);
+    }
+
+    private void refreshBar(Context ctx) {
+        requireTour(ctx);
+        Form query = Form.ofQuery(pages.page(ctx), ctx);
+        DemoBar bar = DemoBar.of(query.page(), query.typed("path"));
+        if (bar.version().equals(query.typed("seen"))) {
+            ctx.status(HttpStatus.NO_CONTENT); // htmx keeps what it shows
+        } else {
+            pages.render(ctx, "demobar.jte", bar);
+        }
+    }
+
+    /** That page is a static file, and does not use the layout. */
+    private void addBarToApiReference(Context ctx) {
+        if (tourOf(ctx) != null && ctx.status() == HttpStatus.OK) {
+            Page page = pages.page(ctx);
+            String styles = "<link rel=\"stylesheet\" href=\"" + page.base() + "/assets/css/demo.css\">";
+            ctx.html(Objects.requireNonNullElse(ctx.result(), "")
+                    .replace("</head>", styles + "</head>")
+                    .replace("<body>", "<body>" + Pages.html("demobar.jte", DemoBar.of(page, "/docs"))));
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package dev.bookpost.application.demo.internal;
+
+import dev.bookpost.application.outbox.internal.operations.Operations;
+import dev.bookpost.application.outbox.internal.operations.Operator;
+import dev.bookpost.domain.Page;
+import dev.bookpost.domain.outbox.DeskTransactions;
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.MailFlow;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+
+/** Does what an operator would do after a simulated failure, so that it does not hide the next one. */
+public final class FailureCleanup {
+    private static final Duration LONGEST_WAIT = Duration.ofSeconds(7);
+    private static final Duration POLL = Duration.ofMillis(100);
+
+    private final Operations operations;
+
+    public FailureCleanup(DeskTransactions transactions) {
+        operations = new Operations(transactions, new Operator("Bookpost", true, true));
+    }
+
+    /**
+     * Lifts simulated suppressions, and chooses "Retry now" if emails are waiting, because the dispatcher's next probe can be
+     * minutes away. An operator's pause stays. Call it when the server accepts emails again.
+     */
+    public void run() {
+        operations.suppressions(new Page.Request(null, MailDesk.MOST_COUNTED)).items().stream()
+                .filter(suppression -> String.valueOf(suppression.reply()).endsWith(TestMailServer.SIMULATED))
+                .forEach(suppression -> operations.liftSuppression(new EmailAddress(suppression.address())));
+        MailDesk.Overview now = overview();
+        if (!now.stats().paused() && (now.waiting() > 0 || MailFlow.of(now) != MailFlow.FLOWING)) {
+            operations.setPaused(false);
+        }
+    }
+
+    /** Gives the waiting emails a few seconds to be sent. Otherwise they would meet the next failure in place of a new email. */
+    public void awaitEmptyQueue() {
+        long start = System.nanoTime();
+        while (isSending() && System.nanoTime() - start < LONGEST_WAIT.toNanos()) {
+            LockSupport.parkNanos(POLL.toNanos());
+        }
+    }
+
+    void endPause() {
+        if (operations.stats().paused()) {
+            operations.setPaused(false);
+        }
+    }
+
+    private boolean isSending() {
+        MailDesk.Overview now = overview();
+        return !now.stats().paused() && now.waiting() > 0;
+    }
+
+    private MailDesk.Overview overview() {
+        return operations.overview(operations.now());
+    }
+}

@@ -1,0 +1,116 @@
+package dev.bookpost.application.demo.internal;
+
+import dev.bookpost.application.booking.Bookings.Wish;
+import dev.bookpost.application.outbox.internal.operations.Operations;
+import dev.bookpost.domain.Page;
+import dev.bookpost.domain.booking.BookingMails;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.outbox.EmailQuery;
+import dev.bookpost.domain.outbox.MailDesk;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Prepares each step of the demo's tour, and reads its result from the outbox and the inbox. There is one mail server, so all
+ * browsers share one tour. It is kept in memory, like the inbox.
+ */
+public final class Tour {
+    private static final Page.Request NEWEST = new Page.Request(null, 1);
+
+    private final TestMailServer server;
+    private final SampleAccounts accounts;
+    private final SampleClasses classes;
+    private final Operations outbox;
+    private final FailureCleanup cleanup;
+
+    /** For each step that has begun, selects the confirmations that were queued for its member until the next one began. */
+    private final Map<Step, EmailQuery> emails = new EnumMap<>(Step.class);
+
+    private @Nullable Step current;
+
+    public Tour(
+            TestMailServer server,
+            SampleAccounts accounts,
+            SampleClasses classes,
+            Operations outbox,
+            FailureCleanup cleanup) {
+        this.server = server;
+        this.accounts = accounts;
+        this.classes = classes;
+        this.outbox = outbox;
+        this.cleanup = cleanup;
+    }
+
+    public SampleAccounts accounts() {
+        return accounts;
+    }
+
+    public TestMailServer.Status serverStatus() {
+        return server.status();
+    }
+
+    /** Begins any step but {@link Step#RECOVERY}, and returns the time for the member to ask for. A failure books it too. */
+    public synchronized Wish begin(Step step, Member member) {
+        end();
+        cleanup.endPause();
+        cleanup.awaitEmptyQueue();
+        Wish wish = step == Step.TAKEN ? classes.taken(member, accounts.otherMember()) : classes.free(member);
+        watch(step, member);
+        if (step == Step.OUTAGE) {
+            server.turnOff();
+        } else if (step.isFailure()) {
+            server.simulate(step, member.email().value());
+            classes.bookings().book(member, wish);
+        }
+        return wish;
+    }
+
+    /** Turns the server on, and follows the email of the outage. Returns false if there is none. */
+    public synchronized boolean recover() {
+        end();
+        cleanup.endPause();
+        if (progress(Step.OUTAGE).filter(Progress::isDone).isEmpty()) {
+            return false;
+        }
+        emails.put(Step.RECOVERY, emails.get(Step.OUTAGE));
+        current = Step.RECOVERY;
+        return true;
+    }
+
+    /** Ends the current step and its failure. The results so far stay. */
+    public synchronized void end() {
+        leave();
+        server.turnOn();
+        cleanup.run();
+    }
+
+    /** Ends the current step, but leaves the mail server as it is. */
+    public synchronized void leave() {
+        emails.replaceAll((step, query) -> outbox.upToNow(query));
+        current = null;
+    }
+
+    public synchronized Optional<Progress> current() {
+        return Optional.ofNullable(current).flatMap(this::progress);
+    }
+
+    /** Returns nothing if the step has not begun. */
+    public synchronized Optional<Progress> progress(Step step) {
+        return Optional.ofNullable(emails.get(step))
+                .map(query -> outbox.search(query, NEWEST).items().stream()
+                        .findFirst()
+                        .map(email -> new Progress(step, email, server.copiesOf(email.id())))
+                        .orElseGet(() -> new Progress(step, null, 0)));
+    }
+
+    private void watch(Step step, Member member) {
+        EmailQuery confirmations = EmailQuery.of(new MailDesk.Filter(
+                BookingMails.CONFIRMED, List.of(member.email().value()), null, null));
+        emails.keySet().removeIf(later -> later.compareTo(step) > 0);
+        emails.put(step, confirmations.between(outbox.upToNow(confirmations).upToSeq(), Long.MAX_VALUE));
+        current = step;
+    }
+}
