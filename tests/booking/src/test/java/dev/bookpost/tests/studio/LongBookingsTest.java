@@ -60,7 +60,7 @@ class LongBookingsTest extends StudioFixture {
     void lengths_are_written_in_days_and_hours() {
         assertThat(member.page("/bookings")).contains("7 days").doesNotContain("10,080");
         assertThat(member.page("/resources/" + hall)).contains(">90 min<", ">4 h 30 min<", ">7 days<");
-        assertThat(member.page("/resources/" + hall + "?language=ko")).contains(">4시간 30분<", ">7일<");
+        assertThat(member.page("/resources/" + hall + "?language=ko")).contains(">4시간 30분<", ">7일<", "시작 전까지 무료");
     }
 
     @Test
