@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.Reason;
-import dev.bookpost.domain.outbox.internal.text.DistantDates;
 import dev.bookpost.domain.outbox.internal.RecipientLimit;
+import dev.bookpost.domain.outbox.internal.text.DistantDates;
 import java.text.MessageFormat;
 import java.time.Instant;
 import java.time.LocalDate;
