@@ -177,7 +177,10 @@ paths:
       summary: Change my email address
       requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/Credentials' } } } }
       responses:
-        '202': { description: The change takes effect once the new address is confirmed. Earlier change links are revoked. }
+        '202':
+          description: >-
+            The change takes effect once the new address is confirmed. Earlier change links are revoked. If the current address is
+            unconfirmed, its confirmation links are revoked too, and new ones go to the new address.
         '409': { $ref: '#/components/responses/Conflict' }
         default: { $ref: '#/components/responses/Refused' }
   /api/members/me/password:
