@@ -3,7 +3,9 @@ package dev.bookpost.bootstrap;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.RelayCheck;
 import dev.bookpost.domain.outbox.Reply;
+import dev.bookpost.domain.outbox.internal.LocalizedCheck;
 import dev.bookpost.smtp.outbox.SmtpRelayCheck;
+import dev.bookpost.smtp.outbox.internal.TestEmailLanguage;
 import dev.bookpost.wiring.outbox.internal.ProviderChoice;
 import dev.bookpost.wiring.outbox.internal.TestEmails;
 import org.jspecify.annotations.NullMarked;
@@ -14,13 +16,14 @@ final class ProviderChecks {
 
     private ProviderChecks() {}
 
-    static RelayCheck of(Settings settings) {
+    static LocalizedCheck of(Settings settings) {
         ProviderChoice choice = settings.providers.choice(settings, null);
         return new TestEmails(
                 choice,
                 settings.mailFrom,
                 settings.outboxSendDeadline,
-                recipient -> checkMailServer(settings, choice, recipient));
+                (recipient, language) ->
+                        TestEmailLanguage.use(language, () -> checkMailServer(settings, choice, recipient)));
     }
 
     private static RelayCheck.Result checkMailServer(Settings settings, ProviderChoice choice, EmailAddress recipient) {

@@ -11,6 +11,7 @@ import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
 import dev.bookpost.domain.outbox.internal.RelayDenial;
 import dev.bookpost.domain.outbox.internal.TestEmail;
 import dev.bookpost.smtp.outbox.Relay.Security;
+import dev.bookpost.smtp.outbox.internal.TestEmailLanguage;
 import dev.bookpost.smtp.outbox.internal.mime.Recipients;
 import jakarta.mail.Message;
 import jakarta.mail.internet.MimeMessage;
@@ -45,11 +46,7 @@ public record SmtpRelayCheck(Relay relay, EmailAddress sender, Duration deadline
 
     /** Sends the test email with the headers that this provider needs. */
     public Result run(EmailAddress recipient, SmtpProvider provider) {
-        return run(recipient, provider, Locale.ENGLISH);
-    }
-
-    /** Sends the test email in Korean if that is the given language, and otherwise in English. */
-    public Result run(EmailAddress recipient, SmtpProvider provider, Locale language) {
+        Locale language = TestEmailLanguage.current();
         UUID id = UUID.randomUUID();
         Mail mail = new Mail(
                 id, "relay-test", id, recipient.value(), language, "", Instant.EPOCH, null, false, Instant.EPOCH,

@@ -58,7 +58,7 @@ class FirstRunTest {
             owner.send("/setup/email");
             assertThat(empty.inbox.mails())
                     .map(mail -> mail.mail().getSubject())
-                    .containsExactlyInAnyOrder("Test email from Bookpost", "Bookpost 테스트 메일");
+                    .containsExactlyInAnyOrder("Test email from Bookpost", "Bookpost 시험 메일");
         }
     }
 }

@@ -210,7 +210,7 @@ class ApiRepliesTest {
                                                     sent.at("/Content/Raw/Data").binaryValue())
                                             .subject()
                                     : sent.toString())
-                    .contains("Bookpost 테스트 메일");
+                    .contains("Bookpost 시험 메일");
         }
     }
 }

@@ -12,6 +12,7 @@ import dev.bookpost.smtp.outbox.MessageComposer;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.smtp.outbox.SmtpProvider;
 import dev.bookpost.smtp.outbox.SmtpRelayCheck;
+import dev.bookpost.smtp.outbox.internal.TestEmailLanguage;
 import dev.bookpost.smtp.outbox.provider.internal.SmtpProviders;
 import java.time.Duration;
 import java.util.List;
@@ -35,15 +36,15 @@ public record TestEmails(ProviderChoice choice, EmailAddress sender, Duration de
                 choice,
                 sender,
                 deadline,
-                (recipient, language) -> checkChosenServer(choice, sender, deadline, recipient, language));
+                (recipient, language) ->
+                        TestEmailLanguage.use(language, () -> checkChosenServer(choice, sender, deadline, recipient)));
     }
 
     private static Result checkChosenServer(
-            ProviderChoice choice, EmailAddress sender, Duration deadline, EmailAddress recipient, Locale language) {
+            ProviderChoice choice, EmailAddress sender, Duration deadline, EmailAddress recipient) {
         if (choice.source() != null) {
             return switch (new ServerLookup(choice.source()).get()) {
-                case ServerSource.Server answer ->
-                    checkChosenServer(choice.with(answer), sender, deadline, recipient, language);
+                case ServerSource.Server answer -> checkChosenServer(choice.with(answer), sender, deadline, recipient);
                 case ServerSource.Unavailable(Reply reply) ->
                     new Result(reply.equals(NoServer.REPLY) ? Finding.NOT_CONFIGURED : Finding.OTHER, reply);
             };
@@ -51,7 +52,7 @@ public record TestEmails(ProviderChoice choice, EmailAddress sender, Duration de
         return choice.server() == null || choice.gateway() != null
                 ? new Result(Finding.NOT_CONFIGURED, CAPTURED.reply())
                 : new SmtpRelayCheck(choice.server(), sender, deadline, choice.options())
-                        .run(recipient, choice.configure(SmtpProvider.of(choice.server())), language);
+                        .run(recipient, choice.configure(SmtpProvider.of(choice.server())));
     }
 
     @Override

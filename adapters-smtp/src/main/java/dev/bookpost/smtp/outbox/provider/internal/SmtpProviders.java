@@ -11,6 +11,7 @@ import dev.bookpost.smtp.outbox.SmtpMailGateway;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.smtp.outbox.SmtpProvider;
 import dev.bookpost.smtp.outbox.SmtpRelayCheck;
+import dev.bookpost.smtp.outbox.internal.TestEmailLanguage;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
@@ -63,7 +64,8 @@ public final class SmtpProviders {
             SmtpOptions options,
             UnaryOperator<SmtpProvider> settings) {
         SmtpRelayCheck check = new SmtpRelayCheck(relay(url), sender, deadline, withoutOAuth(options));
-        return (recipient, language) -> check.run(recipient, settings.apply(providerOf(url)), language);
+        return (recipient, language) ->
+                TestEmailLanguage.use(language, () -> check.run(recipient, settings.apply(providerOf(url))));
     }
 
     /** Returns the emails for a provider's API. It holds nothing that needs closing. */
