@@ -105,8 +105,9 @@ public record Accounts(
         prove(member, password);
         String hash = passwords.hash(newPassword);
         transactions.run(tx -> {
-            tx.members().setPassword(member, hash);
-            tx.members().removeTokensExcept(member, session);
+            Member current = tx.members().lock(member.id()).orElseThrow(Refusal::notFound);
+            tx.members().setPassword(current, hash);
+            new ConfirmationLinks(tx, clock.instant()).revokeTokensKeepingCorrection(current, session);
         });
     }
 

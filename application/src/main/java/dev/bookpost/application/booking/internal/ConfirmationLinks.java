@@ -31,11 +31,24 @@ public record ConfirmationLinks(Transaction tx, Instant now) {
 
     /** Returns a new link for this address. If it is a correction, the links to the first address end. */
     public Token issue(Member member, EmailAddress address) {
-        if (!member.emailConfirmed() && !address.equals(member.email())) {
+        if (isCorrection(member, address)) {
             AccountLinkRepository.of(tx).ifPresent(links -> links.revokeConfirmations(member, member.email()));
             tx.outbox().withdraw(MemberMails.WELCOME, member.id());
         }
         return tx.members().issue(member, Token.Purpose.CONFIRM, address.value(), now);
+    }
+
+    /** Ends the member's links and other sessions. Only its links record a correction, so it gets a new one that nobody is sent. */
+    public void revokeTokensKeepingCorrection(Member member, String keptSession) {
+        EmailAddress address = addressOf(member);
+        tx.members().removeTokensExcept(member, keptSession);
+        if (isCorrection(member, address)) {
+            issue(member, address);
+        }
+    }
+
+    private static boolean isCorrection(Member member, EmailAddress address) {
+        return !member.emailConfirmed() && !address.equals(member.email());
     }
 
     /** Emails a new link to the address that the member has yet to confirm. */

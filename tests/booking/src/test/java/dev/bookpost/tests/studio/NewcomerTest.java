@@ -359,6 +359,21 @@ class NewcomerTest {
     }
 
     @Test
+    void a_new_password_ends_the_links_but_not_the_correction() {
+        signUpWithoutBooking();
+        String corrected = correctTo(TestStudio.newEmail());
+        String earlier = STUDIO.token(corrected);
+
+        first.send("/account", "part=password", "password=typed by anyone", "newPassword=a better password");
+        first.send(choice, "key=first");
+
+        assertThat(queued()).isEmpty();
+        assertThat(mailApp.open("/confirm?token=" + earlier)).contains("This link has expired");
+        mailApp.send("/confirm?token=" + STUDIO.token(corrected), "currentPassword=a better password");
+        assertThat(mailApp.open("/account")).contains(corrected).doesNotContain(email);
+    }
+
+    @Test
     void a_correction_can_be_taken_back() {
         signUp("again=");
         String wrong = correctTo(TestStudio.newEmail());
