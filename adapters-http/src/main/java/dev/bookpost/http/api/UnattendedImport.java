@@ -1,6 +1,7 @@
 package dev.bookpost.http.api;
 
 import dev.bookpost.application.directory.internal.ImportFile;
+import dev.bookpost.application.directory.internal.ImportLine.Balance;
 import dev.bookpost.application.directory.internal.ImportPlan;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.text.Texts;
@@ -9,6 +10,7 @@ import dev.bookpost.http.csv.internal.CsvTable;
 import dev.bookpost.http.csv.internal.DateOrder;
 import dev.bookpost.http.csv.internal.MemberReader;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A member import through the API, where nobody can review the columns. An inferred column never gets a file refused: if the file
- * is valid only without those columns, it is imported without them, and the first warning says why.
+ * is valid only without those columns, it is imported without them, and the first warning says why. The same
+ * happens if they make a pass expire before it starts, and the known columns alone give more passes.
  *
  * @param importer previews or saves a file, all or nothing
  */
@@ -38,36 +41,76 @@ record UnattendedImport(
 
     Imported run(CsvTable table) {
         try {
-            return importTable(table, List.of());
+            ImportFile file = read(table);
+            return passLostByInference(table, file)
+                    .map(reason -> importKnownColumns(table, reason))
+                    .orElseGet(() -> importFile(table, file, List.of()));
         } catch (Refusal refusal) {
             if (!table.hasInferredColumns() || !isAboutFile(refusal)) {
                 throw refusal;
             }
-            return importWithoutInferredColumns(table, refusal);
+            return retryWithKnownColumns(table, refusal);
         }
     }
 
     /** If that is invalid too, it throws the first refusal, because fixing those errors imports every column. */
-    private Imported importWithoutInferredColumns(CsvTable table, Refusal first) {
+    private Imported retryWithKnownColumns(CsvTable table, Refusal first) {
+        try {
+            return importKnownColumns(
+                    table, texts.fault(first.faults().values().iterator().next()));
+        } catch (Refusal second) {
+            throw isAboutFile(second) ? first : second;
+        }
+    }
+
+    private Imported importKnownColumns(CsvTable table, String reason) {
         CsvTable known = table.withoutInferredColumns();
         String headings = skippedColumns(known).stream()
                 .map(SkippedColumn::heading)
                 .filter(heading -> !heading.isEmpty())
                 .collect(Collectors.joining(", "));
-        String reason = texts.fault(first.faults().values().iterator().next());
+        return importFile(known, read(known), List.of(texts.get("import.columns.skipped", headings, reason)));
+    }
+
+    /** Describes the first pass that expires before it starts, if skipping the inferred columns gives more passes. */
+    private Optional<String> passLostByInference(CsvTable table, ImportFile file) {
+        return file.lines().stream()
+                .flatMap(line -> line.balances().stream()
+                        .filter(Balance::expiresBeforeStart)
+                        .map(balance -> texts.get(
+                                "import.columns.period",
+                                String.valueOf(line.number()),
+                                String.valueOf(balance.validFrom()))))
+                .findFirst()
+                .filter(reason -> table.hasInferredColumns() && knownColumnsGiveMore(table, file));
+    }
+
+    private boolean knownColumnsGiveMore(CsvTable table, ImportFile file) {
         try {
-            return importTable(known, List.of(texts.get("import.columns.skipped", headings, reason)));
-        } catch (Refusal second) {
-            throw isAboutFile(second) ? first : second;
+            return countPasses(read(table.withoutInferredColumns())) > countPasses(file);
+        } catch (Refusal invalidWithoutThem) {
+            return false;
         }
+    }
+
+    private static long countPasses(ImportFile file) {
+        return file.lines().stream()
+                .flatMap(line -> line.balances().stream())
+                .filter(balance -> !balance.expiresBeforeStart())
+                .filter(balance -> balance.visits() != null && balance.visits() > 0)
+                .count();
+    }
+
+    private ImportFile read(CsvTable table) {
+        return new MemberReader(table).read(dateOrder);
     }
 
     private static boolean isAboutFile(Refusal refusal) {
         return !refusal.faults().isEmpty();
     }
 
-    private Imported importTable(CsvTable table, List<String> aboutColumns) {
-        ImportPlan plan = importer.apply(new MemberReader(table).read(dateOrder));
+    private Imported importFile(CsvTable table, ImportFile file, List<String> aboutColumns) {
+        ImportPlan plan = importer.apply(file);
         return new Imported(
                 plan.created().size(),
                 plan.with(ImportPlan.Status.UPDATED).size(),

@@ -1,5 +1,6 @@
 package dev.bookpost.application.directory.internal;
 
+import dev.bookpost.application.pass.internal.PassTerms;
 import dev.bookpost.domain.outbox.EmailAddress;
 import java.time.LocalDate;
 import java.util.List;
@@ -54,5 +55,11 @@ public record ImportLine(
             @Nullable LocalDate validFrom,
             @Nullable LocalDate validUntil,
             List<String> resources,
-            String objection) {}
+            String objection) {
+
+        /** Whether it has visits that could never be used. */
+        public boolean expiresBeforeStart() {
+            return visits != null && visits > 0 && !PassTerms.isValidPeriod(validFrom, validUntil);
+        }
+    }
 }

@@ -3,7 +3,6 @@ package dev.bookpost.application.directory.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.bookpost.application.directory.internal.ImportLine.Balance;
-import dev.bookpost.application.pass.internal.PassTerms;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.pass.Pass;
 import java.util.ArrayList;
@@ -93,7 +92,7 @@ final class ImportedPasses {
             notes.add("import.note.unlimited");
         } else if (visits > 0 && unknown.isPresent()) {
             notes.add("import.note.resource|" + LineErrors.shown(unknown.get()));
-        } else if (visits > 0 && !PassTerms.isValidPeriod(balance.validFrom(), balance.validUntil())) {
+        } else if (balance.expiresBeforeStart()) {
             notes.add("import.note.period|" + balance.validFrom());
         } else if (visits > 0) {
             List<UUID> ids = balance.resources().stream()

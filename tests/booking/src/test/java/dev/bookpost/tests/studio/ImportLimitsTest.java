@@ -254,11 +254,12 @@ class ImportLimitsTest extends StudioFixture {
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
             Credits,Expires,Activation Date; 5,2027-06-30,03/04/2027; Activation Date; dateOrder; 5 until 2027-06-30
+            Credits,Expires,Activation Date; 5,2027-06-30,2027-07-01; Activation Date; 2027-07-01; 5 until 2027-06-30
             Punches remaining,Expires; 5,03/04/2027; Punches remaining,Expires; dateOrder; ''
             Punches remaining,Expires; 5,soon; Punches remaining,Expires; soon; ''
             Punches remaining,Renews; 5,2027-06-30; Punches remaining,Renews; may limit; ''
             """)
-    void inferred_columns_are_skipped_if_they_would_get_the_file_refused(
+    void inferred_columns_are_skipped_if_they_would_get_the_file_refused_or_lose_a_pass(
             String headings, String cells, String skipped, String reason, String pass) {
         JsonNode answer = upload(OWNER, "Name,Email," + headings + "\nAnn," + email + "," + cells)
                 .expect(200)
@@ -292,9 +293,13 @@ class ImportLimitsTest extends StudioFixture {
         assertThat(passes()).containsExactly("5 from 2027-06-01");
     }
 
-    @Test
-    void an_inferred_first_day_after_the_expiry_leaves_out_the_pass_with_a_warning() {
-        JsonNode answer = upload(OWNER, file("Expires,Activation Date", "2027-06-30,2027-07-01"))
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            Punches remaining,Expires,Activation Date
+            Credits,Date of expiry,First day
+            """)
+    void a_pass_that_expires_before_it_starts_is_left_out_if_skipping_columns_cannot_save_it(String headings) {
+        JsonNode answer = upload(OWNER, "Name,Email," + headings + "\nAnn," + email + ",5,2027-06-30,2027-07-01")
                 .expect(200)
                 .json();
 
