@@ -46,6 +46,7 @@ abstract class LargeConsoleContract extends StoreFixture {
     @Test
     @Order(Integer.MAX_VALUE) // a later test would first have to delete the million
     void no_page_reads_much_more_among_a_million_emails_than_among_a_fifth() throws SQLException {
+        addAddressesBeforeAnn();
         UUID id = dead(welcome(ANN).kind("code").reference("order:1"), Reason.REFUSED, "no");
         List<String> pages = List.of(
                 "/",
@@ -173,6 +174,14 @@ abstract class LargeConsoleContract extends StoreFixture {
             System.out.println("Milliseconds per enqueue during the bulk retry: " + millis);
             assertThat(retry.join().done()).isEqualTo(100_000);
         }
+    }
+
+    /**
+     * Keeps the plans independent of PostgreSQL's random sample. The lowest sampled address becomes a bound of the histogram, and a prefix
+     * that matches a bound is estimated at 1% of the table. For so many rows, the planner also reads the index of dead emails.
+     */
+    private void addAddressesBeforeAnn() {
+        IntStream.range(0, 100).forEach(number -> commit(welcome("aaron" + number + "@mail.example")));
     }
 
     /** A tenth are dead, and a tenth are queued. */
