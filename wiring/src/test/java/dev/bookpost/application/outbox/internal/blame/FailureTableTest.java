@@ -75,7 +75,8 @@ class FailureTableTest {
         assertThat(row.atFault())
                 .matches(
                         switch (kind.cost) {
-                            case NOTHING, TIME -> "Given up after three days";
+                            case NOTHING, TIME ->
+                                kind == FailureKind.LOGIN ? "It never is at login" : "Given up after three days";
                             case ATTEMPT -> "Counts( after an hour)?|Dead at once";
                             case ATTEMPT_IN_ANY_MODE -> "(Counts|Dead at once), even with `retry-for`";
                         });
