@@ -5,7 +5,7 @@
   <groupId>example</groupId>
   <artifactId>job</artifactId>
   <version>1</version>
-  <description>Resolves the class path of PackagedSetupsTest's application for one version of Spring Boot and some profiles</description>
+  <description>Resolves the class path of PackagedJobFixture's application for one version of Spring Boot and some profiles</description>
 
   <dependencyManagement>
     <dependencies>

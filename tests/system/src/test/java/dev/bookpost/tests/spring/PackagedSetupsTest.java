@@ -7,13 +7,11 @@ import static org.assertj.core.api.Assertions.tuple;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.bookpost.tests.database.Sql;
-import dev.bookpost.tests.delivery.MockProvider;
 import dev.bookpost.tests.install.Shell;
 import dev.bookpost.tests.spring.job.AsyncSignUps;
 import dev.bookpost.tests.spring.job.EveryOption;
 import dev.bookpost.tests.spring.job.Invitations;
 import dev.bookpost.tests.spring.job.JavaxMailUser;
-import dev.bookpost.tests.spring.job.Job;
 import dev.bookpost.tests.spring.job.SignUpWithEmail;
 import jakarta.mail.Message.RecipientType;
 import jakarta.mail.internet.MimeMessage;
@@ -26,18 +24,11 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import java.util.zip.ZipFile;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -50,59 +41,7 @@ import org.springframework.util.FileSystemUtils;
 /** The rule of {@link SpringSetupsTest}, with the packaged starter and the real libraries of each set-up. */
 @Tag("full")
 @Tag("setups")
-class PackagedSetupsTest {
-
-    private static final String OLDEST = "3.2.12";
-    private static final String NEWEST = "4.2.0";
-    private static final String QUEUE = "bookpost.outbox.mail-sender=true";
-
-    @TempDir
-    Path folder;
-
-    @AutoClose
-    private final MockProvider server = new MockProvider();
-
-    private List<Path> jars;
-
-    @BeforeAll
-    static void publish() throws IOException, InterruptedException {
-        PublishedLibrary.create();
-    }
-
-    private void resolve(String boot, String profiles) throws IOException, InterruptedException {
-        Path target = PublishedLibrary.build(
-                Path.of("src/test/resources/job"),
-                "job",
-                "dependency:copy-dependencies",
-                "-Dboot.version=" + boot,
-                "-P" + profiles.replace(' ', ','));
-        try (Stream<Path> found = Files.list(target.resolve("dependency"))) {
-            jars = found.toList();
-        }
-        String job = Job.class.getPackageName().replace('.', '/');
-        for (String module : List.of("system", "outbox")) { // The outbox's tests use AsyncSignUps too, so it is there.
-            Path classes = Shell.PROJECT.resolve("tests/" + module + "/target/test-classes");
-            FileSystemUtils.copyRecursively(classes.resolve(job), folder.resolve(job));
-        }
-    }
-
-    private String run(boolean withStarter, List<String> setup, String... more)
-            throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(
-                System.getProperty("java.home") + "/bin/java",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                Stream.concat(Stream.of(folder), jars.stream())
-                        .filter(jar ->
-                                withStarter || !jar.getFileName().toString().startsWith("bookpost"))
-                        .map(Path::toString)
-                        .collect(Collectors.joining(File.pathSeparator)),
-                Job.class.getName()));
-        Stream.concat(setup.stream(), Stream.of(more)).forEach(property -> command.add("--" + property));
-        return new Shell(folder, Map.of("LIQUIBASE_ANALYTICS_ENABLED", "false"))
-                .run(command.toArray(String[]::new))
-                .expect(0);
-    }
+class PackagedSetupsTest extends PackagedJobFixture {
 
     /** Returns the log of the run with the jar. */
     private String assertStartsWithAndWithoutTheJar(List<String> setup) throws IOException, InterruptedException {
