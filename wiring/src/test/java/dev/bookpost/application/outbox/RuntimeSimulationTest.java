@@ -71,6 +71,26 @@ class RuntimeSimulationTest extends SimulationFixture {
     }
 
     @Test
+    void an_expiry_that_unblocks_a_group_wakes_the_dispatcher() {
+        simulation.retryFor = ofDays(3);
+        List<SimulatedEmail> group = enqueue(2, i -> Duration.ZERO);
+        group.forEach(email -> email.group = 1);
+        group.getFirst().lifetime = ofMinutes(20);
+        simulation.primary.behaviour = InjectedFault.of(
+                        InjectedFault.Scope.EMAILS,
+                        InjectedFault.Stage.MESSAGE,
+                        "554 5.7.1 Spam",
+                        group.getFirst()::equals)
+                .behaviour(new Random(1));
+        new SimulatedProcess(simulation, ofHours(1), simulation.primary).work.onCommit();
+
+        assertThat(alertsWithin(ofHours(2)))
+                .allMatch(text -> text.startsWith("Since"))
+                .anyMatch(text -> text.contains("1 email has expired"));
+        assertSentBy(group.subList(1, 2), ofMinutes(21));
+    }
+
+    @Test
     void refused_emails_that_wait_through_a_restart_are_no_stop() {
         simulation.retryFor = ofDays(3);
         List<SimulatedEmail> spam = enqueue(3, i -> ofSeconds(10L * i));

@@ -1,5 +1,6 @@
 package dev.bookpost.application.outbox;
 
+import dev.bookpost.application.outbox.internal.AlertingProcess;
 import dev.bookpost.application.outbox.internal.WorkTracker;
 import dev.bookpost.application.outbox.internal.WrittenEmails;
 import dev.bookpost.application.outbox.internal.alerts.AlertChecks;
@@ -36,7 +37,7 @@ final class SimulatedProcess {
                 false,
                 new AlertPoster(
                         text -> simulation.alerts.add(new Simulation.Alert(simulation.now(), text)), store::now),
-                () -> {},
+                AlertingProcess.endExpired(store, work::onWritten),
                 poll,
                 store::now);
         rounds = gateway == null

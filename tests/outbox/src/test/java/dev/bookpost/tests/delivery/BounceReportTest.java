@@ -11,12 +11,14 @@ import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.testkit.FakeGateway;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.TestDatabase;
+import dev.bookpost.tests.database.Sql;
 import dev.bookpost.tests.databases.ConsoleClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
@@ -31,8 +33,8 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 @Tag("servers")
 class BounceReportTest {
     private final List<String> alerts = new CopyOnWriteArrayList<>();
-    private final DataSource database =
-            new DriverManagerDataSource(TestDatabase.createEmpty("bounce_report_" + System.nanoTime()));
+    private final Sql sql = new Sql(TestDatabase.createEmpty("bounce_report_" + System.nanoTime()));
+    private final DataSource database = new DriverManagerDataSource(sql.url());
 
     private MailOutboxBuilder reading(Dovecot mailbox, String password) {
         return MailOutbox.builder(database)
@@ -79,6 +81,51 @@ class BounceReportTest {
                 .singleElement()
                 .asString()
                 .endsWith("20 emails have bounced (5.7.26 sender authentication failed).");
+    }
+
+    @Test
+    void one_mistyped_address_a_day_gives_at_most_one_report_a_day(@TempDir Path smtp, @TempDir Path imap)
+            throws IOException, SQLException {
+        List<Integer> reportsSoFar = new ArrayList<>();
+        try (Dovecot dovecot = new Dovecot(imap);
+                Postfix postfix = new Postfix(
+                        smtp,
+                        "virtual_mailbox_base = " + imap,
+                        "virtual_mailbox_maps = inline:{studio@hangang.example=mail/}")) {
+            // A run every 13 hours, from noon. Each reads the whole mailbox again, and checks for alerts at its exit.
+            for (String typo : List.of("monday", "tuesday", "", "wednesday", "", "")) {
+                try (JdbcMailOutbox outbox = reading(dovecot, "secret")
+                        .smtp(MailServer.unencrypted("127.0.0.1", postfix.port))
+                        .open()) {
+                    if (!typo.isEmpty()) {
+                        sendAndAwaitBounce(outbox, typo + "@mail.example");
+                    }
+                }
+                reportsSoFar.add(alerts.size());
+                passThirteenHours();
+            }
+        }
+        assertThat(reportsSoFar).containsExactly(1, 1, 2, 2, 3, 3);
+        assertThat(alerts).allMatch(text -> text.endsWith("UTC, 1 email has bounced (5.1.1 no such address)."));
+    }
+
+    private void sendAndAwaitBounce(JdbcMailOutbox outbox, String recipient) throws SQLException {
+        int earlier = sql.count("bookpost.email_bounce");
+        try (Connection connection = database.getConnection()) {
+            connection.setAutoCommit(false);
+            outbox.enqueue(
+                    connection, OutgoingEmail.to(recipient).subject("Invoice").text("Hello"));
+            connection.commit();
+        }
+        Eventually.until(() -> sql.count("bookpost.email_bounce") > earlier);
+    }
+
+    private void passThirteenHours() {
+        sql.execute("""
+                update bookpost.email_bounce set received_at = received_at - interval '13 hours';
+                update bookpost.email_history set finished_at = finished_at - interval '13 hours';
+                update bookpost.outbox_alert set claimed_until = claimed_until - interval '13 hours'
+                where claimed_until > '2000-01-01'""");
     }
 
     @Test

@@ -4,9 +4,11 @@ import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.application.outbox.internal.alerts.AlertChecks;
 import dev.bookpost.application.outbox.internal.alerts.AlertPoster;
 import dev.bookpost.domain.outbox.AlertChannel;
+import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.OutboxStore;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.function.Consumer;
 
 /** Gives the simulation the alerts of one process, with the schedule that the runtime uses. */
 public final class AlertingProcess {
@@ -18,9 +20,14 @@ public final class AlertingProcess {
                 () -> false,
                 false,
                 new AlertPoster(webhook, clock),
-                new ExpiredEmails(store, new WrittenEmails(mail -> onNews(), new DispatchObserver() {}))::end,
+                endExpired(store, mail -> onNews()),
                 poll,
                 clock);
+    }
+
+    /** Returns the runtime's task that ends expired emails. */
+    public static Runnable endExpired(OutboxStore store, Consumer<Mail> onWritten) {
+        return new ExpiredEmails(store, new WrittenEmails(onWritten, new DispatchObserver() {}))::end;
     }
 
     public void onNews() {
