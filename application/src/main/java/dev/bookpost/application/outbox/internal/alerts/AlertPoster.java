@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 
 /**
  * The one way to post an alert. It logs the text, makes it safe for a chat, and backs off while the channel fails.
- * All alerts to one channel share a poster, from any thread.
+ * The outbox's alerts share one poster, from any thread.
  *
  * <p>After a refusal or a missing answer, it waits for as long as the channel has been failing, from one to 30 minutes. If the channel
  * is only unavailable, a retry costs nothing and alerts should follow its return quickly, so those waits begin after an hour.

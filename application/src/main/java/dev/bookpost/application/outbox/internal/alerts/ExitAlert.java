@@ -9,7 +9,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Tells the operator that the last sending process has left emails that are due or waiting for a retry. Scheduled emails, those behind
- * them in a group, and delays that were already reported do not cause it, so an ordinary restart alerts nobody.
+ * them in a group, and delays that were already reported do not cause it. Any report from another dispatcher that has not
+ * expired counts as a running process.
  */
 @NullMarked
 record ExitAlert(OutboxStore store, AlertLog alertLog) {
