@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 class MonitoringTest {
@@ -21,12 +22,17 @@ class MonitoringTest {
         assertThat(ready.json().path("parts").path("database").asText()).isEqualTo("ok");
     }
 
-    @Test
-    void metrics_have_the_names_that_dashboards_use() {
+    /** Some metrics appear with the first email. */
+    @BeforeAll
+    static void send_an_email() {
         String email = Program.newEmail();
         Program.signUp(email);
         Program.mails(email, 1);
         Eventually.until(() -> metrics().contains("{kind=\"member-welcome\",outcome=\"SENT\"}"));
+    }
+
+    @Test
+    void metrics_have_the_names_that_dashboards_use() {
         assertThat(metrics()).contains(
                 "bookpost_mails_finished_total{kind=", "bookpost_outbox_mails{state=\"dead\"}", "bookpost_outbox_oldest_due_seconds",
                 "bookpost_mail_attempts_total{outcome=\"delivered\"}", "bookpost_mail_commit_to_sent_seconds_bucket",
