@@ -11,6 +11,7 @@ import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.MailPreview;
 import dev.bookpost.domain.outbox.ProviderCheck;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.token.internal.ApiTokenNotice;
 import dev.bookpost.http.outbox.internal.Console;
 import dev.bookpost.http.outbox.internal.ConsoleError;
 import dev.bookpost.http.outbox.internal.ConsoleHost;
@@ -45,7 +46,8 @@ record ServiceConsole(Pages pages, Mails mails, Context ctx, Page page, Member m
             BookingMails.TO_APPROVE,
             MemberMails.WELCOME,
             MemberMails.PASSWORD_RESET,
-            MemberMails.EMAIL_CHANGE);
+            MemberMails.EMAIL_CHANGE,
+            ApiTokenNotice.KIND);
 
     /** The model of the template that puts the service's layout around the console's HTML. */
     record Frame(Page page, String title, String content, boolean isLive) {}
