@@ -27,13 +27,8 @@
           <p class="demo-step">${isFailure ? page.text("failure") : page.text("tour.step", Step.tour().indexOf(progress.step()) + 1, Step.tour().size())}</p>
           <p><strong>${page.text(hint.key(), progress.copies())}</strong></p>
           <p>${page.text(hint.key() + ".text")}</p>
-          @if(progress.email() != null)
-            <p class="demo-facts">
-              <span>${page.text("tour.state", page.text("mail.state." + progress.email().state()))}</span>
-              @if(isFailure)<span>${page.text("tour.attempts", progress.email().attempts())}</span>@endif
-              <span>${page.text("tour.copies", progress.copies())}</span>
-            </p>
-          @endif
+          @template.demofacts(page = page, progress = progress)
+          @if(progress.isUnderWay())<noscript><p><a href="">${page.text("tour.reload")}</a></p></noscript>@endif
         </div>
         <p class="line">
           @if(hint.action().equals("inbox"))
@@ -41,7 +36,7 @@
           @elseif(!hint.action().isEmpty())
             <button class="demo-next" id="demo-next" name="do" value="${hint.action()}">${page.text(isFailure ? "failure.end" : "tour.do." + hint.action())}@template.icon(name = "right")</button>
           @endif
-          @if(!hint.action().equals("end"))<button class="plain small" id="demo-leave" name="do" value="end">${page.text("tour.leave")}</button>@endif
+          @if(!isFailure && !hint.action().equals("end"))<button class="plain small" id="demo-leave" name="do" value="end">${page.text("tour.leave")}</button>@endif
         </p>
       </form>
     @endif

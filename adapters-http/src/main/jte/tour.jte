@@ -35,12 +35,15 @@
         </li>
       @endfor
     </ol>
-    <section class="split">
+    <section class="split" id="failures">
       <div class="stack tight"><h2>${page.text("failures")}</h2><p class="soft">${page.text("failures.text")}</p></div>
       <ul class="rows">
         @for(var failure : Step.failures())
           <li>
-            <div><h3 id="${failure.name()}">${page.text("failure." + failure)}</h3><p class="soft small">${page.text("failure." + failure + ".text")}</p></div>
+            <div>
+              <h3 id="${failure.name()}">${page.text("failure." + failure)}</h3><p class="soft small">${page.text("failure." + failure + ".text")}</p>
+              @template.demofacts(page = page, progress = tour.resultOf(failure))
+            </div>
             <button class="small-btn" name="do" value="${failure.name()}" aria-describedby="${failure.name()}">${page.text("failure.try")}</button>
           </li>
         @endfor

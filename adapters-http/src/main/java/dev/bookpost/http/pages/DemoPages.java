@@ -89,6 +89,10 @@ record DemoPages(Pages pages, String secret) {
                 tour.end();
                 pages.go(ctx, "/demo");
             }
+            case "fix" -> {
+                tour.endFailure();
+                pages.go(ctx, "/demo#failures");
+            }
             case "RECOVERY" -> pages.go(ctx, tour.recover() ? "/inbox" : "/demo");
             default ->
                 begin(ctx, page, Faults.readOne("do", form.typed("do"), null, "fault.unreadable", Step::valueOf));
@@ -97,7 +101,9 @@ record DemoPages(Pages pages, String secret) {
 
     private void begin(Context ctx, Page page, Step step) {
         if (step.isFailure()) {
-            page.tour().begin(step, page.tour().accounts().member(page.texts().locale()));
+            page.tour()
+                    .beginFailure(
+                            step, page.tour().accounts().member(page.texts().locale()));
             openAsOwner(ctx, page, "/console");
             return;
         }

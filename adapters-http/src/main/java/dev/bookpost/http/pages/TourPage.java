@@ -6,6 +6,7 @@ import dev.bookpost.application.demo.internal.Tour;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The tour's own page.
@@ -22,6 +23,12 @@ record TourPage(Page page, List<Progress> done) {
                         .takeWhile(Optional::isPresent)
                         .flatMap(Optional::stream)
                         .toList());
+    }
+
+    /** Returns null if this failure has not been tried. */
+    @Nullable
+    Progress resultOf(Step failure) {
+        return page.tour().progress(failure).orElse(null);
     }
 
     boolean isFinished() {

@@ -52,7 +52,7 @@ public final class Tour {
         return server.status();
     }
 
-    /** Begins any step but {@link Step#RECOVERY}, and returns the time for the member to ask for. A failure books it too. */
+    /** Begins any step but {@link Step#RECOVERY}, and returns the time for the member to ask for. */
     public synchronized Wish begin(Step step, Member member) {
         end();
         cleanup.endPause();
@@ -61,11 +61,23 @@ public final class Tour {
         watch(step, member);
         if (step == Step.OUTAGE) {
             server.turnOff();
-        } else if (step.isFailure()) {
-            server.simulate(step, member.email().value());
-            classes.bookings().book(member, wish);
         }
         return wish;
+    }
+
+    /** Makes the server fail, and books a class. It does nothing if this is the current step, as after a double click. */
+    public synchronized void beginFailure(Step failure, Member member) {
+        if (current != failure) {
+            Wish wish = begin(failure, member);
+            server.simulate(failure, member.email().value());
+            classes.bookings().book(member, wish);
+        }
+    }
+
+    /** Ends the failure, and gives its email a few seconds to arrive. */
+    public synchronized void endFailure() {
+        end();
+        cleanup.awaitEmptyQueue();
     }
 
     /** Turns the server on, and follows the email of the outage. Returns false if there is none. */
@@ -109,7 +121,7 @@ public final class Tour {
     private void watch(Step step, Member member) {
         EmailQuery confirmations = EmailQuery.of(new MailDesk.Filter(
                 BookingMails.CONFIRMED, List.of(member.email().value()), null, null));
-        emails.keySet().removeIf(later -> later.compareTo(step) > 0);
+        emails.keySet().removeIf(later -> !step.isFailure() && later.compareTo(step) > 0);
         emails.put(step, confirmations.between(outbox.upToNow(confirmations).upToSeq(), Long.MAX_VALUE));
         current = step;
     }

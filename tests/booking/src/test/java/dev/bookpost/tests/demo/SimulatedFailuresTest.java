@@ -47,6 +47,18 @@ class SimulatedFailuresTest {
     }
 
     @Test
+    void a_double_click_books_once_and_the_tour_shows_how_that_email_ended() {
+        owner.browser.send("/demo", "do=WRONG_PASSWORD");
+        assertThat(owner.browser.send("/demo", "do=WRONG_PASSWORD")).containsPattern("<noscript>.*Reload");
+
+        owner.browser.send("/demo", "do=fix");
+
+        owner.await("Five ways to break it", "Email: Sent", "Copies in the inbox: 1");
+        assertThat(demo.database.count("email where kind = 'booking-confirmed'"))
+                .isEqualTo(1);
+    }
+
+    @Test
     void a_failure_from_the_inbox_does_not_hide_the_next() {
         Browser member = new Browser(demo.client);
         member.open(TestDemo.LINK);
