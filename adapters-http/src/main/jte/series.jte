@@ -11,7 +11,7 @@
           <strong role="alert">${page.text("series.conflicts")}</strong>
           <dl class="facts">
             @for(var conflict : view.conflicts())
-              <div><dt>${page.withYear(times.format("day", conflict.date()), conflict.date())}</dt><dd>${page.text("refusal." + conflict.code().text())}</dd></div>
+              <div><dt>${page.withYear(times.format("day", conflict.date()), conflict.date())}</dt><dd>${view.reasonFor(conflict)}</dd></div>
             @endfor
           </dl>
           @if(view.available() > 0)

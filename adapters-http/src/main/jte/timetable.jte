@@ -18,7 +18,7 @@
           <h3>${times.format("day.column", day)}</h3>
           @for(var entry : view.on(day))
             <a class="lesson ${entry.tone()}" href="${entry.link()}">
-              <strong>${times.span(entry.slot())}</strong>
+              <strong>${view.timeOn(day, entry)}</strong>
               <span>${page.text(entry.resource().name())}</span>
               <span class="soft">${page.join(entry.teacher(), entry.resource().requirements().room())}</span>
               <b>${entry.status()}</b>

@@ -6,11 +6,11 @@ import static java.util.stream.Collectors.toList;
 import dev.bookpost.application.booking.Resources.Offer;
 import dev.bookpost.domain.booking.Occupancy.FreeSlot;
 import dev.bookpost.domain.booking.Resource;
-import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.http.pages.BookingPages.Booked;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
@@ -85,7 +85,7 @@ public record ResourcePages(Pages pages) {
             return switch (resource.rules().whyNothingIsFree(day, minutes, page.now())) {
                 case FULL -> page.text("full");
                 case CLOSED -> page.join(
-                        page.text("resource.closed"), page.closureReason(resource, Slot.ofDays(day, day.plusDays(1), zone())));
+                        page.text("resource.closed"), page.closureReason(resource, day, Duration.ofMinutes(minutes)));
                 case TOO_LATE -> page.text("resource.over");
                 case NOT_OPEN_YET -> page.text("resource.ahead");
             };

@@ -31,6 +31,16 @@ record SeriesPage(Pages pages, Limits limits) {
             return new View(answer, resource, slot, member, visitsLeft, dates);
         }
 
+        String reasonFor(SeriesConflicts.Conflict conflict) {
+            Page page = form.page();
+            String closure = conflict.code() == Refusal.Code.OUTSIDE_HOURS
+                    ? page.closureReason(resource, conflict.date(), slot.length())
+                    : "";
+            return closure.isEmpty()
+                    ? page.text("refusal." + conflict.code().text())
+                    : page.join(page.text("resource.closed"), closure);
+        }
+
         int available() {
             return form.count("weeks") - conflicts.size();
         }

@@ -10,6 +10,7 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.SharedSchedule;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.text.Times;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.time.LocalDate;
@@ -39,13 +40,29 @@ record TimetablePages(Pages pages) {
             return first.datesUntil(first.plusWeeks(1)).toList();
         }
 
+        /** Staff also see what has continued from an earlier day. */
         List<Entry> on(LocalDate day) {
+            Slot whole = wholeDay(day);
             return entries.stream()
-                    .filter(entry -> LocalDate.ofInstant(
-                                    entry.slot().start(), page.studio().zone())
-                            .equals(day))
+                    .filter(entry -> entry.slot().overlaps(whole))
+                    .filter(entry -> page.isOfStudio() || !beganBefore(day, entry))
                     .sorted(Comparator.comparing(entry -> entry.slot().start()))
                     .toList();
+        }
+
+        String timeOn(LocalDate day, Entry entry) {
+            Times times = page.times(page.studio().zone());
+            return beganBefore(day, entry)
+                    ? page.text("until", times.dayAndClock(entry.slot().end()))
+                    : times.span(entry.slot());
+        }
+
+        private boolean beganBefore(LocalDate day, Entry entry) {
+            return entry.slot().start().isBefore(wholeDay(day).start());
+        }
+
+        private Slot wholeDay(LocalDate day) {
+            return Slot.ofDays(day, day.plusDays(1), page.studio().zone());
         }
     }
 

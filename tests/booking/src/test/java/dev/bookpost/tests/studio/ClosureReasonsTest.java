@@ -32,6 +32,9 @@ class ClosureReasonsTest {
                 .filteredOn(path -> !member.page(path).contains("&lt;b&gt;Holiday"))
                 .isEmpty();
         assertThat(member.page("/resources/" + yoga)).containsOnlyOnce("Holiday");
+        assertThat(member.submit(
+                        "/resources/" + yoga + "/weekly?start=" + TestStudio.at(40) + "&minutes=60", "weeks=2"))
+                .contains("Nothing was booked", "&lt;b&gt;Holiday");
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.bookpost.tests.booking.TestStudio.Person;
 import java.time.YearMonth;
 import java.util.Locale;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,6 +62,23 @@ class LongBookingsTest extends StudioFixture {
         assertThat(member.page("/bookings")).contains("7 days").doesNotContain("10,080");
         assertThat(member.page("/resources/" + hall)).contains(">90 min<", ">4 h 30 min<", ">7 days<");
         assertThat(member.page("/resources/" + hall + "?language=ko")).contains(">4시간 30분<", ">7일<", "시작 전까지 무료");
+    }
+
+    @Test
+    void the_week_page_shows_the_booking_on_each_of_its_days() {
+        String link = "/bookings/" + bookings(member, "id").getFirst();
+        String week = STUDIO.operator.page("/studio/week?week=2028-02-05");
+
+        assertThat(Pattern.compile(link).matcher(week).results()).hasSize(3);
+        assertThat(week).contains("Until Monday 7 February, 20:00");
+    }
+
+    @Test
+    void a_day_names_the_closure_that_a_long_booking_would_run_into() {
+        edit(hall, "'closures': [{'from': '2028-03-10', 'to': '2028-03-10', 'reason': 'Painting'}]");
+
+        assertThat(member.page("/resources/" + hall + "?week=2028-03-01&minutes=10080"))
+                .contains("Painting");
     }
 
     @Test
