@@ -85,7 +85,9 @@ public record BulkPage(
     static ConsoleResponse act(Visit visit) {
         try {
             int done = apply(visit, selection(visit)).done();
-            return visit.redirect((isDiscard(visit) ? "/mails?discarded=" : "/mails?requeued=") + done);
+            // The search stays, or the next "Discard all" would take the emails that it left out.
+            Search same = visit.search().with(isDiscard(visit) ? "discarded" : "requeued", done);
+            return visit.redirect("/mails" + same.queryString());
         } catch (StaleCountException e) {
             return ask(visit, true);
         }

@@ -1,5 +1,6 @@
 package dev.bookpost.http.outbox.internal;
 
+import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailDesk.Minute;
 import dev.bookpost.domain.outbox.MailFlow;
@@ -32,13 +33,24 @@ public record OverviewPage(Visit visit, Overviews.Figures figures, MailFlow flow
         List<MailDesk.Change> acts =
                 visit.isRefresh() ? List.of() : visit.operations().changes();
         return visit.page(
-                "overview", visit.text("nav.console"), new OverviewPage(visit, figures, flowOf(figures), acts));
+                "overview", visit.text("nav.console"), new OverviewPage(visit, figures, flowOf(visit, figures), acts));
     }
 
     /** Emails that are refused while others are accepted show as delayed, not as a stop. */
-    private static MailFlow flowOf(Overviews.Figures figures) {
+    private static MailFlow flowOf(Visit visit, Overviews.Figures figures) {
         MailFlow flow = MailFlow.of(figures.now());
+        if (flow == MailFlow.DATABASE_BEHIND && wasJustResumed(visit.operations())) {
+            return MailFlow.FLOWING;
+        }
         return flow == MailFlow.REJECTING && figures.impact() == Impact.SOME_EMAILS ? MailFlow.FLOWING : flow;
+    }
+
+    /** Emails that waited through a pause look overdue, although the dispatchers have had no time to take them. */
+    private static boolean wasJustResumed(Operations operations) {
+        Instant since = operations.now().minus(Duration.ofMinutes(1));
+        return operations.changes().stream()
+                .anyMatch(change -> change.kind().equals(MailDesk.Act.Kind.RESUMED.name())
+                        && change.at().isAfter(since));
     }
 
     static ConsoleResponse pauseOrResume(Visit visit) {

@@ -10,6 +10,7 @@ import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.OutboxConsole;
 import java.net.URLEncoder;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -59,10 +60,25 @@ abstract class ConsoleContract extends ReportContract {
         assertThat(question).contains("Discard 1 email?");
         assertThat(console.post("/mails", ConsoleClient.hiddenFieldsOf(question))
                         .headers())
-                .containsEntry("Location", "./mails?discarded=1");
+                .containsEntry("Location", "./mails?q=ann%40mail.example&reference=order%3A1&discarded=1");
         assertThat(Stream.of(meant, other, later).map(id -> status(id).state()))
                 .containsExactly(MailState.DISCARDED, MailState.DEAD, MailState.DEAD);
         assertThat(console.post("/mails", "do=discard-all&q=ann").status()).isEqualTo(400);
+    }
+
+    @Test
+    void emails_that_waited_through_a_pause_are_late_only_a_minute_after_it() {
+        console.post("/", "do=pause");
+        commit(welcome(ANN));
+        database.passTime(Duration.ofMinutes(4));
+        console.post("/", "do=resume");
+        database.store.call(tx -> tx.report(UUID.randomUUID(), RelayState.REACHABLE, null));
+        assertThat(console.page("/")).doesNotContain("being picked up");
+
+        database.passTime(Duration.ofMinutes(2));
+        console.post("/", "do=resume"); // "Retry now" starts no new minute
+        database.store.call(tx -> tx.report(UUID.randomUUID(), RelayState.REACHABLE, null));
+        assertThat(console.page("/")).contains("being picked up");
     }
 
     @Test

@@ -122,6 +122,27 @@ abstract class SubjectSearchContract extends FloodContract {
     }
 
     @Test
+    void a_discard_returns_to_its_search_which_leads_to_the_older_emails() {
+        keepSubjects();
+        UUID old = commit(welcome(ANN).subject(WRONG));
+        UUID good = commit(welcome(ANN).subject(RESET));
+        database.addHistory(10_000, "'bob@mail.example'");
+        commit(welcome(ANN).subject(WRONG));
+
+        String question = ask("do=discard-queued-all&state=WAITING&subject=expired");
+        String next = console.post("/mails", ConsoleClient.hiddenFieldsOf(question))
+                .headers()
+                .get("Location");
+        String page = console.page(next.substring(1));
+
+        assertThat(page).contains("1 email was discarded", "Search older emails");
+        String older = page.replaceFirst("(?s).*href=\"([^\"]*)\">Search older emails.*", "$1");
+        assertThat(console.page("/mails" + older.replace("&amp;", "&")))
+                .contains(old.toString())
+                .doesNotContain(good.toString());
+    }
+
+    @Test
     void new_emails_do_not_move_the_part_that_a_page_exports_and_discards() {
         keepSubjects();
         UUID shown = commit(welcome(ANN).subject(WRONG));
