@@ -23,6 +23,7 @@ import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -60,6 +61,12 @@ public final class BookingRequest {
 
     /** Returns a request that follows this member's rules. The caller must run the desk and name her, or be that member. */
     public BookingRequest askedBy(@Nullable UUID namedMember, BookingWindow window) {
+        return actingAs(namedMember, window)
+                .orElseThrow(() -> Refusal.because(Refusal.Code.NOT_FOUND, "fault.member.unknown"));
+    }
+
+    /** Returns nothing if there is no such member. */
+    private Optional<BookingRequest> actingAs(@Nullable UUID namedMember, BookingWindow window) {
         UUID memberId = requireNonNullElse(namedMember, caller.id());
         Access.toBook(caller, memberId);
         new Faults()
@@ -67,21 +74,17 @@ public final class BookingRequest {
                 .unless(namedMember != null || caller.role() == Role.MEMBER, "memberId", "fault.missing")
                 .refuse();
         return memberId.equals(caller.id())
-                ? this
-                : new BookingRequest(
-                        transactions,
-                        approvals,
-                        clock,
-                        caller,
-                        transactions
-                                .call(tx -> tx.members().lock(memberId))
-                                .orElseThrow(() -> Refusal.because(Refusal.Code.NOT_FOUND, "fault.member.unknown")));
+                ? Optional.of(this)
+                : transactions
+                        .call(tx -> tx.members().lock(memberId))
+                        .map(found -> new BookingRequest(transactions, approvals, clock, caller, found));
     }
 
-    /** Like {@link #askedBy}, for the member who has this booking. */
+    /** Like {@link #askedBy}, for the member who has this booking. That of a deleted account can no longer be changed. */
     public BookingRequest askedByMemberOf(UUID bookingId, BookingWindow window) {
-        return askedBy(
-                transactions.call(tx -> Bookings.visible(tx, caller, bookingId)).memberId(), window);
+        UUID memberId =
+                transactions.call(tx -> Bookings.visible(tx, caller, bookingId)).memberId();
+        return actingAs(memberId, window).orElseThrow(() -> new Refusal(Refusal.Code.WRONG_STATE));
     }
 
     /** Returns the account to pass to the use cases. Staff vouch for a member's address, and gain no rights from her role. */

@@ -84,6 +84,8 @@ class FeedCopyPropertyTest {
         change("PUT", "/api/bookings/" + second + "/attendance", "{'attendance': 'NO_SHOW'}")
                 .expect(200);
         change("DELETE", "/api/members/" + members.getFirst(), "").expect(204);
+        change("POST", "/api/bookings/" + first + "/reschedule", with(times(36, 37), "'memberAsked': true"))
+                .expect(409);
 
         assertThat(SITE.get("/api/bookings/" + held).text("failure")).isEqualTo("HOLD_EXPIRED");
         assertThat(SITE.get("/api/bookings?memberId=" + members.get(2)).json().path("items"))
