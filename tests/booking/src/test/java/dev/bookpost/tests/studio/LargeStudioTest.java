@@ -48,9 +48,9 @@ import org.junit.jupiter.api.io.TempDir;
 class LargeStudioTest {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
-    /** Routes that need a link from an email, a logo, an unsent email, or an installation without an operator. */
+    /** Routes that need a link from an email, a logo, an unsent email, the demo, or an installation without an operator. */
     private static final Pattern NEVER_SERVED =
-            Pattern.compile("/(confirm|reset|unsubscribe|assets/img/logo.png|inbox.*|.*\\{id}/preview|setup.*)");
+            Pattern.compile("/(confirm|reset|unsubscribe|assets/img/logo.png|inbox.*|demo.*|.*\\{id}/preview|setup.*)");
 
     /** Member 0 is the operator. Member 1 stands for all walk-ins, and has 10,000 past bookings. */
     private static final String DATA = """
