@@ -48,6 +48,7 @@ class StudioWeekTest {
         page.type("name", "Owner").type("email", "owner@mail.example").type("password", "long enough");
         click("Continue").type("name", "River Pilates");
         click(now.getZone().getId(), "Continue").type("name", "Practice room");
+        page.type("capacity", "1").type("hours.mon", "09:00-18:00").type("hours.wed", "09:00-18:00");
         click("Continue");
         finished("set up", 4, "Send me a test");
 
