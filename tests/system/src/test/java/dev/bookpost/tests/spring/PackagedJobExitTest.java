@@ -60,7 +60,7 @@ class PackagedJobExitTest extends PackagedJobFixture {
     @Test
     void emails_that_a_slow_server_has_not_taken_are_reported() throws IOException, InterruptedException {
         server.script = (stage, argument) -> {
-            Thread.sleep(stage.equals("DOT") ? 1_000 : 0);
+            Thread.sleep(stage.equals("DOT") ? 1_000 : 0); // the server takes a second for each email
             return null;
         };
 

@@ -28,7 +28,7 @@ public final class Newsletter implements ApplicationRunner {
         transaction.executeWithoutResult(status -> IntStream.range(0, emails).forEach(this::send));
         String hold = settings.getProperty("job.hold");
         while (hold != null && Files.exists(Path.of(hold))) {
-            Thread.sleep(20);
+            Thread.sleep(20); // the test deletes that file to let the job end
         }
     }
 
