@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.testkit.FakeGateway;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
@@ -42,6 +45,35 @@ class MariaDbTest extends MysqlContracts {
 
             assertThat(Jdbc.count(host.pool, "member")).isOne();
             assertThat(context.getBean(MailOutbox.class).sendDue()).isOne();
+        }
+    }
+
+    @Nested
+    class WithSnapshotIsolation extends StoreFixture {
+        private static final int RECORD_HAS_CHANGED = 1020;
+
+        @Override
+        String createDatabase() {
+            return server().createDatabase();
+        }
+
+        @Test
+        void the_caller_gets_the_error_that_rolled_back_its_transaction() throws SQLException {
+            for (OutgoingEmail email : List.of(
+                    welcome(ANN).dedupKey("one"),
+                    welcome(ANN).cc("bob@mail.example").dedupKey("two"))) {
+                try (Connection application = begin()) {
+                    Jdbc.query(application, "set innodb_snapshot_isolation = on");
+                    Jdbc.query(application, "select id from bookpost_email");
+                    commit(email);
+
+                    assertThatThrownBy(() -> outbox.enqueue(application, email))
+                            .isInstanceOfSatisfying(
+                                    SQLException.class,
+                                    error -> assertThat(error.getErrorCode()).isEqualTo(RECORD_HAS_CHANGED));
+                }
+            }
+            assertThat(outbox.sendDue()).isEqualTo(3);
         }
     }
 

@@ -5,6 +5,7 @@ import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.DE
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.DELIVERY;
 import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.domain.outbox.ClaimLimits;
 import dev.bookpost.domain.outbox.EncodedEmail;
@@ -62,15 +63,25 @@ record CallerWrites(DSLContext db, @Nullable String subject) {
             }
             return stored;
         } catch (DataAccessException e) {
-            if (leavesTransactionOpen(e)) { // if the application commits, the first key must not swallow a retry
-                db.execute("rollback to savepoint bookpost_copies");
-            }
+            // If the application commits, the first key must not swallow a retry.
+            undoAfter(e, () -> db.execute("rollback to savepoint bookpost_copies"));
             throw e;
         }
     }
 
-    private static boolean leavesTransactionOpen(DataAccessException error) {
-        return !Sql.isDeadlock(error) && !String.valueOf(error.sqlState()).startsWith("08");
+    /**
+     * The application needs the first error to decide on a retry, so a failure here must not replace it. For example, MariaDB's
+     * error 1020 rolls back the whole transaction, and with it the savepoint.
+     */
+    private static void undoAfter(DataAccessException error, Runnable undo) {
+        if (Sql.isDeadlock(error) || String.valueOf(error.sqlState()).startsWith("08")) {
+            return; // the transaction has ended
+        }
+        try {
+            undo.run();
+        } catch (DataAccessException failure) {
+            requireNonNullElse(error.getCause(), error).addSuppressed(failure);
+        }
     }
 
     private UUID add(UUID id, EncodedEmail email) {
@@ -103,9 +114,9 @@ record CallerWrites(DSLContext db, @Nullable String subject) {
             try {
                 insert.run();
             } catch (DataAccessException e) {
-                if (key != null && leavesTransactionOpen(e)) {
-                    // Only the statement was rolled back. If the application commits, the key must not swallow a retry.
-                    Sql.delete(db, DEDUP.DEDUP_KEY, List.of(key));
+                if (key != null) {
+                    // If the application commits, the key must not swallow a retry.
+                    undoAfter(e, () -> Sql.delete(db, DEDUP.DEDUP_KEY, List.of(key)));
                 }
                 throw e;
             }
