@@ -18,7 +18,6 @@ import dev.bookpost.domain.text.Localized;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.domain.text.Times;
 import dev.bookpost.http.UseCases;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -179,10 +178,9 @@ record Page(
         return text(check.adviceKey(), requireNonNullElse(check.provider(), text("relay")), check.urlSetting());
     }
 
-    /** Returns why a booking of this length cannot start on this day, if a closure says so. It may run into a later day's. */
-    String closureReason(Resource resource, LocalDate day, Duration length) {
-        LocalDate end = day.plusDays(1 + length.minusSeconds(1).toDays());
-        return closureReason(resource, Slot.ofDays(day, end, resource.rules().zone()));
+    /** Returns why a booking of this length cannot start on this day, or an empty string. */
+    String closureReason(Resource resource, LocalDate day, int minutes) {
+        return requireNonNullElse(CalledOff.closureReason(resource, day, minutes), "");
     }
 
     /** Returns why a resource is closed in this period, or an empty string. */

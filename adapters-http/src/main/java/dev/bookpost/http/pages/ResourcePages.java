@@ -10,7 +10,6 @@ import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.http.pages.BookingPages.Booked;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
-import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
@@ -85,7 +84,7 @@ public record ResourcePages(Pages pages) {
             return switch (resource.rules().whyNothingIsFree(day, minutes, page.now())) {
                 case FULL -> page.text("full");
                 case CLOSED -> page.join(
-                        page.text("resource.closed"), page.closureReason(resource, day, Duration.ofMinutes(minutes)));
+                        page.text("resource.closed"), page.closureReason(resource, day, minutes));
                 case TOO_LATE -> page.text("resource.over");
                 case NOT_OPEN_YET -> page.text("resource.ahead");
             };

@@ -33,9 +33,8 @@ record SeriesPage(Pages pages, Limits limits) {
 
         String reasonFor(SeriesConflicts.Conflict conflict) {
             Page page = form.page();
-            String closure = conflict.code() == Refusal.Code.OUTSIDE_HOURS
-                    ? page.closureReason(resource, conflict.date(), slot.length())
-                    : "";
+            String closure =
+                    conflict.code() == Refusal.Code.OUTSIDE_HOURS ? page.closureReason(resource, conflict.slot()) : "";
             return closure.isEmpty()
                     ? page.text("refusal." + conflict.code().text())
                     : page.join(page.text("resource.closed"), closure);

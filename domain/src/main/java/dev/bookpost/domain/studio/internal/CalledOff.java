@@ -6,7 +6,9 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.TimeRules;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +41,19 @@ public record CalledOff(Cause cause, @Nullable String reason) {
         boolean isDropped =
                 ChangePolicy.isCalledOff(booking, resource, now) && !isOpenOffer && !ChangePolicy.isAttended(booking);
         return isDropped ? Optional.of(new CalledOff(Cause.DROPPED, null)) : Optional.empty();
+    }
+
+    /** Returns the reason of a closure that prevents this day's bookings of this length. They may run into a later day. */
+    public static @Nullable String closureReason(Resource resource, LocalDate day, int minutes) {
+        TimeRules rules = resource.atFrontDesk().rules();
+        Slot wholeDay = Slot.ofDays(day, day.plusDays(1), rules.zone());
+        List<Slot> ifOpen = rules.withOnlyClosures(List.of()).slotsOn(day, minutes, wholeDay.start());
+        return (ifOpen.isEmpty() ? List.of(wholeDay) : ifOpen)
+                .stream()
+                        .map(slot -> closureReason(rules, slot))
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .orElse(null);
     }
 
     /** Returns the first reason that staff gave for a closure in this period. */

@@ -38,6 +38,29 @@ class ClosureReasonsTest {
     }
 
     @Test
+    void the_reason_is_that_of_the_closure_which_overlaps_the_booking() {
+        UUID hall = STUDIO.resource("""
+                'lengths': [480], 'hours': {'fri': '18:00-02:00'}, 'closures': [
+                  {'from': '2027-03-05T09:00', 'to': '2027-03-05T10:00', 'reason': 'Plumber'},
+                  {'from': '2027-03-06', 'to': '2027-03-06', 'reason': 'Painting'}]""");
+        Person member = STUDIO.member("Bob");
+        String series = "/resources/" + hall + "/weekly?minutes=480&start=" + TestStudio.at(4 * 24 + 18);
+
+        assertThat(List.of(member.page("/resources/" + hall + "?week=2027-03-01"), member.submit(series, "weeks=2")))
+                .allSatisfy(page -> assertThat(page).contains("Painting").doesNotContain("Plumber"));
+    }
+
+    @Test
+    void a_day_without_opening_hours_does_not_show_a_later_days_reason() {
+        UUID cabin = STUDIO.resource("""
+                'lengths': [2880], 'hours': {'fri': '00:00-24:00', 'sat': '00:00-24:00'},
+                'closures': [{'from': '2027-03-05', 'to': '2027-03-05', 'reason': 'Roofing'}]""");
+
+        assertThat(STUDIO.member("Cat").page("/resources/" + cabin + "?week=2027-03-01"))
+                .containsOnlyOnce("Roofing");
+    }
+
+    @Test
     void the_reason_for_cancelling_a_class_is_not_public() {
         UUID yoga = STUDIO.resource("'capacity': 4, 'lengths': [60], 'hours': {'wed': '16:00-17:00'}");
         STUDIO.operator
