@@ -38,7 +38,7 @@ record DemoBar(
 
     Hint hint(Progress now) {
         if (now.step().isFailure()) {
-            return new Hint("failure." + now.step(), "fix");
+            return new Hint("failure." + now.step(), "end-failure");
         }
         if (now.step() == Step.TAKEN) {
             return now.email() == null

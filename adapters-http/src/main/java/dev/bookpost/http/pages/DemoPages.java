@@ -89,7 +89,7 @@ record DemoPages(Pages pages, String secret) {
                 tour.end();
                 pages.go(ctx, "/demo");
             }
-            case "fix" -> {
+            case "end-failure" -> {
                 tour.endFailure();
                 pages.go(ctx, "/demo#failures");
             }

@@ -80,7 +80,7 @@ public final class BookingRequest {
                         .map(found -> new BookingRequest(transactions, approvals, clock, caller, found));
     }
 
-    /** Like {@link #askedBy}, for the member who has this booking. That of a deleted account can no longer be changed. */
+    /** Like {@link #askedBy}, for the member who has this booking. A deleted member's booking cannot be changed. */
     public BookingRequest askedByMemberOf(UUID bookingId, BookingWindow window) {
         UUID memberId =
                 transactions.call(tx -> Bookings.visible(tx, caller, bookingId)).memberId();

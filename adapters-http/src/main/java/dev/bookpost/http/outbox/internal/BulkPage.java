@@ -86,8 +86,8 @@ public record BulkPage(
         try {
             int done = apply(visit, selection(visit)).done();
             // The search stays, or the next "Discard all" would take the emails that it left out.
-            Search same = visit.search().with(isDiscard(visit) ? "discarded" : "requeued", done);
-            return visit.redirect("/mails" + same.queryString());
+            Search afterAction = visit.search().with(isDiscard(visit) ? "discarded" : "requeued", done);
+            return visit.redirect("/mails" + afterAction.queryString());
         } catch (StaleCountException e) {
             return ask(visit, true);
         }

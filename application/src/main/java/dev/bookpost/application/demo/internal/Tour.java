@@ -52,7 +52,7 @@ public final class Tour {
         return server.status();
     }
 
-    /** Begins any step but {@link Step#RECOVERY}, and returns the time for the member to ask for. */
+    /** Begins any step but {@link Step#RECOVERY}, and returns the time for the member to ask for. See also {@link #beginFailure}. */
     public synchronized Wish begin(Step step, Member member) {
         end();
         cleanup.endPause();

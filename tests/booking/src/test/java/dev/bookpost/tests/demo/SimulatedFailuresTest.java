@@ -51,7 +51,7 @@ class SimulatedFailuresTest {
         owner.browser.send("/demo", "do=WRONG_PASSWORD");
         assertThat(owner.browser.send("/demo", "do=WRONG_PASSWORD")).containsPattern("<noscript>.*Reload");
 
-        owner.browser.send("/demo", "do=fix");
+        owner.browser.send("/demo", "do=end-failure");
 
         owner.await("Five ways to break it", "Email: Sent", "Copies in the inbox: 1");
         assertThat(demo.database.count("email where kind = 'booking-confirmed'"))

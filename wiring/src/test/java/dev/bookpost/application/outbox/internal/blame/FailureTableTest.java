@@ -76,7 +76,7 @@ class FailureTableTest {
                 .matches(
                         switch (kind.cost) {
                             case NOTHING, TIME ->
-                                kind == FailureKind.LOGIN ? "It never is at login" : "Given up after three days";
+                                kind == FailureKind.LOGIN ? "Does not apply" : "Given up after three days";
                             case ATTEMPT -> "Counts( after an hour)?|Dead at once";
                             case ATTEMPT_IN_ANY_MODE -> "(Counts|Dead at once), even with `retry-for`";
                         });
