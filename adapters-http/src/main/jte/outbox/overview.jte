@@ -43,7 +43,7 @@
           <h1>${words.text(overview.flowKey(), words.number(now.sent()), words.duration(now.slowestSeconds()), relaySince == null ? "" : words.recent(relaySince))}</h1>
         @endif
         @if(!flows && !overview.showsDelayed())
-          @if(stats.relay().lastError() != null && flow != MailFlow.PAUSED && flow != MailFlow.NO_DISPATCHER && !overview.lacksServer())
+          @if(overview.showsLastError())
             <pre>${visit.reply(stats.relay().lastError())}</pre>
           @endif
           <p>${words.text("flow.waiting", words.number(now.waiting()), now.waiting())} ${words.text(overview.flowKey() + ".do")}</p>

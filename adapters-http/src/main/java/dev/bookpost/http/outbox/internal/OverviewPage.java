@@ -4,6 +4,7 @@ import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailDesk.Minute;
 import dev.bookpost.domain.outbox.MailFlow;
+import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.internal.Headline;
 import dev.bookpost.domain.outbox.internal.Impact;
 import dev.bookpost.domain.outbox.internal.Losses;
@@ -39,7 +40,8 @@ public record OverviewPage(Visit visit, Overviews.Figures figures, MailFlow flow
     /** Emails that are refused while others are accepted show as delayed, not as a stop. */
     private static MailFlow flowOf(Visit visit, Overviews.Figures figures) {
         MailFlow flow = MailFlow.of(figures.now());
-        if (flow == MailFlow.DATABASE_BEHIND && wasJustResumed(visit.operations())) {
+        boolean hasOverdueEmails = flow == MailFlow.DATABASE_BEHIND || flow == MailFlow.RELAY_SLOW;
+        if (hasOverdueEmails && wasJustResumed(visit.operations())) {
             return MailFlow.FLOWING;
         }
         return flow == MailFlow.REJECTING && figures.impact() == Impact.SOME_EMAILS ? MailFlow.FLOWING : flow;
@@ -200,8 +202,18 @@ public record OverviewPage(Visit visit, Overviews.Figures figures, MailFlow flow
         return path.toString();
     }
 
+    /** Whether the last error explains the headline. While the server is reachable, it concerns some earlier email. */
+    public boolean showsLastError() {
+        var relay = figures.now().stats().relay();
+        return relay.lastError() != null
+                && relay.state() != RelayState.REACHABLE
+                && flow != MailFlow.PAUSED
+                && flow != MailFlow.NO_DISPATCHER
+                && !lacksServer();
+    }
+
     /** Whether sending has stopped because the application has not configured a mail server. */
-    public boolean lacksServer() {
+    private boolean lacksServer() {
         return flow == MailFlow.UNREACHABLE
                 && NoServer.isReportedBy(figures.now().stats().relay());
     }

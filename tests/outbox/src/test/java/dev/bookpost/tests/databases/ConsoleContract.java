@@ -3,6 +3,7 @@ package dev.bookpost.tests.databases;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bookpost.domain.outbox.MailProgress;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayState;
@@ -79,6 +80,25 @@ abstract class ConsoleContract extends ReportContract {
         console.post("/", "do=resume"); // "Retry now" starts no new minute
         database.store.call(tx -> tx.report(UUID.randomUUID(), RelayState.REACHABLE, null));
         assertThat(console.page("/")).contains("being picked up");
+    }
+
+    @Test
+    void a_backlog_is_blamed_neither_on_the_server_just_after_a_pause_nor_on_an_old_reply() {
+        UUID inFlight = commit(welcome(ANN));
+        end(
+                inFlight,
+                new MailProgress(MailState.SENDING, null, UUID.randomUUID(), Duration.ofHours(1), 0, null, false),
+                null);
+        console.post("/", "do=pause");
+        commit(welcome(ANN));
+        database.passTime(Duration.ofMinutes(4));
+        console.post("/", "do=resume");
+        database.store.call(tx -> tx.report(UUID.randomUUID(), RelayState.REACHABLE, null));
+        assertThat(console.page("/")).doesNotContain("keeping up");
+
+        database.passTime(Duration.ofMinutes(2));
+        database.store.call(tx -> tx.report(UUID.randomUUID(), RelayState.REACHABLE, "554 Content rejected"));
+        assertThat(console.page("/")).contains("keeping up").doesNotContain("Content rejected");
     }
 
     @Test
