@@ -30,7 +30,7 @@
         @endfor
       </ul>
       @if(inbox.emails().next() != null)
-        <p><a href="${visit.search().with("cursor", inbox.emails().next()).queryString()}">${words.text("console.older")}</a></p>
+        <p><a href="${visit.search().with("cursor", inbox.emails().next()).queryString()}">${words.text("console.nextPage")}</a></p>
       @endif
       @if(visit.mayChange() && typed.isEmpty())
         <form method="post">@template.outbox.hidden(visit = visit)<button class="danger" name="do" value="clear">${words.text("console.inbox.clear")}</button></form>

@@ -59,7 +59,7 @@
       @if(list.searched().afterSeq() > 0)<a href="${search.with("window", list.searched().afterSeq()).queryString()}">${words.text("console.window.older")}</a>@endif</p>
   @endif
   @if(list.rows().isEmpty())
-    <div class="empty"><p>${words.text("console.none")}</p>
+    <div class="empty"><p>${words.text(list.isPartial() ? "console.none.part" : "console.none")}</p>
       @if(list.subjectSearchLink().isPresent())<p><a class="btn" href="${list.subjectSearchLink().get()}">${words.text("console.subject.offer")}</a></p>@endif
       <p class="soft">${words.text(list.isBySubject() ? "console.subject.help" : "console.search.help")}</p></div>
   @else
@@ -88,7 +88,7 @@
       </tbody></table>
       <p class="line"><a href="${list.exportLink()}">${words.text("console.export")}</a> <span class="soft small">${list.isBySubject() ? words.text("console.export.subject") : words.text("console.export.limit", EmailExport.MAX_ROWS)}</span></p>
       @if(list.next() != null)
-        <p><a href="${search.with("cursor", list.next()).queryString()}">${words.text("console.older")}</a></p>
+        <p><a href="${search.with("cursor", list.next()).queryString()}">${words.text("console.nextPage")}</a></p>
       @endif
     </form>
   @endif

@@ -135,7 +135,7 @@ abstract class SubjectSearchContract extends FloodContract {
                 .get("Location");
         String page = console.page(next.substring(1));
 
-        assertThat(page).contains("1 email was discarded", "Search older emails");
+        assertThat(page).contains("1 email was discarded", "No matching emails in this part", "Search older emails");
         String older = page.replaceFirst("(?s).*href=\"([^\"]*)\">Search older emails.*", "$1");
         assertThat(console.page("/mails" + older.replace("&amp;", "&")))
                 .contains(old.toString())
