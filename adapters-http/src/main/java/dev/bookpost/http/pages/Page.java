@@ -180,7 +180,7 @@ record Page(
 
     /** Returns why a booking of this length cannot start on this day, or an empty string. */
     String closureReason(Resource resource, LocalDate day, int minutes) {
-        return requireNonNullElse(CalledOff.closureReason(resource, day, minutes), "");
+        return requireNonNullElse(CalledOff.closureReasonOn(resource, day, minutes), "");
     }
 
     /** Returns why a resource is closed in this period, or an empty string. */

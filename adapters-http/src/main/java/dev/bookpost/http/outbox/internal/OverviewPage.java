@@ -40,8 +40,8 @@ public record OverviewPage(Visit visit, Overviews.Figures figures, MailFlow flow
     /** Emails that are refused while others are accepted show as delayed, not as a stop. */
     private static MailFlow flowOf(Visit visit, Overviews.Figures figures) {
         MailFlow flow = MailFlow.of(figures.now());
-        boolean hasOverdueEmails = flow == MailFlow.DATABASE_BEHIND || flow == MailFlow.RELAY_SLOW;
-        if (hasOverdueEmails && wasJustResumed(visit.operations())) {
+        boolean blamesServerOrDatabase = flow == MailFlow.DATABASE_BEHIND || flow == MailFlow.RELAY_SLOW;
+        if (blamesServerOrDatabase && wasJustResumed(visit.operations())) {
             return MailFlow.FLOWING;
         }
         return flow == MailFlow.REJECTING && figures.impact() == Impact.SOME_EMAILS ? MailFlow.FLOWING : flow;

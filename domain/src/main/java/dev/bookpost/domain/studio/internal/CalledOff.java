@@ -44,11 +44,11 @@ public record CalledOff(Cause cause, @Nullable String reason) {
     }
 
     /** Returns the reason of a closure that prevents this day's bookings of this length. They may run into a later day. */
-    public static @Nullable String closureReason(Resource resource, LocalDate day, int minutes) {
+    public static @Nullable String closureReasonOn(Resource resource, LocalDate day, int minutes) {
         TimeRules rules = resource.atFrontDesk().rules();
         Slot wholeDay = Slot.ofDays(day, day.plusDays(1), rules.zone());
-        List<Slot> ifOpen = rules.withOnlyClosures(List.of()).slotsOn(day, minutes, wholeDay.start());
-        return (ifOpen.isEmpty() ? List.of(wholeDay) : ifOpen)
+        List<Slot> slotsIfOpen = rules.withOnlyClosures(List.of()).slotsOn(day, minutes, wholeDay.start());
+        return (slotsIfOpen.isEmpty() ? List.of(wholeDay) : slotsIfOpen)
                 .stream()
                         .map(slot -> closureReason(rules, slot))
                         .filter(Objects::nonNull)
