@@ -27,7 +27,6 @@ final class Worker {
         try (HikariDataSource pool = new HikariDataSource();
                 OutputStream sent = new FileOutputStream(arguments[1], true)) {
             pool.setJdbcUrl(arguments[0]);
-            pool.setConnectionTimeout(2_000);
             MailGateway gateway = mail -> {
                 try {
                     sent.write((mail.kind() + " " + mail.recipient() + "\n").getBytes(UTF_8));
