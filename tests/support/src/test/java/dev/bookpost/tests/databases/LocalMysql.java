@@ -37,6 +37,7 @@ public final class LocalMysql implements AutoCloseable {
                 "--no-defaults",
                 "--user=" + System.getProperty("user.name"),
                 "--datadir=" + directory.resolve("data"),
+                "--tmpdir=" + directory, // a starting server deletes all temporary tables that it finds there
                 "--socket=" + directory.resolve("socket"),
                 "--bind-address=127.0.0.1",
                 "--port=" + port));
@@ -50,6 +51,7 @@ public final class LocalMysql implements AutoCloseable {
                     find("mariadb-install-db").orElseThrow().toString(),
                     "--no-defaults",
                     "--datadir=" + directory.resolve("data"),
+                    "--tmpdir=" + directory,
                     "--auth-root-authentication-method=normal",
                     "--skip-test-db"));
         }
