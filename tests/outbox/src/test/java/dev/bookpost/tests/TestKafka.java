@@ -4,14 +4,28 @@ import dev.bookpost.kafka.internal.LocalKafka;
 import dev.bookpost.tests.install.Shell;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
 
 /** A real Kafka broker, for tests that do not have the service's {@code KafkaServer}. */
 public record TestKafka(Process process, String address) implements AutoCloseable {
     private static final Path LIBRARIES = Shell.PROJECT.resolve("tests/outbox/target/lib-kafka");
 
+    /** Returns once the broker answers. An outbox would take a slow start for an outage, and back off for up to a minute. */
     public static TestKafka start(Path folder) throws IOException {
         String address = "127.0.0.1:" + Ports.next();
-        return new TestKafka(LocalKafka.start(folder, address, "", LIBRARIES), address);
+        TestKafka broker = new TestKafka(LocalKafka.start(folder, address, "", LIBRARIES), address);
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", address, "default.api.timeout.ms", 300_000))) {
+            admin.describeCluster()
+                    .nodes()
+                    .toCompletionStage()
+                    .toCompletableFuture()
+                    .join();
+        } catch (RuntimeException e) {
+            broker.close();
+            throw e;
+        }
+        return broker;
     }
 
     @Override
