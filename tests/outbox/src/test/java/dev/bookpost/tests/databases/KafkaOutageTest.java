@@ -1,16 +1,20 @@
 package dev.bookpost.tests.databases;
 
+import dev.bookpost.kafka.outbox.TopicLayout;
 import dev.bookpost.outbox.KafkaTransport;
 import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.TestKafka;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The promises also hold when emails pass through Kafka. */
@@ -19,10 +23,16 @@ import org.junit.jupiter.api.io.TempDir;
 class KafkaOutageTest extends OutageContract {
 
     private TestKafka broker;
+    private TopicLayout layout;
 
     @BeforeAll
     void startBroker(@TempDir Path folder) throws IOException {
         broker = TestKafka.start(folder);
+    }
+
+    @BeforeEach
+    void useDefaultLayout() {
+        layout = TopicLayout.DEFAULT;
     }
 
     @AfterAll
@@ -39,6 +49,19 @@ class KafkaOutageTest extends OutageContract {
     MailOutboxBuilder sendingTo(String url) {
         String name = UUID.randomUUID().toString();
         Map<String, String> client = Map.of("bootstrap.servers", broker.address(), "group.id", name);
-        return super.sendingTo(url).kafka(new KafkaTransport(name, client, KafkaTransport.Mode.BOTH));
+        // Kafka's timeouts follow the send deadline. A slow broker must not add an outage to the one under test.
+        return super.sendingTo(url)
+                .lease(Duration.ofMinutes(4))
+                .sendDeadline(Duration.ofMinutes(3))
+                .kafka(new KafkaTransport(name, client, KafkaTransport.Mode.BOTH, layout));
+    }
+
+    /** Kafka keeps the publisher's order only within a partition. */
+    @Test
+    @Override
+    @SuppressWarnings("JUnitMethodInvoked") // this override replaces the inherited test
+    void resets_take_freed_quota_before_a_newsletter() {
+        layout = new TopicLayout(1, null, null);
+        super.resets_take_freed_quota_before_a_newsletter();
     }
 }
