@@ -134,7 +134,8 @@ class StudioWeekTest {
     }
 
     private void manage() {
-        click("Classes").set("from", now.toLocalDate().plusDays(3).toString()).type("reason", "Holiday");
+        String holiday = now.toLocalDate().plusDays(8).toString(); // after the private booking, whatever today is
+        click("Classes").set("from", holiday).type("reason", "Holiday");
         click("Save changes");
         finished("close for a holiday", 2, "Holiday");
 
