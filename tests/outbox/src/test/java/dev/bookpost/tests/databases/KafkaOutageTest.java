@@ -1,5 +1,7 @@
 package dev.bookpost.tests.databases;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.bookpost.kafka.outbox.TopicLayout;
 import dev.bookpost.outbox.KafkaTransport;
 import dev.bookpost.outbox.MailOutboxBuilder;
@@ -8,8 +10,10 @@ import dev.bookpost.tests.TestKafka;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -49,7 +53,8 @@ class KafkaOutageTest extends OutageContract {
     MailOutboxBuilder sendingTo(String url) {
         String name = UUID.randomUUID().toString();
         Map<String, String> client = Map.of("bootstrap.servers", broker.address(), "group.id", name);
-        // Kafka's timeouts follow the send deadline. A slow broker must not add an outage to the one under test.
+        // Kafka's timeouts follow the send deadline, which the lease must exceed.
+        // A slow broker must not add an outage to the one under test.
         return super.sendingTo(url)
                 .lease(Duration.ofMinutes(4))
                 .sendDeadline(Duration.ofMinutes(3))
@@ -63,5 +68,16 @@ class KafkaOutageTest extends OutageContract {
     void resets_take_freed_quota_before_a_newsletter() {
         layout = new TopicLayout(1, null, null);
         super.resets_take_freed_quota_before_a_newsletter();
+    }
+
+    @Test
+    void emails_in_all_partitions_are_sent_once_when_the_quota_is_freed() {
+        AtomicInteger free = new AtomicInteger();
+        List<UUID> waiting = queueNewsletterAndResetsWithoutQuota(free);
+
+        free.set(Integer.MAX_VALUE);
+
+        assertSent(waiting);
+        assertThat(smtp.recipients()).hasSameSizeAs(waiting).doesNotHaveDuplicates();
     }
 }

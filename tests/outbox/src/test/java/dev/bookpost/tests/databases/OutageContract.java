@@ -18,6 +18,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -79,7 +80,7 @@ abstract class OutageContract extends WaitContract {
         Eventually.within(PATIENCE, () -> ids.stream().map(this::status).allMatch(condition));
     }
 
-    private void assertSent(List<UUID> ids) {
+    void assertSent(List<UUID> ids) {
         await(ids, mail -> mail.state() == MailState.SENT || mail.state() == MailState.DEAD);
         assertThat(ids).allMatch(id -> status(id).state() == MailState.SENT);
     }
@@ -207,6 +208,16 @@ abstract class OutageContract extends WaitContract {
     @Test
     void resets_take_freed_quota_before_a_newsletter() {
         AtomicInteger free = new AtomicInteger();
+        queueNewsletterAndResetsWithoutQuota(free);
+
+        free.set(3);
+
+        Eventually.within(PATIENCE, () -> smtp.accepted.size() == 3);
+        assertThat(smtp.recipients()).allMatch(recipient -> recipient.endsWith("@mail.example"));
+    }
+
+    /** Returns 20 bulk emails and three resets, which wait until the caller raises the free quota. */
+    List<UUID> queueNewsletterAndResetsWithoutQuota(AtomicInteger free) {
         smtp.script = (stage, argument) -> stage.equals("RCPT") && free.getAndUpdate(n -> Math.max(0, n - 1)) == 0
                 ? "550 5.4.5 Daily user sending limit exceeded"
                 : null;
@@ -218,11 +229,7 @@ abstract class OutageContract extends WaitContract {
         await(newsletter, mail -> mail.log().stream().anyMatch(Attempt::recordsNoAttempt));
         List<UUID> resets = commit(3);
         await(resets, mail -> mail.log().stream().anyMatch(Attempt::recordsNoAttempt));
-
-        free.set(3);
-
-        Eventually.within(PATIENCE, () -> smtp.accepted.size() == 3);
-        assertThat(smtp.recipients()).allMatch(recipient -> recipient.endsWith("@mail.example"));
+        return Stream.concat(newsletter.stream(), resets.stream()).toList();
     }
 
     @Test
