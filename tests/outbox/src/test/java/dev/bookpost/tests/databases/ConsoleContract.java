@@ -69,11 +69,7 @@ abstract class ConsoleContract extends ReportContract {
 
     @Test
     void emails_that_waited_through_a_pause_are_late_only_a_minute_after_it() {
-        console.post("/", "do=pause");
-        commit(welcome(ANN));
-        database.passTime(Duration.ofMinutes(4));
-        console.post("/", "do=resume");
-        database.store.call(tx -> tx.report(UUID.randomUUID(), RelayState.REACHABLE, null));
+        resumeAfterLongPauseWithOneEmail();
         assertThat(console.page("/")).doesNotContain("being picked up");
 
         database.passTime(Duration.ofMinutes(2));
@@ -89,16 +85,20 @@ abstract class ConsoleContract extends ReportContract {
                 inFlight,
                 new MailProgress(MailState.SENDING, null, UUID.randomUUID(), Duration.ofHours(1), 0, null, false),
                 null);
-        console.post("/", "do=pause");
-        commit(welcome(ANN));
-        database.passTime(Duration.ofMinutes(4));
-        console.post("/", "do=resume");
-        database.store.call(tx -> tx.report(UUID.randomUUID(), RelayState.REACHABLE, null));
+        resumeAfterLongPauseWithOneEmail();
         assertThat(console.page("/")).doesNotContain("keeping up");
 
         database.passTime(Duration.ofMinutes(2));
         database.store.call(tx -> tx.report(UUID.randomUUID(), RelayState.REACHABLE, "554 Content rejected"));
         assertThat(console.page("/")).contains("keeping up").doesNotContain("Content rejected");
+    }
+
+    private void resumeAfterLongPauseWithOneEmail() {
+        console.post("/", "do=pause");
+        commit(welcome(ANN));
+        database.passTime(Duration.ofMinutes(4));
+        console.post("/", "do=resume");
+        database.store.call(tx -> tx.report(UUID.randomUUID(), RelayState.REACHABLE, null));
     }
 
     @Test
