@@ -80,7 +80,8 @@ final class Chromium {
         logs.enable(LogType.BROWSER, Level.ALL);
         ChromeOptions options = new ChromeOptions();
         options.setCapability(ChromeOptions.LOGGING_PREFS, logs);
-        options.setScriptTimeout(Duration.ofMinutes(5)); // the accessibility check of a long list is slow on a busy machine
+        // The accessibility check of a long list is slow. Selenium's HTTP client waits no longer than this.
+        options.setScriptTimeout(Duration.ofMinutes(3));
         options.addArguments(
                 "--headless", "--disable-gpu", "--hide-scrollbars", "--no-first-run", "--disable-background-networking",
                 "--disable-component-update", "--disable-sync",
