@@ -120,10 +120,10 @@ class OutOfMemoryHostTest extends HostApplication {
                     awaitProgress(outbox);
                     exhaustHeap();
                 }
-                System.out.printf(
-                        "Host: %s, and has lost %s%n",
-                        outbox.isRunning() ? "running" : "stopped",
-                        own.stream().filter(thread -> !thread.isAlive()).toList());
+                List<Thread> lost =
+                        own.stream().filter(thread -> !thread.isAlive()).toList();
+                // One write: printf makes several, and a log line could land between them.
+                System.out.println("Host: " + (outbox.isRunning() ? "running" : "stopped") + ", and has lost " + lost);
                 System.in.read();
             }
         }
