@@ -8,6 +8,10 @@ info:
 
     Timestamps are in UTC and durations use ISO 8601. Unknown fields are rejected, and null is treated as absent. Request
     bodies are limited to 64 KiB and 32 levels of nesting. To page through a list, pass `next` as `cursor` until it is null.
+
+    The response header `Bookpost-Ignored-Parameters` names the query parameters that were not used. A write is refused
+    with 400 if it would have to ignore a true `dryRun`, or one of a bulk action's `x-filters`. Error messages follow
+    `Accept-Language`, in English or Korean.
 servers:
   - { url: ., description: The server that serves this file }
 security:
@@ -19,7 +23,7 @@ paths:
       operationId: signUp
       tags: [Members]
       summary: Sign up
-      description: Sends a confirmation email. Operators can omit the password to invite someone, who then chooses
+      description: Sends a confirmation email. Operators and the front desk can omit the password to invite someone, who then chooses
         a password through the emailed link. They can also omit the address, which responses then show as an empty string.
       parameters:
         - { name: Idempotency-Key, in: header, description: 'Without an address, the same key and body return the same member.', schema: { type: string } }
@@ -36,9 +40,10 @@ paths:
     get:
       operationId: listMembers
       tags: [Members]
-      summary: Find members (operators, viewers)
+      summary: Find members (staff)
       parameters:
         - { name: query, in: query, description: 'Part of a name, address or phone number; a full address matches only its owner', schema: { type: string } }
+        - { name: email, in: query, description: 'A full address, in any case. Anything else, even an empty value, matches nobody', schema: { type: string } }
         - { $ref: '#/components/parameters/Cursor' }
         - { $ref: '#/components/parameters/Limit' }
       responses:
@@ -82,9 +87,10 @@ paths:
       operationId: confirmEmail
       tags: [Members]
       summary: Confirm an email address
-      description: Ends all other sessions. Confirming an address change requires the member's session or
-        `currentPassword`. Confirming a sign-up without the member's session replaces the password with `password`,
-        or clears it and sends a reset email if none is given.
+      description: Ends the member's other links and other sessions, except that her first confirmation keeps her sessions if
+        it gives the password that she already has. Confirming an address change requires her session or `currentPassword`.
+        Confirming a sign-up without her session sets the password to `password`, or clears it and sends a reset email if
+        none is given.
       security: [{}, { bearer: [] }]
       requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/Confirmation' } } } }
       responses:
@@ -171,7 +177,10 @@ paths:
       summary: Change my email address
       requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/Credentials' } } } }
       responses:
-        '202': { description: The change takes effect once the new address is confirmed. Earlier change links are revoked. }
+        '202':
+          description: >-
+            The change takes effect once the new address is confirmed. Earlier change links are revoked. If the current address is
+            unconfirmed, its confirmation links are revoked too, and new ones go to the new address.
         '409': { $ref: '#/components/responses/Conflict' }
         default: { $ref: '#/components/responses/Refused' }
   /api/members/me/password:
@@ -224,7 +233,7 @@ paths:
       summary: List resources
       security: [{}, { bearer: [] }]
       parameters:
-        - { name: archived, in: query, description: List archived resources instead (operators and viewers), schema: { type: boolean } }
+        - { name: archived, in: query, description: List archived resources instead (staff), schema: { type: boolean } }
         - { $ref: '#/components/parameters/Cursor' }
         - { $ref: '#/components/parameters/Limit' }
       responses:
@@ -333,7 +342,7 @@ paths:
       parameters: [{ $ref: '#/components/parameters/Id' }, { $ref: '#/components/parameters/IfMatch' }]
       responses:
         '200': { $ref: '#/components/responses/Booking' }
-        '304': { description: The booking still has the `ETag` given in `If-None-Match`. }
+        '304': { description: 'Never sent, because a booking can change and keep its `ETag`.' }
         default: { $ref: '#/components/responses/Refused' }
   /api/bookings/{id}/reschedule:
     post:
@@ -366,7 +375,7 @@ paths:
     post:
       operationId: approveBooking
       tags: [Bookings]
-      summary: Approve a booking (operators)
+      summary: Approve a booking (operators, front desk)
       description: A date of a weekly request decides all its dates.
       parameters: [{ $ref: '#/components/parameters/Id' }, { $ref: '#/components/parameters/IfMatch' }]
       responses:
@@ -377,7 +386,7 @@ paths:
     post:
       operationId: rejectBooking
       tags: [Bookings]
-      summary: Reject a booking (operators)
+      summary: Reject a booking (operators, front desk)
       description: A date of a weekly request decides all its dates.
       parameters: [{ $ref: '#/components/parameters/Id' }, { $ref: '#/components/parameters/IfMatch' }]
       requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/Reason' } } } }
@@ -399,7 +408,7 @@ paths:
     get:
       operationId: listEmails
       tags: [Outbox]
-      summary: List emails, newest first (operators, viewers)
+      summary: List emails, newest first (staff)
       parameters:
         - { name: state, in: query, schema: { $ref: '#/components/schemas/MailState' } }
         - { name: kind, in: query, schema: { type: string } }
@@ -416,7 +425,7 @@ paths:
     get:
       operationId: getOutboxStats
       tags: [Outbox]
-      summary: Get queue counts and mail server status (operators, viewers)
+      summary: Get queue counts and mail server status (staff)
       responses:
         '200': { $ref: '#/components/responses/Stats' }
         default: { $ref: '#/components/responses/Refused' }
@@ -439,6 +448,7 @@ paths:
   /api/outbox/requeue:
     post:
       operationId: requeueEmails
+      x-filters: [id, ids, kind, recipient, subject, reference, referenceText, reasonCode, since, before, deadBefore, upTo, limit]
       tags: [Outbox]
       summary: Requeue dead emails (operators)
       requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/DeadMails' } } } }
@@ -450,6 +460,7 @@ paths:
   /api/outbox/discard-queued:
     post:
       operationId: discardQueuedEmails
+      x-filters: [id, ids, kind, recipient, subject, reference, referenceText, reasonCode, since, before, deadBefore, upTo, limit]
       tags: [Outbox]
       summary: Discard queued emails (operators)
       description: >-
@@ -467,7 +478,7 @@ paths:
     get:
       operationId: getEmail
       tags: [Outbox]
-      summary: Get an email and its delivery attempts (operators, viewers)
+      summary: Get an email and its delivery attempts (staff)
       parameters: [{ $ref: '#/components/parameters/Id' }]
       responses:
         '200': { $ref: '#/components/responses/Mail' }
@@ -476,7 +487,7 @@ paths:
     get:
       operationId: previewEmail
       tags: [Outbox]
-      summary: Preview a queued email (operators, viewers)
+      summary: Preview a queued email (staff)
       description: Only operators can preview an email that an application enqueued, because its links cannot be masked.
       parameters:
         - { $ref: '#/components/parameters/Id' }
@@ -510,7 +521,7 @@ paths:
     get:
       operationId: listSuppressions
       tags: [Outbox]
-      summary: List suppressed addresses (operators, viewers)
+      summary: List suppressed addresses (staff)
       parameters: [{ $ref: '#/components/parameters/Cursor' }, { $ref: '#/components/parameters/Limit' }]
       responses:
         '200': { $ref: '#/components/responses/Suppressions' }
@@ -561,6 +572,7 @@ paths:
   /api/outbox/discard:
     post:
       operationId: discardEmails
+      x-filters: [id, ids, kind, recipient, subject, reference, referenceText, reasonCode, since, before, deadBefore, upTo, limit]
       tags: [Compatibility]
       summary: Discard dead emails (operators)
       requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/DeadMails' } } } }
@@ -621,7 +633,11 @@ paths:
       operationId: exportMembers
       tags: [Running a studio]
       summary: Export members (staff)
-      description: One row for each member, with their remaining visits. The import reads it.
+      description: One row for each member, with their remaining visits. The import reads it. Rows are in order of name, or of
+        address if there is a filter.
+      parameters:
+        - { name: query, in: query, description: 'Part of a name, address or phone number; a full address matches only its owner', schema: { type: string } }
+        - { name: email, in: query, description: 'A full address, in any case. Anything else, even an empty value, matches nobody', schema: { type: string } }
       responses:
         '200':
           description: OK
@@ -632,7 +648,12 @@ paths:
       operationId: exportBookings
       tags: [Running a studio]
       summary: Export bookings (staff)
+      description: Takes the filters of the list, so it includes bookings that only overlap the period. An invalid id matches
+        nothing. An unknown status is not applied, and is named in `Bookpost-Ignored-Parameters`.
       parameters:
+        - { name: status, in: query, schema: { $ref: '#/components/schemas/BookingStatus' } }
+        - { name: resourceId, in: query, schema: { type: string, format: uuid } }
+        - { name: memberId, in: query, schema: { type: string, format: uuid } }
         - { name: from, in: query, schema: { $ref: '#/components/schemas/Time' } }
         - { name: to, in: query, schema: { $ref: '#/components/schemas/Time' } }
       responses:
@@ -684,6 +705,7 @@ paths:
       summary: List waitlist entries (members see their own)
       parameters:
         - { name: resourceId, in: query, schema: { $ref: '#/components/schemas/Id' } }
+        - { name: memberId, in: query, schema: { $ref: '#/components/schemas/Id' } }
         - { $ref: '#/components/parameters/Cursor' }
         - { name: limit, in: query, description: 'Without it, a page has up to 5,000 entries',
             schema: { type: integer, minimum: 1, maximum: 200 } }
@@ -711,6 +733,7 @@ paths:
       tags: [Running a studio]
       summary: Accept a seat offered from the waitlist
       description: Cancel the booking to decline.
+      requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/Acceptance' } } } }
       parameters:
         - { $ref: '#/components/parameters/Id' }
       responses:
@@ -736,6 +759,7 @@ paths:
   /api/bookings/{id}/cancel-following:
     post:
       operationId: cancelFollowing
+      x-filters: [from, to, until, weeks, status, limit]
       tags: [Running a studio]
       summary: Cancel this date of a series and all later ones
       parameters:
@@ -871,6 +895,7 @@ paths:
   /api/resources/{id}/cancel:
     post:
       operationId: cancelClass
+      x-filters: [start, end, from, to, date, memberId, bookingId, status, limit]
       tags: [Running a studio]
       summary: Cancel a class or any other period (operators, front desk)
       description: Closes the period to new bookings, cancels the bookings that overlap it and have not ended, ends its
@@ -980,9 +1005,85 @@ paths:
           content: { application/json: { schema: { $ref: '#/components/schemas/MonthlyReport' } } }
         default: { $ref: '#/components/responses/Refused' }
 
+  /api/tokens:
+    post:
+      operationId: createToken
+      tags: [Integrations]
+      summary: Create an API token (operators, with a session)
+      description: The token acts as you, limited to its role, and you are emailed about it. A studio can have 100.
+      requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/NewApiToken' } } } }
+      responses:
+        '201':
+          description: Only this response has `token`.
+          content: { application/json: { schema: { $ref: '#/components/schemas/ApiToken' } } }
+        '409': { $ref: '#/components/responses/Conflict' }
+        default: { $ref: '#/components/responses/Refused' }
+    get:
+      operationId: listTokens
+      tags: [Integrations]
+      summary: List all operators' API tokens (operators, with a session)
+      responses:
+        '200':
+          description: Those that still work, oldest first
+          content: { application/json: { schema: { type: object, required: [items], properties: {
+            items: { type: array, items: { $ref: '#/components/schemas/ApiToken' } } } } } }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/tokens/{id}:
+    delete:
+      operationId: revokeToken
+      tags: [Integrations]
+      summary: Revoke any API token (operators, with a session)
+      parameters: [{ $ref: '#/components/parameters/Id' }]
+      responses:
+        '204': { description: Revoked }
+        default: { $ref: '#/components/responses/Refused' }
+  /api/events:
+    get:
+      operationId: listEvents
+      tags: [Integrations]
+      summary: Follow the changes to bookings (staff)
+      description: To keep a copy, get a cursor with `cursor=latest`, list the bookings, and then reread what each event
+        names. Events are kept for 30 days.
+      parameters:
+        - name: cursor
+          in: query
+          description: The last `next`. Without it, the feed starts at the oldest event. `latest` returns only the present `next`.
+          schema: { type: string }
+        - { $ref: '#/components/parameters/Limit' }
+      responses:
+        '200':
+          description: Oldest first. `next` is never null, so stop when `items` is empty.
+          content: { application/json: { schema: { type: object, required: [items, next], properties: {
+            next: { type: string },
+            items: { type: array, items: { $ref: '#/components/schemas/Event' } } } } } }
+        '410':
+          description: The cursor may have missed an event, after 30 days or a restore. Start again with `cursor=latest`.
+          content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
+        default: { $ref: '#/components/responses/Refused' }
+
+webhooks:
+  event:
+    post:
+      operationId: receiveEvent
+      tags: [Event webhook]
+      summary: What Bookpost posts to BOOKPOST_EVENTS_WEBHOOK_URL
+      description: One event for each request, in order and at least once, signed as Standard Webhooks specifies.
+      security: []
+      parameters:
+        - { name: webhook-id, in: header, required: true, description: The event's id, schema: { type: string } }
+        - { name: webhook-timestamp, in: header, required: true, description: This attempt's time in Unix seconds, schema: { type: string } }
+        - { name: webhook-signature, in: header, required: true, schema: { type: string } }
+      requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/Event' } } } }
+      responses:
+        '200': { description: Any 2xx status within 15 seconds accepts the event. Anything else is retried. }
+
 components:
   securitySchemes:
-    bearer: { type: http, scheme: bearer, description: The `token` of a session }
+    bearer:
+      type: http
+      scheme: bearer
+      description: The `token` of a session, or an API token. An API token cannot use `/api/tokens`, `/api/feeds` or
+        `/api/notifications`, or write to `/api/staff`, `/api/members/me` or a staff account.
 
   parameters:
     Id: { name: id, in: path, required: true, schema: { type: string, format: uuid } }
@@ -1062,7 +1163,7 @@ components:
           description: |
             `urn:bookpost:problem:` followed by a code: invalid-request, unauthenticated, forbidden, email-unconfirmed,
             not-found, method-not-allowed, payload-too-large, unsupported-media-type, too-many-requests, unavailable,
-            internal-error, precondition-failed.
+            internal-error, precondition-failed, cursor-expired.
             Status 409 uses email-taken, slot-taken, outside-hours, off-grid, too-soon, too-far-ahead, too-many-bookings,
             wrong-state, idempotency-conflict, suppressed, pass-required, already-booked.
         title: { type: string }
@@ -1115,6 +1216,19 @@ components:
       type: boolean
       writeOnly: true
       description: Operators and the front desk only. Ignores the notice period and horizon, and allows a time that has already started.
+    MemberAsked:
+      type: boolean
+      writeOnly: true
+      description: Staff act at the member's request. Her rules, limits and emails apply, but an unconfirmed address causes
+        no hold. Staff must give `memberId` where the body has that field. It cannot be combined with `override`.
+    Acceptance: { type: object, properties: { memberAsked: { $ref: '#/components/schemas/MemberAsked' } } }
+    CalledOff:
+      type: object
+      description: Why a pending or confirmed booking does not take place. It is absent if the booking does.
+      required: [cause]
+      properties:
+        cause: { type: string, enum: [CLOSED, DROPPED], description: 'Its time is closed, or its class no longer meets then' }
+        reason: { type: string, description: What staff entered for the closure }
     MailedToken:
       type: object
       required: [token]
@@ -1248,6 +1362,7 @@ components:
         start: { $ref: '#/components/schemas/Time' }
         end: { $ref: '#/components/schemas/Time' }
         override: { $ref: '#/components/schemas/Override' }
+        memberAsked: { $ref: '#/components/schemas/MemberAsked' }
         free: { type: integer, readOnly: true, description: Remaining capacity }
     BookingStatus: { type: string, enum: [PENDING, CONFIRMED, FAILED, CANCELLED] }
     Booking:
@@ -1259,8 +1374,9 @@ components:
       properties:
         id: { $ref: '#/components/schemas/Id', readOnly: true }
         resourceId: { $ref: '#/components/schemas/Id' }
-        memberId: { $ref: '#/components/schemas/Id', description: Operators can book for others. }
+        memberId: { $ref: '#/components/schemas/Id', description: Operators and the front desk can book for others. }
         override: { $ref: '#/components/schemas/Override' }
+        memberAsked: { $ref: '#/components/schemas/MemberAsked' }
         note: { type: string, maxLength: 2000 }
         title: { type: string, deprecated: true, description: Alias of `note` }
         unit: { type: integer, readOnly: true, deprecated: true, description: Internal seat number; can change at any time }
@@ -1271,7 +1387,7 @@ components:
         cancelledBy: { type: string, enum: [MEMBER, OPERATOR], readOnly: true }
         reason: { type: string, readOnly: true }
         holdUntil: { $ref: '#/components/schemas/Time', readOnly: true, description: When a pending booking expires }
-        revision: { type: integer, readOnly: true, description: Increases with every change }
+        revision: { type: integer, readOnly: true, description: 'Increases with a new status or time, but not with attendance or `calledOff`' }
         statusFixedAt: { $ref: '#/components/schemas/Time', readOnly: true, description: When the status or time last changed }
         createdAt: { $ref: '#/components/schemas/Time', readOnly: true }
         seriesId: { $ref: '#/components/schemas/Id', readOnly: true }
@@ -1281,6 +1397,10 @@ components:
         movedLate: { type: boolean, readOnly: true }
         cancelledLate: { type: boolean, readOnly: true }
         waived: { type: boolean, readOnly: true }
+        calledOff: { $ref: '#/components/schemas/CalledOff', readOnly: true }
+        teacher: { type: string, readOnly: true, description: 'The substitute, or else the regular teacher' }
+        freeCancelUntil: { $ref: '#/components/schemas/Time', readOnly: true,
+          description: 'After this, cancelling or moving a confirmed booking is late. Absent once it is cancelled or has failed.' }
     Reason: { type: object, properties: {
       memberAsked: { type: boolean, description: Staff cancel for the member and the deadline applies },
       reason: { type: string, maxLength: 500 } } }
@@ -1427,6 +1547,15 @@ components:
       required: [created, updated, unchanged]
       properties:
         passes: { type: integer }
+        skippedColumns:
+          type: array
+          description: Every column that has a heading or values and was not imported
+          items:
+            type: object
+            required: [number, heading]
+            properties:
+              number: { type: integer, description: Counts from 1 }
+              heading: { type: string }
         warnings: { type: array, description: 'The first 50, starting with passes that no booking would use', items: { type: string } }
         created: { type: integer }
         updated: { type: integer }
@@ -1446,6 +1575,7 @@ components:
         start: { $ref: '#/components/schemas/Time' }
         end: { $ref: '#/components/schemas/Time' }
         memberId: { $ref: '#/components/schemas/Id' }
+        memberAsked: { $ref: '#/components/schemas/MemberAsked' }
         note: { type: string }
     WaitlistEntry:
       type: object
@@ -1467,6 +1597,7 @@ components:
         weeks: { type: integer }
         skipConflicts: { type: boolean }
         memberId: { $ref: '#/components/schemas/Id' }
+        memberAsked: { $ref: '#/components/schemas/MemberAsked' }
         override: { type: boolean }
     SeriesConflict:
       type: object
@@ -1628,3 +1759,40 @@ components:
         total: { $ref: '#/components/schemas/Figures' }
         resources: { type: array, items: { $ref: '#/components/schemas/ResourceFigures' } }
         days: { type: array, items: { $ref: '#/components/schemas/DayFigures' } }
+    TokenRole: { type: string, enum: [viewer, front_desk, operator] }
+    NewApiToken:
+      type: object
+      required: [name, role, password]
+      properties:
+        name: { type: string, maxLength: 100 }
+        role: { $ref: '#/components/schemas/TokenRole' }
+        password: { type: string, description: Your current password }
+        expiresAt: { $ref: '#/components/schemas/Time' }
+    ApiToken:
+      type: object
+      required: [id, name, role, createdBy, createdAt]
+      properties:
+        id: { $ref: '#/components/schemas/Id' }
+        name: { type: string }
+        role: { $ref: '#/components/schemas/TokenRole' }
+        token: { type: string, description: Starts with `bp_` }
+        createdBy: { type: string, description: The operator's email address }
+        createdAt: { $ref: '#/components/schemas/Time' }
+        expiresAt: { $ref: '#/components/schemas/Time' }
+        lastUsedAt: { $ref: '#/components/schemas/Time', description: Updated at most once a minute }
+    Event:
+      type: object
+      required: [id, type, timestamp, data]
+      properties:
+        id: { $ref: '#/components/schemas/Id' }
+        type:
+          type: string
+          description: After `booking.created` or `booking.updated`, reread the booking. After `resource.updated`, list that
+            resource's bookings, and after `studio.updated`, all bookings. Ignore types that you do not know.
+        timestamp: { $ref: '#/components/schemas/Time' }
+        data:
+          type: object
+          properties:
+            bookingId: { $ref: '#/components/schemas/Id' }
+            resourceId: { $ref: '#/components/schemas/Id' }
+            status: { $ref: '#/components/schemas/BookingStatus' }
