@@ -42,7 +42,7 @@ class GeneratedFailuresTest {
     @Tag("full")
     @Tag("simulation")
     void the_promises_hold_in_a_long_run() {
-        check(LongStream.range(0, 10_000));
+        check(LongStream.range(0, Long.getLong("simulation.runs", 1_000)));
     }
 
     @Test

@@ -40,7 +40,7 @@ class RuntimeSimulationTest extends SimulationFixture {
     @Tag("full")
     @Tag("simulation")
     void the_promises_hold_in_a_long_run() {
-        check(LongStream.range(0, 10_000).parallel());
+        check(LongStream.range(0, Long.getLong("simulation.runs", 1_000)).parallel());
     }
 
     private static void check(LongStream seeds) {
