@@ -55,4 +55,31 @@ class DependenciesTest {
                 new DependencyGraph().add("a", "b").add("b", "c").add("c", "a").add("c", "d");
         assertThat(graph.cyclicEdges()).containsExactly("a -> b", "b -> c", "c -> a");
     }
+
+    @Test
+    void a_package_and_its_own_internal_packages_may_use_each_other() {
+        var graph = new DependencyGraph()
+                .add("a", "a.internal")
+                .add("a.internal", "a.internal.x")
+                .add("a.internal.x", "a");
+
+        assertThat(graph.cyclicEdges()).isEmpty();
+    }
+
+    @Test
+    void two_jobs_of_one_package_may_not_use_each_other() {
+        var graph = new DependencyGraph().add("a.internal.x", "a.internal.y").add("a.internal.y", "a.internal.x");
+
+        assertThat(graph.cyclicEdges()).containsExactly("a.internal.x -> a.internal.y", "a.internal.y -> a.internal.x");
+    }
+
+    @Test
+    void an_internal_package_does_not_hide_a_cycle_with_another_package() {
+        var graph = new DependencyGraph()
+                .add("a", "a.internal")
+                .add("a.internal", "a.b")
+                .add("a.b", "a");
+
+        assertThat(graph.cyclicEdges()).containsExactly("a.b -> a", "a.internal -> a.b");
+    }
 }

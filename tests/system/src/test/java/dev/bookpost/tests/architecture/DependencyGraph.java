@@ -40,13 +40,30 @@ final class DependencyGraph {
         return this;
     }
 
-    /** Returns every edge that is part of a cycle. */
+    /**
+     * Returns every edge that is part of a forbidden cycle of packages. A package and its own {@code internal} packages may use each
+     * other. Two of those internal packages may not, and neither may packages with different owners.
+     */
     List<String> cyclicEdges() {
+        DependencyGraph withoutOwnInternals = new DependencyGraph();
+        edges.forEach((from, targets) -> targets.stream()
+                .filter(to -> !ownerOf(to).equals(from))
+                .forEach(to -> withoutOwnInternals.add(from, to)));
         return edges.keySet().stream()
                 .flatMap(from -> edges.get(from).stream()
-                        .filter(to -> shortestPath(to, from::equals).isPresent())
+                        .filter(to ->
+                                (ownerOf(from).equals(ownerOf(to)) ? withoutOwnInternals : this).isInCycle(from, to))
                         .map(to -> from + " -> " + to))
                 .toList();
+    }
+
+    private boolean isInCycle(String from, String to) {
+        return edges.getOrDefault(from, Set.of()).contains(to)
+                && shortestPath(to, from::equals).isPresent();
+    }
+
+    private static String ownerOf(String packageName) {
+        return packageName.replaceFirst("\\.internal(\\..*)?$", "");
     }
 
     /** Returns one path for each origin that reaches a target. */

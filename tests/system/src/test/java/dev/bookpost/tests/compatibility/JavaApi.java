@@ -1,5 +1,7 @@
 package dev.bookpost.tests.compatibility;
 
+import dev.bookpost.domain.outbox.internal.Internal;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
@@ -14,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Describes what other people's code can call, extend or implement. Packages named {@code internal} are not API. */
+/** Describes what other people's code can call, extend or implement. Packages named {@code internal} and members marked {@link Internal} are not API. */
 final class JavaApi {
 
     private static final Pattern INTERNAL = Pattern.compile("\\binternal\\.");
@@ -45,11 +47,11 @@ final class JavaApi {
                 .toList();
     }
 
-    /** Returns the methods that an existing subclass of a released type would lack. */
+    /** Returns the methods that an existing subclass of a released type would lack. Marking one does not excuse it. */
     List<String> newAbstractMethods(Set<String> released) {
         return types.stream()
                 .filter(type -> released.contains(entry(type, "extensible")))
-                .flatMap(type -> members(type, Class::getMethods, Class::getDeclaredMethods)
+                .flatMap(type -> accessibleMembers(type, Class::getMethods, Class::getDeclaredMethods)
                         .filter(method -> Modifier.isAbstract(method.getModifiers()))
                         .map(method -> entry(type, signature(method))))
                 .filter(method -> !released.contains(method))
@@ -96,8 +98,19 @@ final class JavaApi {
         return features;
     }
 
+    private static <M extends Member & AnnotatedElement> Stream<M> members(
+            Class<?> type, Function<Class<?>, M[]> publicOnes, Function<Class<?>, M[]> declared) {
+        return accessibleMembers(type, publicOnes, declared).filter(member -> !isMarkedInternal(member));
+    }
+
+    /** Compares names, because a packaged jar has its own copy of the annotation. */
+    private static boolean isMarkedInternal(AnnotatedElement member) {
+        return Stream.of(member.getAnnotations())
+                .anyMatch(mark -> mark.annotationType().getName().equals(Internal.class.getName()));
+    }
+
     /** Returns the public members, and the protected ones if the type can be extended. */
-    private static <M extends Member> Stream<M> members(
+    private static <M extends Member> Stream<M> accessibleMembers(
             Class<?> type, Function<Class<?>, M[]> publicOnes, Function<Class<?>, M[]> declared) {
         Stream<M> protectedOnes = Stream.concat(Stream.of(type), supertypes(type))
                 .filter(owner -> isExtensible(type))

@@ -3,6 +3,7 @@ package dev.bookpost.tests.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
+import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.smtp.outbox.Relay;
 import dev.bookpost.tests.architecture.ProductionClasses;
 import dev.bookpost.tests.compatibility.internal.Hidden;
@@ -25,6 +26,15 @@ public class JavaApiTest {
         protected abstract List<Hidden> hidden();
     }
 
+    /** Has only marked members. */
+    public abstract static class Marked {
+        @Internal
+        public Marked(Hidden hidden) {}
+
+        @Internal
+        public abstract Hidden hidden();
+    }
+
     @Test
     void released_signatures_still_exist() throws IOException {
         Released.assertKept("java-api.txt", API.entries());
@@ -45,6 +55,17 @@ public class JavaApiTest {
     @Test
     void internal_types_are_not_api() {
         assertThat(new JavaApi(Stream.of(Hidden.class)).entries()).isEmpty();
+    }
+
+    @Test
+    void marked_members_are_not_api_but_must_not_be_abstract() {
+        JavaApi api = new JavaApi(Stream.of(Marked.class));
+        String name = "tests.compatibility.JavaApiTest$Marked";
+
+        assertThat(api.entries()).containsExactly(name + " class", name + " extensible");
+        assertThat(api.exposedInternals()).isEmpty();
+        assertThat(api.newAbstractMethods(Set.of(name + " extensible")))
+                .containsExactly(name + " hidden(): tests.compatibility.internal.Hidden");
     }
 
     @Test
