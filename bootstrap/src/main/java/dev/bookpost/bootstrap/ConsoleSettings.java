@@ -7,7 +7,7 @@ import dev.bookpost.application.outbox.internal.alerts.AlertChannelCheck;
 import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.domain.outbox.DeskTransactions;
 import dev.bookpost.domain.outbox.MailPreview;
-import dev.bookpost.domain.outbox.internal.LocalizedCheck;
+import dev.bookpost.domain.outbox.RelayCheck;
 import dev.bookpost.http.HttpExtension;
 import dev.bookpost.http.console.internal.ConsoleRoutes;
 import dev.bookpost.http.outbox.internal.PasswordGate;
@@ -82,7 +82,7 @@ final class ConsoleSettings {
     HttpExtension routes(
             DeskTransactions desk,
             MailPreview previews,
-            LocalizedCheck testEmails,
+            RelayCheck testEmails,
             Runnable afterChange,
             Optional<AlertChannelCheck> alerts) {
         StandaloneConsole.Options options = new StandaloneConsole.Options(

@@ -10,7 +10,7 @@ import dev.bookpost.bootstrap.settings.Secrets;
 import dev.bookpost.bootstrap.settings.SettingsFile;
 import dev.bookpost.domain.member.Passwords;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.internal.LocalizedCheck;
+import dev.bookpost.domain.outbox.RelayCheck;
 import dev.bookpost.domain.outbox.internal.Loopback;
 import dev.bookpost.http.HttpSettings;
 import dev.bookpost.kafka.outbox.Topic;
@@ -218,7 +218,7 @@ public final class Settings extends DatabaseSettings {
         return new Relay(smtpHost, smtpPort == null ? usualPort : smtpPort, smtpSecurity, smtpUser, smtpPassword);
     }
 
-    LocalizedCheck relayCheck() {
+    RelayCheck relayCheck() {
         return ProviderChecks.of(this);
     }
 

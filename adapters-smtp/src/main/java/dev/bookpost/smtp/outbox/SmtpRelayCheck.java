@@ -8,10 +8,10 @@ import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendOutcome.Delivered;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
+import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.outbox.internal.RelayDenial;
 import dev.bookpost.domain.outbox.internal.TestEmail;
 import dev.bookpost.smtp.outbox.Relay.Security;
-import dev.bookpost.smtp.outbox.internal.TestEmailLanguage;
 import dev.bookpost.smtp.outbox.internal.mime.Recipients;
 import jakarta.mail.Message;
 import jakarta.mail.internet.MimeMessage;
@@ -46,7 +46,12 @@ public record SmtpRelayCheck(Relay relay, EmailAddress sender, Duration deadline
 
     /** Sends the test email with the headers that this provider needs. */
     public Result run(EmailAddress recipient, SmtpProvider provider) {
-        Locale language = TestEmailLanguage.current();
+        return run(recipient, provider, Locale.ENGLISH);
+    }
+
+    /** Sends the test email in this language. */
+    @Internal
+    public Result run(EmailAddress recipient, SmtpProvider provider, Locale language) {
         UUID id = UUID.randomUUID();
         Mail mail = new Mail(
                 id, "relay-test", id, recipient.value(), language, "", Instant.EPOCH, null, false, Instant.EPOCH,

@@ -25,7 +25,6 @@ import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.ProviderCheck;
 import dev.bookpost.domain.outbox.RelayCheck;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.domain.outbox.internal.LocalizedCheck;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;
@@ -224,17 +223,13 @@ public record Mails(Transactions transactions, MailPreview preview, RelayCheck r
     /** Sends the operator a test email through each provider. */
     public List<ProviderCheck> checkProviders(Member operator) {
         Access.toChange(operator);
-        return relayCheck instanceof LocalizedCheck localized
-                ? localized.runAll(operator.email(), operator.locale())
-                : relayCheck.runAll(operator.email());
+        return relayCheck.runAll(operator.email(), operator.locale());
     }
 
     /** Sends a test mail to the operator. */
     public RelayCheck.Result checkRelay(Member operator) {
         Access.toChange(operator);
-        return relayCheck instanceof LocalizedCheck localized
-                ? localized.run(operator.email(), operator.locale())
-                : relayCheck.run(operator.email());
+        return relayCheck.run(operator.email(), operator.locale());
     }
 
     public MailDesk.Stats stats(Member reader) {

@@ -1,6 +1,8 @@
 package dev.bookpost.domain.outbox;
 
+import dev.bookpost.domain.outbox.internal.Internal;
 import java.util.List;
+import java.util.Locale;
 
 /** Sends a test mail past the outbox, for those who set up the relay. */
 public interface RelayCheck {
@@ -39,5 +41,17 @@ public interface RelayCheck {
     /** Tests the primary provider, and then the fallback if there is one. */
     default List<ProviderCheck> runAll(EmailAddress recipient) {
         return List.of(new ProviderCheck(run(recipient), null, null));
+    }
+
+    /** Sends the test email in this language. By default the language is ignored. */
+    @Internal
+    default Result run(EmailAddress recipient, Locale language) {
+        return run(recipient);
+    }
+
+    /** Tests every provider with an email in this language. By default the language is ignored. */
+    @Internal
+    default List<ProviderCheck> runAll(EmailAddress recipient, Locale language) {
+        return runAll(recipient);
     }
 }

@@ -2,9 +2,10 @@ package dev.bookpost.providers.outbox.internal;
 
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.RelayCheck.Finding;
+import dev.bookpost.domain.outbox.RelayCheck.Result;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.SendOutcome;
-import dev.bookpost.domain.outbox.internal.LocalizedCheck;
 import dev.bookpost.domain.outbox.internal.TestEmail;
 import java.time.Instant;
 import java.util.List;
@@ -15,10 +16,8 @@ import org.jspecify.annotations.NullMarked;
 
 /** Sends a test email through a provider's API. The reply names the fix. */
 @NullMarked
-record ApiCheck(Supplier<ApiGateway> gateways) implements LocalizedCheck {
-
-    @Override
-    public Result run(EmailAddress recipient, Locale language) {
+record ApiCheck(Supplier<ApiGateway> gateways) {
+    Result run(EmailAddress recipient, Locale language) {
         TestEmail text = TestEmail.in(language);
         String contents = """
                 {"message":{"subject":"%s","text":"%s\\r\\n"}}""".formatted(text.subject(), text.sentence());

@@ -1,11 +1,13 @@
 package dev.bookpost.providers.outbox.internal;
 
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.RelayCheck;
 import dev.bookpost.domain.outbox.internal.ComposedEmails;
 import dev.bookpost.domain.outbox.internal.EventParser;
-import dev.bookpost.domain.outbox.internal.LocalizedCheck;
 import dev.bookpost.domain.outbox.internal.ProviderUrl;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
@@ -57,9 +59,10 @@ public final class ApiProviders {
         }
     }
 
-    /** Returns a check for the URL of an API. The emails must be able to compose an application's payload. */
-    public static LocalizedCheck check(ProviderUrl url, ComposedEmails emails, Duration deadline) {
-        return new ApiCheck(() -> gateway(url, emails, deadline, Duration.ZERO));
+    /** Sends a test email through the API of this URL. */
+    public static RelayCheck.Result check(
+            ProviderUrl url, ComposedEmails emails, Duration deadline, EmailAddress recipient, Locale language) {
+        return new ApiCheck(() -> gateway(url, emails, deadline, Duration.ZERO)).run(recipient, language);
     }
 
     /** Returns the parser for a URL of any scheme that has a {@code topicArn} or {@code webhookSecret}. */

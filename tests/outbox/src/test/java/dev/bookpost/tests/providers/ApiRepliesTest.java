@@ -191,8 +191,8 @@ class ApiRepliesTest {
 
     /** People often send the test email to its own sender. */
     private static Finding check(String url) {
-        return ApiProviders.check(ProviderUrl.parse(url), Emails.COMPOSED, Duration.ofSeconds(20))
-                .run(Emails.SENDER)
+        return ApiProviders.check(
+                        ProviderUrl.parse(url), Emails.COMPOSED, Duration.ofSeconds(20), Emails.SENDER, Locale.ENGLISH)
                 .finding();
     }
 
@@ -200,8 +200,12 @@ class ApiRepliesTest {
     @ValueSource(strings = {"ses", "resend", "postmark"})
     void a_test_email_is_in_its_readers_language(String provider) throws MessagingException, IOException {
         try (StandIn standIn = StandIn.of(provider)) {
-            ApiProviders.check(ProviderUrl.parse(standIn.url()), Emails.COMPOSED, Duration.ofSeconds(20))
-                    .run(Emails.SENDER, Locale.KOREAN);
+            ApiProviders.check(
+                    ProviderUrl.parse(standIn.url()),
+                    Emails.COMPOSED,
+                    Duration.ofSeconds(20),
+                    Emails.SENDER,
+                    Locale.KOREAN);
 
             JsonNode sent = standIn.requests().getLast().json();
             assertThat(

@@ -17,6 +17,7 @@ import dev.bookpost.smtp.outbox.provider.internal.SmtpProviders;
 import dev.bookpost.tests.delivery.MockProvider;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
@@ -119,8 +120,13 @@ class ProviderSmtpTest {
     @Test
     void the_test_email_uses_the_urls_stream() {
         assertThat(SmtpProviders.check(
-                                url("stream=news"), Emails.SENDER, AMPLE, SmtpOptions.DEFAULT, UnaryOperator.identity())
-                        .run(Emails.SENDER)
+                                url("stream=news"),
+                                Emails.SENDER,
+                                AMPLE,
+                                SmtpOptions.DEFAULT,
+                                UnaryOperator.identity(),
+                                Emails.SENDER,
+                                Locale.ENGLISH)
                         .finding())
                 .isEqualTo(Finding.WORKS);
         assertThat(source()).contains("X-PM-Message-Stream: news");

@@ -2,8 +2,8 @@ package dev.bookpost.wiring.outbox.internal;
 
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.ProviderCheck;
+import dev.bookpost.domain.outbox.RelayCheck;
 import dev.bookpost.domain.outbox.Reply;
-import dev.bookpost.domain.outbox.internal.LocalizedCheck;
 import dev.bookpost.domain.outbox.internal.NoServer;
 import dev.bookpost.domain.outbox.internal.Provider;
 import dev.bookpost.domain.outbox.internal.ProviderUrl;
@@ -12,11 +12,11 @@ import dev.bookpost.smtp.outbox.MessageComposer;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.smtp.outbox.SmtpProvider;
 import dev.bookpost.smtp.outbox.SmtpRelayCheck;
-import dev.bookpost.smtp.outbox.internal.TestEmailLanguage;
 import dev.bookpost.smtp.outbox.provider.internal.SmtpProviders;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -25,8 +25,12 @@ import org.jspecify.annotations.NullMarked;
  * @param checkServer tests the primary if it has no URL
  */
 @NullMarked
-public record TestEmails(ProviderChoice choice, EmailAddress sender, Duration deadline, LocalizedCheck checkServer)
-        implements LocalizedCheck {
+public record TestEmails(
+        ProviderChoice choice,
+        EmailAddress sender,
+        Duration deadline,
+        BiFunction<EmailAddress, Locale, Result> checkServer)
+        implements RelayCheck {
 
     private static final Result CAPTURED = new Result(Finding.CAPTURED, new Reply(0, "No provider was contacted."));
 
@@ -36,15 +40,15 @@ public record TestEmails(ProviderChoice choice, EmailAddress sender, Duration de
                 choice,
                 sender,
                 deadline,
-                (recipient, language) ->
-                        TestEmailLanguage.use(language, () -> checkChosenServer(choice, sender, deadline, recipient)));
+                (recipient, language) -> checkChosenServer(choice, sender, deadline, recipient, language));
     }
 
     private static Result checkChosenServer(
-            ProviderChoice choice, EmailAddress sender, Duration deadline, EmailAddress recipient) {
+            ProviderChoice choice, EmailAddress sender, Duration deadline, EmailAddress recipient, Locale language) {
         if (choice.source() != null) {
             return switch (new ServerLookup(choice.source()).get()) {
-                case ServerSource.Server answer -> checkChosenServer(choice.with(answer), sender, deadline, recipient);
+                case ServerSource.Server answer ->
+                    checkChosenServer(choice.with(answer), sender, deadline, recipient, language);
                 case ServerSource.Unavailable(Reply reply) ->
                     new Result(reply.equals(NoServer.REPLY) ? Finding.NOT_CONFIGURED : Finding.OTHER, reply);
             };
@@ -52,12 +56,22 @@ public record TestEmails(ProviderChoice choice, EmailAddress sender, Duration de
         return choice.server() == null || choice.gateway() != null
                 ? new Result(Finding.NOT_CONFIGURED, CAPTURED.reply())
                 : new SmtpRelayCheck(choice.server(), sender, deadline, choice.options())
-                        .run(recipient, choice.configure(SmtpProvider.of(choice.server())));
+                        .run(recipient, choice.configure(SmtpProvider.of(choice.server())), language);
+    }
+
+    @Override
+    public Result run(EmailAddress recipient) {
+        return run(recipient, Locale.ENGLISH);
     }
 
     @Override
     public Result run(EmailAddress recipient, Locale language) {
         return checkPrimary(recipient, language).result();
+    }
+
+    @Override
+    public List<ProviderCheck> runAll(EmailAddress recipient) {
+        return runAll(recipient, Locale.ENGLISH);
     }
 
     @Override
@@ -76,19 +90,21 @@ public record TestEmails(ProviderChoice choice, EmailAddress sender, Duration de
             return new ProviderCheck(CAPTURED, Provider.CAPTURE.id(), null);
         }
         return choice.url() == null || choice.gateway() != null
-                ? new ProviderCheck(checkServer.run(recipient, language), null, null)
+                ? new ProviderCheck(checkServer.apply(recipient, language), null, null)
                 : check(choice.url(), choice.options(), "BOOKPOST_MAIL_URL", recipient, language);
     }
 
     private ProviderCheck check(
             ProviderUrl url, SmtpOptions smtp, String setting, EmailAddress recipient, Locale language) {
-        LocalizedCheck check = url.isSmtp()
-                ? SmtpProviders.check(url, sender, deadline, smtp, choice::configure)
+        Result result = url.isSmtp()
+                ? SmtpProviders.check(url, sender, deadline, smtp, choice::configure, recipient, language)
                 : ApiProviders.check(
-                        url, SmtpProviders.emails(new MessageComposer(sender, null), sender, smtp), deadline);
+                        url,
+                        SmtpProviders.emails(new MessageComposer(sender, null), sender, smtp),
+                        deadline,
+                        recipient,
+                        language);
         return new ProviderCheck(
-                check.run(recipient, language),
-                url.isSmtp() ? url.toString() : url.provider().title(),
-                setting);
+                result, url.isSmtp() ? url.toString() : url.provider().title(), setting);
     }
 }

@@ -1,8 +1,8 @@
 package dev.bookpost.smtp.outbox.provider.internal;
 
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.RelayCheck;
 import dev.bookpost.domain.outbox.internal.ComposedEmails;
-import dev.bookpost.domain.outbox.internal.LocalizedCheck;
 import dev.bookpost.domain.outbox.internal.ProviderUrl;
 import dev.bookpost.smtp.outbox.Composer;
 import dev.bookpost.smtp.outbox.Relay;
@@ -11,8 +11,8 @@ import dev.bookpost.smtp.outbox.SmtpMailGateway;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.smtp.outbox.SmtpProvider;
 import dev.bookpost.smtp.outbox.SmtpRelayCheck;
-import dev.bookpost.smtp.outbox.internal.TestEmailLanguage;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -56,16 +56,17 @@ public final class SmtpProviders {
                 features);
     }
 
-    /** Returns a check of the server of an SMTP URL. */
-    public static LocalizedCheck check(
+    /** Sends a test email through the server of an SMTP URL. */
+    public static RelayCheck.Result check(
             ProviderUrl url,
             EmailAddress sender,
             Duration deadline,
             SmtpOptions options,
-            UnaryOperator<SmtpProvider> settings) {
-        SmtpRelayCheck check = new SmtpRelayCheck(relay(url), sender, deadline, withoutOAuth(options));
-        return (recipient, language) ->
-                TestEmailLanguage.use(language, () -> check.run(recipient, settings.apply(providerOf(url))));
+            UnaryOperator<SmtpProvider> settings,
+            EmailAddress recipient,
+            Locale language) {
+        return new SmtpRelayCheck(relay(url), sender, deadline, withoutOAuth(options))
+                .run(recipient, settings.apply(providerOf(url)), language);
     }
 
     /** Returns the emails for a provider's API. It holds nothing that needs closing. */
