@@ -2,7 +2,6 @@ package dev.bookpost.application.outbox;
 
 import dev.bookpost.application.outbox.internal.blame.Decision;
 import dev.bookpost.application.outbox.internal.blame.FailurePolicy;
-import dev.bookpost.application.outbox.internal.routing.ChangingSettings;
 import dev.bookpost.application.outbox.internal.routing.Route;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
@@ -63,7 +62,7 @@ final class ProviderLane implements Route {
     /** Whether the gateway's settings have changed since the last call. */
     boolean takeNewSettings() {
         long previous = settingsRevision;
-        settingsRevision = ChangingSettings.of(gateway()).settingsRevision();
+        settingsRevision = gateway().settingsRevision();
         return settingsRevision != previous;
     }
 

@@ -1,5 +1,6 @@
 package dev.bookpost.domain.outbox;
 
+import dev.bookpost.domain.outbox.internal.Internal;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -72,5 +73,11 @@ public abstract class ForwardingGateway implements MailGateway {
     @Override
     public Optional<Mail> lockLost(OutboxRepository outbox) {
         return next.lockLost(outbox);
+    }
+
+    @Internal
+    @Override
+    public long settingsRevision() {
+        return next.settingsRevision();
     }
 }

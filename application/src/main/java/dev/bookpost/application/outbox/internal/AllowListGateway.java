@@ -1,6 +1,5 @@
 package dev.bookpost.application.outbox.internal;
 
-import dev.bookpost.application.outbox.internal.routing.ChangingSettings;
 import dev.bookpost.domain.outbox.ForwardingGateway;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
@@ -16,22 +15,15 @@ import org.jspecify.annotations.NullMarked;
  * headers list.
  */
 @NullMarked
-public final class AllowListGateway extends ForwardingGateway implements ChangingSettings {
+public final class AllowListGateway extends ForwardingGateway {
 
     private final Predicate<String> isAllowed;
     private final MailGateway capture;
-    private final ChangingSettings settings;
 
     public AllowListGateway(Predicate<String> isAllowed, MailGateway next, MailGateway capture) {
         super(next);
         this.isAllowed = isAllowed;
         this.capture = capture;
-        settings = ChangingSettings.of(next);
-    }
-
-    @Override
-    public long settingsRevision() {
-        return settings.settingsRevision();
     }
 
     @Override

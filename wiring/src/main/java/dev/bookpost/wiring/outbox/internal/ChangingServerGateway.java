@@ -1,6 +1,5 @@
 package dev.bookpost.wiring.outbox.internal;
 
-import dev.bookpost.application.outbox.internal.routing.ChangingSettings;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.Reply;
@@ -34,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * {@link #settingsRevision} asks in the background for as long as emails wait, and a corrected password ends the pause.
  */
 @NullMarked
-final class ChangingServerGateway implements MailGateway, ChangingSettings, AutoCloseable {
+final class ChangingServerGateway implements MailGateway, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ChangingServerGateway.class);
     private static final SendReceipt NOT_STARTED = new SendReceipt(new SendOutcome.NotStarted());
 

@@ -134,8 +134,7 @@ public final class ProviderWiring {
             if (roles.contains(DispatcherRole.CONSUMER)) {
                 byRole.put(
                         DispatcherRole.CONSUMER,
-                        senders.wrapPrimary(
-                                SettingsPassThrough.around(next -> running.add(new KafkaMailConsumer(opened, next)))));
+                        senders.wrapPrimary(next -> running.add(new KafkaMailConsumer(opened, next))));
             }
         }
         UnaryOperator<MailGateway> allowList = allowList();
@@ -156,7 +155,7 @@ public final class ProviderWiring {
         return new Providers(
                         openPrimary(running),
                         fallback == null ? null : openUrl(fallback, choice.fallbackOptions(), running))
-                .wrapAll(SettingsPassThrough.around(this::forStoredEmails));
+                .wrapAll(this::forStoredEmails);
     }
 
     private MailGateway forStoredEmails(MailGateway gateway) {
