@@ -19,6 +19,9 @@ import dev.bookpost.domain.outbox.NewMessage;
 import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.AddedEmail;
+import dev.bookpost.domain.outbox.internal.EmailCopies;
+import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.outbox.internal.RequeueRule;
 import dev.bookpost.domain.outbox.internal.VersionedContents;
 import dev.bookpost.persistence.Json;
@@ -166,24 +169,41 @@ public final class JooqOutboxStore implements OperatorStore {
 
     @Override
     public UUID addCopies(Connection connection, List<EncodedEmail> copies) throws SQLException {
-        return addAll(connection, copies).getFirst();
+        return addAll(connection, new EmailCopies(copies, null));
     }
 
     @Override
     public UUID addWithSubject(Connection connection, List<EncodedEmail> copies, String subject) throws SQLException {
-        List<UUID> ids = addAll(connection, copies);
-        inserts.keepSubject(connection, ids, subject);
-        return ids.getFirst();
+        return addAll(connection, new EmailCopies(copies, subject));
     }
 
-    private List<UUID> addAll(Connection connection, List<EncodedEmail> copies) throws SQLException {
-        List<UUID> ids = new ArrayList<>(List.of(add(connection, copies.getFirst())));
-        if (!inserts.wasDuplicate(connection, copies.getFirst())) {
-            for (EncodedEmail copy : copies.subList(1, copies.size())) {
+    @Internal
+    @Override
+    public AddedEmail addReturningCode(Connection connection, EmailCopies copies, @Nullable UUID sharedId)
+            throws SQLException {
+        EncodedEmail email = copies.emails().getFirst();
+        AddedEmail first = encoding.write(connection, () -> inserts.insertReturningCode(connection, email, sharedId));
+        addOthersAndSubject(connection, copies, first.id());
+        return first;
+    }
+
+    private UUID addAll(Connection connection, EmailCopies copies) throws SQLException {
+        UUID first = add(connection, copies.emails().getFirst());
+        addOthersAndSubject(connection, copies, first);
+        return first;
+    }
+
+    private void addOthersAndSubject(Connection connection, EmailCopies copies, UUID firstId) throws SQLException {
+        List<EncodedEmail> emails = copies.emails();
+        List<UUID> ids = new ArrayList<>(List.of(firstId));
+        if (emails.size() > 1 && !inserts.wasDuplicate(connection, emails.getFirst())) {
+            for (EncodedEmail copy : emails.subList(1, emails.size())) {
                 ids.add(add(connection, copy));
             }
         }
-        return ids;
+        if (copies.subject() != null) {
+            inserts.keepSubject(connection, ids, copies.subject());
+        }
     }
 
     /** Stores an unencrypted email to one recipient in the connection's transaction, and returns its id. */

@@ -4,7 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import dev.bookpost.domain.outbox.EncodedEmail;
 import dev.bookpost.domain.outbox.NewMessage;
-import dev.bookpost.domain.outbox.internal.TrackingCodeRequest;
+import dev.bookpost.domain.outbox.TrackingCode;
+import dev.bookpost.domain.outbox.internal.AddedEmail;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -44,25 +45,30 @@ final class MessageInserts {
     }
 
     UUID insert(Connection connection, EncodedEmail email) throws SQLException {
-        UUID contentId = null;
-        UUID key = email.contentKey();
-        if (key != null) {
-            contentId = share(connection, key, null);
-            if (contentId == null) {
-                contentId = share(connection, key, email.contents().get());
-            }
-        }
-        TrackingCodeRequest request = TrackingCodeRequest.of(email).orElse(null);
-        if (request == null) {
-            return store(connection, email, contentId);
-        }
-        Optional<UUID> inserted = tracked.insertIfNew(connection, email, contentId, request);
+        return store(connection, email, storeSharedContents(connection, email));
+    }
+
+    AddedEmail insertReturningCode(Connection connection, EncodedEmail email, @Nullable UUID sharedId)
+            throws SQLException {
+        UUID contentId = storeSharedContents(connection, email);
+        Optional<TrackingCode> inserted = tracked.insertIfNew(connection, email, contentId);
         if (inserted.isPresent()) {
-            return inserted.get();
+            return AddedEmail.inserted(inserted.get(), sharedId);
         }
         UUID original = store(connection, email, contentId); // also deletes the duplicate's contents
-        tracked.answerFromOriginal(connection, original, request);
-        return original;
+        return new AddedEmail(original, tracked.codeOfOriginal(connection, original, sharedId != null));
+    }
+
+    /** Stores the contents unless another copy has, and returns their id. Returns null if the email shares none. */
+    private @Nullable UUID storeSharedContents(Connection connection, EncodedEmail email) throws SQLException {
+        UUID key = email.contentKey();
+        if (key == null) {
+            return null;
+        }
+        UUID existing = share(connection, key, null);
+        return existing != null
+                ? existing
+                : share(connection, key, email.contents().get());
     }
 
     private UUID store(Connection connection, EncodedEmail email, @Nullable UUID contentId) throws SQLException {

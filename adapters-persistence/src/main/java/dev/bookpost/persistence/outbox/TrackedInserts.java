@@ -5,7 +5,6 @@ import dev.bookpost.domain.outbox.NewMessage;
 import dev.bookpost.domain.outbox.References;
 import dev.bookpost.domain.outbox.TrackingCode;
 import dev.bookpost.domain.outbox.internal.StoredCodes;
-import dev.bookpost.domain.outbox.internal.TrackingCodeRequest;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -22,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers a {@link TrackingCodeRequest} on PostgreSQL. The function {@code outbox_store} neither takes nor returns an email's
+ * Finds the code of an email that is added on PostgreSQL. The function {@code outbox_store} neither takes nor returns an email's
  * secret, so this inserts the same row as it does, with a secret chosen here.
  */
 @NullMarked
@@ -55,9 +54,8 @@ final class TrackedInserts {
                 limit 1""".formatted(readTables.toArray());
     }
 
-    /** Returns the email's id, or nothing if its deduplication key is taken. */
-    Optional<UUID> insertIfNew(
-            Connection connection, EncodedEmail email, @Nullable UUID contentId, TrackingCodeRequest request)
+    /** Returns the email's code, or nothing if its deduplication key is taken. */
+    Optional<TrackingCode> insertIfNew(Connection connection, EncodedEmail email, @Nullable UUID contentId)
             throws SQLException {
         NewMessage message = email.message();
         UUID id = UUID.randomUUID();
@@ -88,25 +86,24 @@ final class TrackedInserts {
                 return Optional.empty();
             }
         }
-        request.onInserted(id, secret);
-        return Optional.of(id);
+        return Optional.of(new TrackingCode(id, secret));
     }
 
     /** Reads the history too, because the original of a duplicate may have been sent. */
-    void answerFromOriginal(Connection connection, UUID id, TrackingCodeRequest request) throws SQLException {
+    Optional<TrackingCode> codeOfOriginal(Connection connection, UUID id, boolean isShared) throws SQLException {
         if (!isSafeToRead(connection)) {
-            return;
+            return Optional.empty();
         }
         try (PreparedStatement statement = connection.prepareStatement(readCodes)) {
             statement.setObject(1, id);
             statement.setObject(2, id);
             try (ResultSet row = statement.executeQuery()) {
-                if (row.next()) {
-                    Optional<UUID> secret = Optional.ofNullable(row.getObject(1, UUID.class));
-                    StoredCodes.sharedIn(request.isShared() ? row.getString(2) : null)
-                            .or(() -> secret.map(own -> new TrackingCode(id, own)))
-                            .ifPresent(request::onDuplicateOf);
+                if (!row.next()) {
+                    return Optional.empty();
                 }
+                Optional<UUID> secret = Optional.ofNullable(row.getObject(1, UUID.class));
+                return StoredCodes.sharedIn(isShared ? row.getString(2) : null)
+                        .or(() -> secret.map(own -> new TrackingCode(id, own)));
             }
         }
     }

@@ -1,6 +1,9 @@
 package dev.bookpost.domain.outbox;
 
 import dev.bookpost.domain.Page;
+import dev.bookpost.domain.outbox.internal.AddedEmail;
+import dev.bookpost.domain.outbox.internal.EmailCopies;
+import dev.bookpost.domain.outbox.internal.Internal;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -8,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** The storage behind the library: that of a running outbox, plus what an application does with its own emails. */
 @NullMarked
@@ -41,6 +45,21 @@ public interface LibraryStore extends OutboxStore {
      */
     default UUID addWithSubject(Connection connection, List<EncodedEmail> copies, String subject) throws SQLException {
         return addCopies(connection, copies);
+    }
+
+    /**
+     * Stores the copies, and returns the first one's id and the code in its Message-ID. By default the code is unknown.
+     *
+     * <p>A store must not read a new email back to answer. In the application's transaction, that needs another privilege, causes
+     * conflicts under SERIALIZABLE, and starts MySQL's snapshot.
+     *
+     * @param sharedId the id of all copies if they will be combined, and otherwise null
+     * @hidden
+     */
+    @Internal
+    default AddedEmail addReturningCode(Connection connection, EmailCopies copies, @Nullable UUID sharedId)
+            throws SQLException {
+        return new AddedEmail(copies.addTo(this, connection), Optional.empty());
     }
 
     /** Withdraws the email in the connection's transaction, unless it is in flight or finished. */

@@ -5,8 +5,8 @@ import static java.util.Objects.requireNonNull;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.EncodedEmail;
 import dev.bookpost.domain.outbox.TrackingCode;
+import dev.bookpost.domain.outbox.internal.AddedEmail;
 import dev.bookpost.domain.outbox.internal.Envelope;
-import dev.bookpost.domain.outbox.internal.TrackingCodeRequest;
 import dev.bookpost.smtp.outbox.MessageHeaders;
 import dev.bookpost.wiring.outbox.internal.ProviderChoice;
 import jakarta.mail.MessagingException;
@@ -38,19 +38,20 @@ record MessageIds(Sending sending) {
         return hasOwnId;
     }
 
-    /** Returns the email to the first recipient, with a request for the code in its Message-ID. */
-    EncodedEmail requestCode(EncodedEmail first, Envelope envelope) {
+    /** Returns the id that the copies of a message share, or null if each is sent with its own. */
+    @Nullable
+    UUID sharedId(EncodedEmail first, Envelope envelope) {
         ProviderChoice providers = sending.providers();
         boolean isShared = first.contentKey() != null
                 && providers.features().combinedRecipients()
                 && providers.usesPlainMailServer()
                 && providers.allows(first.message().recipient().value());
-        return TrackingCodeRequest.attachTo(first, isShared ? envelope.sharedId() : null);
+        return isShared ? envelope.sharedId() : null;
     }
 
-    /** Sets the Message-ID, if the store has answered the request. After a repeated key, it is an earlier email's. */
-    void writeTo(MimeMessage message, EncodedEmail first, UUID id) {
-        Optional<TrackingCode> code = TrackingCodeRequest.of(first).flatMap(TrackingCodeRequest::code);
+    /** Sets the Message-ID, if the store has returned its code. After a repeated key, it is an earlier email's. */
+    void writeTo(MimeMessage message, EncodedEmail first, AddedEmail added) {
+        Optional<TrackingCode> code = added.code();
         if (code.isPresent()) {
             String messageId = "<" + code.get().text() + "@" + senderOf(first).domain() + ">";
             try {
@@ -58,7 +59,7 @@ record MessageIds(Sending sending) {
                 GENERATED.put(message, messageId);
             } catch (MessagingException readOnly) { // throwing would make the caller repeat an email that is stored
                 LoggerFactory.getLogger(MessageIds.class)
-                        .warn("Could not give the message of email {} its Message-ID", id, readOnly);
+                        .warn("Could not give the message of email {} its Message-ID", added.id(), readOnly);
             }
         }
     }

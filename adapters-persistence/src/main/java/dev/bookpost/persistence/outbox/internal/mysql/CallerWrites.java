@@ -14,7 +14,6 @@ import dev.bookpost.domain.outbox.NewMessage;
 import dev.bookpost.domain.outbox.References;
 import dev.bookpost.domain.outbox.TrackingCode;
 import dev.bookpost.domain.outbox.internal.StoredCodes;
-import dev.bookpost.domain.outbox.internal.TrackingCodeRequest;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.List;
@@ -41,27 +40,32 @@ record CallerWrites(DSLContext db, @Nullable String subject) {
 
     static final Condition IS_WITHDRAWABLE = Lane.IS_WAITING.or(Lane.DEAD.hasEmail());
 
-    CallerWrites keeping(String keptSubject) {
+    CallerWrites keeping(@Nullable String keptSubject) {
         return new CallerWrites(db, keptSubject);
     }
 
+    /** Chooses the id and the secret of a new row. */
+    static TrackingCode newCode(EncodedEmail email) {
+        return new TrackingCode(RowIds.next(email.contentKey()), UUID.randomUUID());
+    }
+
     UUID add(EncodedEmail email) {
-        return add(RowIds.next(email.contentKey()), email);
+        return add(newCode(email), email);
     }
 
     UUID addCopies(List<EncodedEmail> copies) {
-        EncodedEmail first = copies.getFirst();
-        if (first.message().dedupKey() == null) {
-            return copies.stream().map(this::add).toList().getFirst();
+        return addCopies(newCode(copies.getFirst()), copies);
+    }
+
+    /** Returns the id in the first copy's code or, if that copy is a duplicate, the id of its original. */
+    UUID addCopies(TrackingCode firstCode, List<EncodedEmail> copies) {
+        if ((copies.size() == 1 && subject == null)
+                || copies.getFirst().message().dedupKey() == null) {
+            return addEach(firstCode, copies);
         }
         db.execute("savepoint bookpost_copies");
         try {
-            UUID id = RowIds.next(first.contentKey());
-            UUID stored = add(id, first);
-            if (stored.equals(id)) {
-                copies.stream().skip(1).forEach(this::add);
-            }
-            return stored;
+            return addEach(firstCode, copies);
         } catch (DataAccessException e) {
             // If the application commits, the first key must not swallow a retry.
             undoAfter(e, () -> db.execute("rollback to savepoint bookpost_copies"));
@@ -84,19 +88,28 @@ record CallerWrites(DSLContext db, @Nullable String subject) {
         }
     }
 
-    private UUID add(UUID id, EncodedEmail email) {
+    private UUID addEach(TrackingCode firstCode, List<EncodedEmail> copies) {
+        UUID stored = add(firstCode, copies.getFirst());
+        if (stored.equals(firstCode.emailId())) {
+            copies.stream().skip(1).forEach(this::add);
+        }
+        return stored;
+    }
+
+    private UUID add(TrackingCode code, EncodedEmail email) {
+        UUID id = code.emailId();
         Contents contents = new Contents(db);
         UUID key = email.contentKey();
         Optional<Contents.Stored> shared = key == null ? Optional.empty() : contents.lockShared(key);
         if (shared.isPresent()) {
-            return unlessDuplicate(id, email, () -> insertWith(shared.get(), id, email));
+            return unlessDuplicate(id, email, () -> insertWith(shared.get(), code, email));
         }
         String json = email.contents().get();
         if (key == null && json.length() <= ClaimLimits.SMALL_BYTES) {
             String payload = EncodedEmail.merge(json, email.envelopeJson());
             int bytes = payload.getBytes(UTF_8).length;
             if (bytes <= ClaimLimits.SMALL_BYTES) {
-                return unlessDuplicate(id, email, () -> insert(id, email, payload, null, bytes));
+                return unlessDuplicate(id, email, () -> insert(code, email, payload, null, bytes));
             }
         }
         String encoded = Contents.encode(json);
@@ -104,7 +117,7 @@ record CallerWrites(DSLContext db, @Nullable String subject) {
         return unlessDuplicate(
                 id,
                 email,
-                () -> insertWith(contents.insert(key == null ? id : RowIds.next(), key, encoded), id, email));
+                () -> insertWith(contents.insert(key == null ? id : RowIds.next(), key, encoded), code, email));
     }
 
     private UUID unlessDuplicate(UUID id, EncodedEmail email, Runnable insert) {
@@ -135,17 +148,17 @@ record CallerWrites(DSLContext db, @Nullable String subject) {
                 .fetchSingle(DEDUP.EMAIL_ID);
     }
 
-    private void insertWith(Contents.Stored content, UUID id, EncodedEmail email) {
+    private void insertWith(Contents.Stored content, TrackingCode code, EncodedEmail email) {
         String envelope = Contents.encode(email.envelopeJson());
-        insert(id, email, envelope, content.id(), content.bytes() + envelope.length());
+        insert(code, email, envelope, content.id(), content.bytes() + envelope.length());
     }
 
-    private void insert(UUID id, EncodedEmail email, String payload, @Nullable UUID contentId, int bytes) {
+    private void insert(TrackingCode code, EncodedEmail email, String payload, @Nullable UUID contentId, int bytes) {
         NewMessage message = email.message();
         String reference = message.reference();
         Field<Instant> dueAt =
                 message.dueAt() == null ? Sql.NOW : DSL.greatest(Sql.NOW, DSL.val(message.dueAt(), EMAIL.DUE_AT));
-        UUID secret = UUID.randomUUID();
+        UUID id = code.emailId();
         db.insertInto(EMAIL)
                 .set(EMAIL.ID, id)
                 .set(EMAIL.KIND, message.kind())
@@ -159,7 +172,7 @@ record CallerWrites(DSLContext db, @Nullable String subject) {
                 .set(EMAIL.PAYLOAD, payload)
                 .set(EMAIL.CONTENT_ID, contentId)
                 .set(EMAIL.PAYLOAD_BYTES, bytes)
-                .set(EMAIL.TRACKING_ID, secret)
+                .set(EMAIL.TRACKING_ID, code.secret())
                 .set(EMAIL.ENQUEUED_AT, Sql.NOW)
                 .set(EMAIL.DUE_AT, dueAt)
                 .set(EMAIL.NEXT_ATTEMPT_AT, dueAt)
@@ -168,7 +181,6 @@ record CallerWrites(DSLContext db, @Nullable String subject) {
                 .set(EMAIL.LOG, "[]")
                 .set(subject == null ? Map.of() : Map.of(EMAIL.SUBJECT, subject)) // the column may not be migrated yet
                 .execute();
-        TrackingCodeRequest.of(email).ifPresent(request -> request.onInserted(id, secret));
     }
 
     Optional<TrackingCode> trackingCode(UUID id, boolean shared) {

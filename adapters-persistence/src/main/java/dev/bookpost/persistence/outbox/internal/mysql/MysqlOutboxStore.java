@@ -19,8 +19,9 @@ import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.TrackingCode;
+import dev.bookpost.domain.outbox.internal.AddedEmail;
+import dev.bookpost.domain.outbox.internal.EmailCopies;
 import dev.bookpost.domain.outbox.internal.RequeueRule;
-import dev.bookpost.domain.outbox.internal.TrackingCodeRequest;
 import dev.bookpost.persistence.outbox.internal.Autocommit;
 import dev.bookpost.persistence.outbox.internal.FloodQueries;
 import dev.bookpost.persistence.outbox.internal.JooqCaptures;
@@ -85,34 +86,33 @@ public final class MysqlOutboxStore implements OperatorStore {
 
     @Override
     public UUID add(Connection connection, EncodedEmail email) throws SQLException {
-        return insert(connection, email, writes -> writes.add(email));
+        return write(connection, writes -> writes.add(email));
     }
 
     @Override
     public UUID addCopies(Connection connection, List<EncodedEmail> copies) throws SQLException {
-        return insert(connection, copies.getFirst(), writes -> writes.addCopies(copies));
+        return write(connection, writes -> writes.addCopies(copies));
     }
 
     @Override
     public UUID addWithSubject(Connection connection, List<EncodedEmail> copies, String subject) throws SQLException {
-        return insert(
-                connection, copies.getFirst(), writes -> writes.keeping(subject).addCopies(copies));
+        return write(connection, writes -> writes.keeping(subject).addCopies(copies));
     }
 
-    private UUID insert(Connection connection, EncodedEmail first, Function<CallerWrites, UUID> work)
+    @Override
+    public AddedEmail addReturningCode(Connection connection, EmailCopies copies, @Nullable UUID sharedId)
             throws SQLException {
-        UUID id = write(connection, work);
-        TrackingCodeRequest request = TrackingCodeRequest.of(first).orElse(null);
-        // Only a duplicate is still unanswered. Under SERIALIZABLE, reading its original would lock it.
-        if (request != null
-                && request.code().isEmpty()
-                && connection.getTransactionIsolation() != Connection.TRANSACTION_SERIALIZABLE) {
-            codeOfOriginal(connection, id, request.isShared()).ifPresent(request::onDuplicateOf);
-        }
-        return id;
+        TrackingCode code = CallerWrites.newCode(copies.emails().getFirst());
+        UUID id = write(connection, writes -> writes.keeping(copies.subject()).addCopies(code, copies.emails()));
+        return id.equals(code.emailId())
+                ? AddedEmail.inserted(code, sharedId)
+                : new AddedEmail(id, codeOfOriginal(connection, id, sharedId != null));
     }
 
     private Optional<TrackingCode> codeOfOriginal(Connection connection, UUID id, boolean shared) throws SQLException {
+        if (connection.getTransactionIsolation() == Connection.TRANSACTION_SERIALIZABLE) {
+            return Optional.empty(); // reading it would lock it
+        }
         // The original of a duplicate can be newer than the caller's snapshot. Locking it would block its sender.
         return write(connection, writes -> writes.trackingCode(id, shared))
                 .or(() -> onSecondConnection(
