@@ -20,21 +20,13 @@ import dev.bookpost.domain.waitlist.WaitlistRepository;
 import dev.bookpost.persistence.events.internal.JooqEventRepository;
 import dev.bookpost.persistence.member.JooqDirectoryRepository;
 import dev.bookpost.persistence.token.internal.JooqApiTokenRepository;
+import java.util.Optional;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.NullMarked;
 
 /** The studio repositories in PostgreSQL. */
 @NullMarked
-record JooqStudioRepositories(DSLContext db)
-        implements StudioRepositories,
-                AccountLinkRepository.Provider,
-                TermsRepository.Provider,
-                ScheduleRepository.Provider,
-                CallRepository.Provider,
-                NoticeRepository.Provider,
-                EventRepository.Provider,
-                ApiTokenRepository.Provider,
-                WaitlistRequestRepository.Provider {
+record JooqStudioRepositories(DSLContext db) implements StudioRepositories {
 
     @Override
     public DirectoryRepository directory() {
@@ -82,37 +74,37 @@ record JooqStudioRepositories(DSLContext db)
     }
 
     @Override
-    public ScheduleRepository schedules() {
-        return new JooqScheduleRepository(db);
+    public Optional<ScheduleRepository> schedules() {
+        return Optional.of(new JooqScheduleRepository(db));
     }
 
     @Override
-    public CallRepository calls() {
-        return new JooqCallRepository(db);
+    public Optional<CallRepository> calls() {
+        return Optional.of(new JooqCallRepository(db));
     }
 
     @Override
-    public NoticeRepository notices() {
-        return new JooqNoticeRepository(db);
+    public Optional<NoticeRepository> notices() {
+        return Optional.of(new JooqNoticeRepository(db));
     }
 
     @Override
-    public WaitlistRequestRepository waitlistRequests() {
-        return new JooqWaitlistRequestRepository(db);
+    public Optional<WaitlistRequestRepository> waitlistRequests() {
+        return Optional.of(new JooqWaitlistRequestRepository(db));
     }
 
     @Override
-    public EventRepository events() {
-        return new JooqEventRepository(db);
+    public Optional<EventRepository> events() {
+        return Optional.of(new JooqEventRepository(db));
     }
 
     @Override
-    public ApiTokenRepository apiTokens() {
-        return new JooqApiTokenRepository(db);
+    public Optional<ApiTokenRepository> apiTokens() {
+        return Optional.of(new JooqApiTokenRepository(db));
     }
 
     @Override
-    public AccountLinkRepository accountLinks() {
-        return new JooqAccountLinkRepository(db);
+    public Optional<AccountLinkRepository> accountLinks() {
+        return Optional.of(new JooqAccountLinkRepository(db));
     }
 }

@@ -2,8 +2,8 @@ package dev.bookpost.application.booking;
 
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingState;
+import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.BookingTerms;
-import dev.bookpost.domain.studio.internal.TermsRepository;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -24,7 +24,7 @@ final class AddressVouching {
                     default -> false;
                 };
         if (isNewRequest && !locks.member(booking.memberId()).emailConfirmed()) {
-            TermsRepository.of(locks.tx()).mark(booking.id(), BookingTerms.Mark.ADDRESS_VOUCHED);
+            StudioRepositories.of(locks.tx()).terms().mark(booking.id(), BookingTerms.Mark.ADDRESS_VOUCHED);
         }
     }
 

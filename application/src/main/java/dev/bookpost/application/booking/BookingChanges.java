@@ -14,6 +14,7 @@ import dev.bookpost.domain.booking.BookingWindow;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.BookingTerms;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
 import dev.bookpost.domain.studio.internal.TermsRepository;
@@ -110,7 +111,7 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
     }
 
     private Booking recordMover(BookingLocks locks, Member actor, Booking before, Booking moved) {
-        TermsRepository terms = TermsRepository.of(locks.tx());
+        TermsRepository terms = StudioRepositories.of(locks.tx()).terms();
         if (!actor.id().equals(before.memberId())) {
             terms.mark(before.id(), BookingTerms.Mark.MOVED_BY_STUDIO);
             return moved;

@@ -13,11 +13,10 @@ import dev.bookpost.domain.booking.Occupancy;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.UnitAssignment;
-import dev.bookpost.domain.events.internal.EventRepository;
 import dev.bookpost.domain.events.internal.StudioEvent;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.BookingTerms;
-import dev.bookpost.domain.studio.internal.TermsRepository;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -152,7 +151,8 @@ public final class BookingLifecycle {
                 .toList();
         reassigned.forEach(booking -> bookings.save(booking.onUnit(TEMPORARY_UNIT_OFFSET + booking.unit())));
         reassigned.forEach(bookings::save);
-        reassigned.forEach(booking -> EventRepository.record(locks.tx(), StudioEvent.bookingUpdated(booking, now())));
+        reassigned.forEach(
+                booking -> StudioRepositories.of(locks.tx()).addEvent(StudioEvent.bookingUpdated(booking, now())));
         return OptionalInt.of(assignment.unit());
     }
 
@@ -168,11 +168,11 @@ public final class BookingLifecycle {
             case BookingEvent.StatusChanged changed -> bookings.save(changed.booking());
             case BookingEvent.Erased erased -> bookings.save(erased.booking());
         }
-        EventRepository.record(
-                locks.tx(),
-                event instanceof BookingEvent.Created
-                        ? StudioEvent.bookingCreated(booking, now())
-                        : StudioEvent.bookingUpdated(booking, now()));
+        StudioRepositories.of(locks.tx())
+                .addEvent(
+                        event instanceof BookingEvent.Created
+                                ? StudioEvent.bookingCreated(booking, now())
+                                : StudioEvent.bookingUpdated(booking, now()));
         AddressVouching.record(event, locks);
         listeners.forEach(listener -> listener.on(event, locks));
         return booking;
@@ -190,7 +190,7 @@ public final class BookingLifecycle {
         locks.requireLocksFor(booking);
         Booking changed = booking.withDetails(details);
         locks.tx().bookings().save(changed);
-        EventRepository.record(locks.tx(), StudioEvent.bookingUpdated(changed, now()));
+        StudioRepositories.of(locks.tx()).addEvent(StudioEvent.bookingUpdated(changed, now()));
         return changed;
     }
     /**
@@ -290,7 +290,7 @@ public final class BookingLifecycle {
             Booking booking = locks.lock(candidate);
             if (booking.isOverdue(now)) {
                 if (booking.details().offered()) {
-                    TermsRepository.of(locks.tx()).mark(booking.id(), BookingTerms.Mark.OFFER_EXPIRED);
+                    StudioRepositories.of(locks.tx()).terms().mark(booking.id(), BookingTerms.Mark.OFFER_EXPIRED);
                 }
                 decide(locks, booking, BookingState.failed(BookingState.Failure.HOLD_EXPIRED, null, now));
             }
@@ -306,6 +306,6 @@ public final class BookingLifecycle {
             apply(locks, new BookingEvent.Erased(booking.with(cancelled)));
         }
         locks.tx().bookings().eraseNotes(member);
-        EventRepository.of(locks.tx()).ifPresent(events -> events.addForBookingsOf(member.id(), now));
+        StudioRepositories.of(locks.tx()).events().ifPresent(events -> events.addForBookingsOf(member.id(), now));
     }
 }

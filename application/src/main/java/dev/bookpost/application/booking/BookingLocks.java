@@ -7,9 +7,9 @@ import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.Resource;
-import dev.bookpost.domain.events.internal.EventRepository;
 import dev.bookpost.domain.events.internal.StudioEvent;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.BookingTerms;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
 import java.util.HashMap;
@@ -103,7 +103,7 @@ public final class BookingLocks {
     /** Saves a locked resource, so that later steps of the transaction see the change. */
     void save(Resource resource) {
         tx.resources().save(resource);
-        EventRepository.record(tx, StudioEvent.resourceUpdated(resource.id(), lifecycle.now()));
+        StudioRepositories.of(tx).addEvent(StudioEvent.resourceUpdated(resource.id(), lifecycle.now()));
         resources.put(resource.id(), resource);
     }
 

@@ -15,6 +15,7 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.NewMail;
+import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.BookingTerms;
 import dev.bookpost.domain.studio.internal.CallRepository;
 import dev.bookpost.domain.studio.internal.CallRepository.Change;
@@ -86,7 +87,7 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
     public void beforeClosing(UUID resourceId, Slot period, BookingLocks locks) {
         Transaction tx = locks.tx();
         Resource resource = locks.resource(resourceId);
-        ScheduleRepository.of(tx).stream()
+        StudioRepositories.of(tx).schedules().stream()
                 .flatMap(stored -> stored.successors(resourceId).stream())
                 .filter(next ->
                         !next.cancelled() && resource.sessionAt(next.newStart()).overlaps(period))

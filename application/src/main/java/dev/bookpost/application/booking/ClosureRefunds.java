@@ -8,9 +8,8 @@ import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.TimeRules;
+import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
-import dev.bookpost.domain.studio.internal.ScheduleRepository;
-import dev.bookpost.domain.studio.internal.TermsRepository;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +32,7 @@ record ClosureRefunds(BookingLifecycle lifecycle, Instant closedSince) {
     static void catchUp(Transactions transactions, BookingLifecycle lifecycle) {
         Instant now = lifecycle.now();
         Instant since = transactions
-                .call(tx -> TermsRepository.of(tx).lastClosureCheck())
+                .call(tx -> StudioRepositories.of(tx).terms().lastClosureCheck())
                 .filter(now::isAfter)
                 .orElse(now);
         Slot reach = new Slot(since.minus(TimeRules.LONGEST), now.plus(TimeRules.LONGEST));
@@ -43,8 +42,8 @@ record ClosureRefunds(BookingLifecycle lifecycle, Instant closedSince) {
                 transactions.run(tx -> refunds.during(tx, Map.of(resource, new Slot(since, now.plusSeconds(1)))));
             }
         }
-        transactions.run(tx -> TermsRepository.of(tx).recordClosureCheck(now));
-        transactions.run(tx -> ScheduleRepository.of(tx).ifPresent(stored -> stored.expireSuccessors(now)));
+        transactions.run(tx -> StudioRepositories.of(tx).terms().recordClosureCheck(now));
+        transactions.run(tx -> StudioRepositories.of(tx).schedules().ifPresent(stored -> stored.expireSuccessors(now)));
     }
 
     /** Looks at a period of each resource. They are locked in one step, because that must happen in order of id. */

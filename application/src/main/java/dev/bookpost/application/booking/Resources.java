@@ -22,10 +22,9 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.booking.TimeRules;
-import dev.bookpost.domain.events.internal.EventRepository;
 import dev.bookpost.domain.events.internal.StudioEvent;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.studio.internal.TermsRepository;
+import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.text.Typed;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -227,7 +226,7 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
 
     private void saveNew(Transaction tx, Resource resource) {
         tx.resources().save(resource);
-        EventRepository.record(tx, StudioEvent.resourceUpdated(resource.id(), clock.instant()));
+        StudioRepositories.of(tx).addEvent(StudioEvent.resourceUpdated(resource.id(), clock.instant()));
     }
 
     /** @param change is given the present state, which nobody else changes meanwhile */
@@ -241,10 +240,10 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
             Resource changed = sessions.carry();
             locks.save(changed);
             if (changed.freeCancelHours() > present.freeCancelHours()) {
-                TermsRepository.of(tx).keepDeadline(id, present.freeCancelHours(), clock.instant());
+                StudioRepositories.of(tx).terms().keepDeadline(id, present.freeCancelHours(), clock.instant());
             }
             if (changed.archived() && !present.archived()) {
-                TermsRepository.of(tx).recordArchived(id, clock.instant());
+                StudioRepositories.of(tx).terms().recordArchived(id, clock.instant());
             }
             closuresChanged(tx, List.of(changed), present.ownRules().closures(), changed.ownRules().closures());
             if (sessions.mayDiffer()) {

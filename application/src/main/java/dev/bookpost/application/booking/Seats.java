@@ -11,8 +11,8 @@ import dev.bookpost.domain.booking.Occupancy;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.BookingTerms;
-import dev.bookpost.domain.studio.internal.TermsRepository;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -145,7 +145,7 @@ public final class Seats {
         BookingState state = holdUntil == null
                 ? BookingState.confirmed(now)
                 : BookingState.pending(Collections.min(List.of(holdUntil, slot.start())), now);
-        TermsRepository.of(locks.tx()).mark(booking.id(), BookingTerms.Mark.MOVED_BY_STUDIO);
+        StudioRepositories.of(locks.tx()).terms().mark(booking.id(), BookingTerms.Mark.MOVED_BY_STUDIO);
         locks.summarizeMove(booking.id());
         return Optional.of(
                 lifecycle.apply(locks, new BookingEvent.Moved(booking, booking.movedTo(unit.getAsInt(), slot, state))));

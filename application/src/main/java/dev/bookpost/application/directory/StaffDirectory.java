@@ -11,7 +11,6 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.studio.StudioRepositories;
-import dev.bookpost.domain.token.internal.ApiTokenRepository;
 import java.time.Clock;
 import java.util.List;
 import java.util.Locale;
@@ -48,7 +47,7 @@ public record StaffDirectory(Transactions transactions, Clock clock) {
             Member member = before.withRole(role);
             tx.members().save(member);
             if (role != before.role()) {
-                ApiTokenRepository.revokeAll(tx, member);
+                StudioRepositories.of(tx).revokeApiTokens(member.id());
             }
             if (before.role() == Role.OPERATOR
                     && role != Role.OPERATOR

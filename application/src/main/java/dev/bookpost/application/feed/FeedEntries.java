@@ -15,8 +15,8 @@ import dev.bookpost.domain.booking.SharedSchedule;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.Substitution;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
-import dev.bookpost.domain.studio.internal.ScheduleRepository;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -84,7 +84,8 @@ record FeedEntries(Transactions transactions, Member reader, Slot period, Instan
     /** Empty classes start today, because the timetable of earlier days is not known. */
     private Stream<CalendarEntry> classes(Resource resource, Filter filter, Predicate<Slot> wanted) {
         Map<Slot, Integer> booked = transactions.call(tx -> tx.bookings().countLiveByTime(filter));
-        int revision = transactions.call(tx -> ScheduleRepository.of(tx)
+        int revision = transactions.call(tx -> StudioRepositories.of(tx)
+                .schedules()
                 .map(stored -> stored.revision(resource.id()))
                 .orElse(0));
         ZoneId zone = resource.ownRules().zone();

@@ -23,8 +23,7 @@ import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.domain.studio.internal.WaitlistRequestRepository;
-import dev.bookpost.domain.token.internal.ApiTokenRepository;
+import dev.bookpost.domain.studio.StudioRepositories;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -190,7 +189,7 @@ public record Accounts(
     public void forget() {
         Instant now = clock.instant();
         transactions.run(tx -> tx.members().removeExpiredTokens(now));
-        transactions.run(tx -> WaitlistRequestRepository.of(tx).ifPresent(requests -> requests.removePast(now)));
+        transactions.run(tx -> StudioRepositories.of(tx).waitlistRequests().ifPresent(requests -> requests.removePast(now)));
         int erased = 0;
         while (erased < MOST_AT_ONCE && transactions.call(tx -> forgetOne(tx, now))) {
             erased++;
@@ -210,7 +209,7 @@ public record Accounts(
         Member member = locks.member(id);
         lifecycle.erase(locks, member);
         EmailErasure.erase(tx, member, references(tx, member), byOperator);
-        ApiTokenRepository.revokeAll(tx, member);
+        StudioRepositories.of(tx).revokeApiTokens(member.id());
         tx.members().erase(member);
     }
 }

@@ -16,8 +16,7 @@ import dev.bookpost.domain.member.Passwords;
 import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.member.Token.Purpose;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.token.internal.ApiTokenRepository;
-import dev.bookpost.domain.studio.internal.AccountLinkRepository;
+import dev.bookpost.domain.studio.StudioRepositories;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Map;
@@ -160,7 +159,7 @@ public record Members(Transactions transactions, Approvals approvals, Passwords 
             // The person who signed up knew the same password as the owner of the address, so the sessions are hers.
             boolean keepsSessions = knowsPassword && !before.emailConfirmed()
                     && (hash == null || !link.changesAddress() || newPassword.equals(currentPassword));
-            AccountLinkRepository.of(tx).filter(links -> keepsSessions).ifPresentOrElse(
+            StudioRepositories.of(tx).accountLinks().filter(links -> keepsSessions).ifPresentOrElse(
                     links -> links.revokeAllExcept(member, token),
                     () -> tx.members().removeTokensExcept(member, session, token));
             if (!keepsSessions && (hash != null || !byMember)) {
@@ -240,7 +239,7 @@ public record Members(Transactions transactions, Approvals approvals, Passwords 
             tx.members().save(member);
             tx.members().setPassword(member, hash);
             tx.members().removeTokensExcept(member);
-            ApiTokenRepository.revokeAll(tx, member);
+            StudioRepositories.of(tx).revokeApiTokens(member.id());
             if (!before.emailConfirmed()) {
                 approvals.confirmHeld(tx, member);
             }

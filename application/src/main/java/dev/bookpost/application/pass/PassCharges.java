@@ -16,7 +16,6 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.pass.Pass;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.BookingTerms;
-import dev.bookpost.domain.studio.internal.TermsRepository;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -55,7 +54,10 @@ public record PassCharges() implements BookingListener {
         }
         if (moved
                 && details.passId() != null
-                && TermsRepository.of(locks.tx()).find(booking.id()).has(BookingTerms.Mark.MOVED_BY_STUDIO)) {
+                && StudioRepositories.of(locks.tx())
+                        .terms()
+                        .find(booking.id())
+                        .has(BookingTerms.Mark.MOVED_BY_STUDIO)) {
             return details; // it stays on its pass, even past the last day
         }
         return covering(locks.tx(), booking.memberId(), resource, booking.slot())
@@ -69,7 +71,7 @@ public record PassCharges() implements BookingListener {
     public void on(BookingEvent event, BookingLocks locks) {
         Booking booking = event.booking();
         if (locks.isRetaken(booking.id()) && booking.state().isLive()) {
-            TermsRepository.of(locks.tx()).mark(booking.id(), BookingTerms.Mark.RETAKEN);
+            StudioRepositories.of(locks.tx()).terms().mark(booking.id(), BookingTerms.Mark.RETAKEN);
         }
         if (event instanceof BookingEvent.StatusChanged changed
                 && !booking.state().isLive()

@@ -9,7 +9,6 @@ import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.report.ReportRepository.Totals;
 import dev.bookpost.domain.studio.StudioRepositories;
-import dev.bookpost.domain.studio.internal.TermsRepository;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -54,7 +53,7 @@ public record MonthlyReports(Transactions transactions) {
                     .map(row -> shareOf(period, row, capacities.getOrDefault(row.resourceId(), row.bookings())))
                     .filter(row -> row.minutes() > 0 || !row.start().isBefore(period.start()))
                     .toList();
-            Map<UUID, Instant> archiveDates = TermsRepository.of(tx).archiveDates();
+            Map<UUID, Instant> archiveDates = StudioRepositories.of(tx).terms().archiveDates();
             List<ResourceFigures> resources = new ArrayList<>();
             long offeredInAll = 0;
             for (Resource resource : tx.resources().all()) {

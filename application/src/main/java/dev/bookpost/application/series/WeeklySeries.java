@@ -24,8 +24,8 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.BookingTerms;
-import dev.bookpost.domain.studio.internal.TermsRepository;
 import java.time.Clock;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
@@ -129,7 +129,8 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
                     Cancellation.by(tx, actor, found, memberAsked, excused, reason, clock.instant());
             List<Booking> dates = datesFrom(locks, locks.lock(found));
             // Only a date's own email removes its own calendar invitation.
-            Set<UUID> separate = TermsRepository.of(tx)
+            Set<UUID> separate = StudioRepositories.of(tx)
+                    .terms()
                     .marked(dates.stream().map(Booking::id).toList(), BookingTerms.Mark.EMAILED_SEPARATELY);
             List<Booking> cancelled = new ArrayList<>();
             for (Booking date : dates) {

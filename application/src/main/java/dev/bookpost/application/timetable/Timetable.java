@@ -24,7 +24,6 @@ import dev.bookpost.domain.booking.SharedSchedule;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.Substitution;
 import dev.bookpost.domain.booking.TimeRules;
-import dev.bookpost.domain.events.internal.EventRepository;
 import dev.bookpost.domain.events.internal.StudioEvent;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.studio.StudioRepositories;
@@ -208,7 +207,7 @@ public record Timetable(Transactions transactions, BookingLifecycle lifecycle, C
                 return;
             }
             assign(tx, resource, slot, teacher);
-            EventRepository.record(tx, StudioEvent.resourceUpdated(resourceId, clock.instant()));
+            StudioRepositories.of(tx).addEvent(StudioEvent.resourceUpdated(resourceId, clock.instant()));
             for (Booking booking : lockResourceAndList(tx, resourceId, slot)) {
                 TeacherChangeEmails.send(locks, booking, teacher, clock.instant());
             }

@@ -22,7 +22,6 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.studio.StudioRepositories;
-import dev.bookpost.domain.studio.internal.WaitlistRequestRepository;
 import dev.bookpost.domain.studio.internal.WaitlistRequestRepository.WaitlistRequest;
 import dev.bookpost.domain.text.Typed;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
@@ -77,7 +76,8 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
         WaitlistRequest request = new WaitlistRequest(resourceId, slot, cleanNote(typedNote));
         transactions.run(tx -> {
             lockToJoin(tx, member.id(), resourceId, slot);
-            WaitlistRequestRepository.of(tx)
+            StudioRepositories.of(tx)
+                    .waitlistRequests()
                     .orElseThrow(() -> new Refusal(Code.EMAIL_UNCONFIRMED))
                     .save(member.id(), request);
         });

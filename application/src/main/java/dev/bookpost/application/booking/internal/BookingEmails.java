@@ -9,10 +9,10 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.NewMail;
+import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.BookingTerms;
 import dev.bookpost.domain.studio.internal.BookingTerms.Mark;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
-import dev.bookpost.domain.studio.internal.TermsRepository;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.domain.text.Times;
 import java.time.Instant;
@@ -47,7 +47,7 @@ public record BookingEmails(Transaction tx) {
                             ? List.of(texts.get(calledOff))
                             : remarks.teachers(policy.resource(), List.of(booking.slot())));
             if (booking.details().seriesId() != null) {
-                TermsRepository.of(tx).mark(booking.id(), Mark.EMAILED_SEPARATELY);
+                StudioRepositories.of(tx).terms().mark(booking.id(), Mark.EMAILED_SEPARATELY);
             }
         }
         if (!moved) { // a move takes its visit along, and naming it again would read like a second charge

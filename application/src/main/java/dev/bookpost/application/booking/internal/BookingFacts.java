@@ -14,7 +14,6 @@ import dev.bookpost.domain.pass.Pass;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.BookingTerms.Mark;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
-import dev.bookpost.domain.studio.internal.TermsRepository;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -32,12 +31,13 @@ import org.jspecify.annotations.NullMarked;
 public record BookingFacts(Transaction tx) {
 
     public ChangePolicy policy(Booking booking, Resource resource) {
-        return new ChangePolicy(booking, resource, TermsRepository.of(tx).find(booking.id()));
+        return new ChangePolicy(
+                booking, resource, StudioRepositories.of(tx).terms().find(booking.id()));
     }
 
     /** Whether staff asked for this pending booking, so that it does not wait for its member's address. */
     public boolean isVouchedFor(Booking booking) {
-        return TermsRepository.of(tx).find(booking.id()).has(Mark.ADDRESS_VOUCHED);
+        return StudioRepositories.of(tx).terms().find(booking.id()).has(Mark.ADDRESS_VOUCHED);
     }
 
     /** Returns the substitute, or else the regular teacher, or else an empty string. */
@@ -105,8 +105,9 @@ public record BookingFacts(Transaction tx) {
                         && date.state().status() == Status.PENDING)
                 .filter(date -> !resource.isCalledOff(date.slot()))
                 .toList();
-        Set<UUID> separate =
-                TermsRepository.of(tx).marked(pending.stream().map(Booking::id).toList(), Mark.EMAILED_SEPARATELY);
+        Set<UUID> separate = StudioRepositories.of(tx)
+                .terms()
+                .marked(pending.stream().map(Booking::id).toList(), Mark.EMAILED_SEPARATELY);
         List<Booking> together =
                 pending.stream().filter(date -> !separate.contains(date.id())).toList();
         return together.stream().anyMatch(date -> date.id().equals(booking.id())) ? together : List.of(booking);
@@ -114,8 +115,9 @@ public record BookingFacts(Transaction tx) {
 
     /** Returns the current form of the calendar entries that earlier emails added. The summary of a series added none. */
     public List<CalendarEntry> emailedEntries(List<Booking> bookings, Resource resource, Locale locale) {
-        Set<UUID> separate =
-                TermsRepository.of(tx).marked(bookings.stream().map(Booking::id).toList(), Mark.EMAILED_SEPARATELY);
+        Set<UUID> separate = StudioRepositories.of(tx)
+                .terms()
+                .marked(bookings.stream().map(Booking::id).toList(), Mark.EMAILED_SEPARATELY);
         Studio studio = resource.studio();
         return bookings.stream()
                 .filter(booking -> booking.state().status() == Status.CONFIRMED)

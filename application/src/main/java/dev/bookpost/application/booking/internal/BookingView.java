@@ -10,7 +10,6 @@ import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.BookingTerms;
 import dev.bookpost.domain.studio.internal.CalledOff;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
-import dev.bookpost.domain.studio.internal.TermsRepository;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -60,7 +59,8 @@ public record BookingView(ChangePolicy policy, String teacher, Optional<CalledOf
             Transaction tx, List<Booking> bookings, List<Resource> resources, Instant now) {
         Map<UUID, Resource> byId = new HashMap<>();
         resources.forEach(resource -> byId.put(resource.id(), resource));
-        Map<UUID, BookingTerms> terms = TermsRepository.of(tx)
+        Map<UUID, BookingTerms> terms = StudioRepositories.of(tx)
+                .terms()
                 .findAll(bookings.stream().map(Booking::id).toList());
         List<Substitution> substitutions = resources.stream().anyMatch(BookingView::hasTeacher)
                 ? StudioRepositories.of(tx).substitutions().during(span(bookings))

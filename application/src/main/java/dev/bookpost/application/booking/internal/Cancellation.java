@@ -5,9 +5,9 @@ import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.BookingTerms;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
-import dev.bookpost.domain.studio.internal.TermsRepository;
 import java.time.Instant;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +41,7 @@ public record Cancellation(Transaction tx, BookingState state, boolean byDesk, b
             ChangePolicy.refuseIfAttended(booking);
         }
         if (byDesk) {
-            TermsRepository.of(tx).mark(booking.id(), BookingTerms.Mark.CANCELLED_BY_DESK);
+            StudioRepositories.of(tx).terms().mark(booking.id(), BookingTerms.Mark.CANCELLED_BY_DESK);
         }
         return excused && new BookingFacts(tx).policy(booking, resource).isLate(state.fixedAt())
                 ? booking.withDetails(booking.details().asWaived())

@@ -4,10 +4,9 @@ import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.CallRepository.Topic;
-import dev.bookpost.domain.studio.internal.NoticeRepository;
 import dev.bookpost.domain.studio.internal.NoticeRepository.Edit;
-import dev.bookpost.domain.studio.internal.ScheduleRepository;
 import dev.bookpost.domain.text.Localized;
 import dev.bookpost.domain.text.Texts;
 import java.time.Instant;
@@ -44,7 +43,7 @@ public final class ChangedDetails {
         mark(tx, zone, slot -> showsOtherTime(before, after, slot));
         boolean revised = differs(place) || differs(teacher) || !before.name().equals(after.name());
         if (revised) {
-            ScheduleRepository.of(tx).ifPresent(stored -> stored.revise(after.id()));
+            StudioRepositories.of(tx).schedules().ifPresent(stored -> stored.revise(after.id()));
         }
         return revised;
     }
@@ -83,7 +82,7 @@ public final class ChangedDetails {
                 .filter(affected)
                 .map(Slot::start)
                 .toList();
-        NoticeRepository.of(tx).ifPresent(notices -> notices.markChanged(edit, starts));
+        StudioRepositories.of(tx).notices().ifPresent(notices -> notices.markChanged(edit, starts));
     }
 
     private static String places(Resource resource) {

@@ -55,7 +55,7 @@ public record ChangedSessions(Transaction tx, Resource before, Resource after, I
         if (!mayDiffer()) {
             return after;
         }
-        Optional<ScheduleRepository> schedules = ScheduleRepository.of(tx);
+        Optional<ScheduleRepository> schedules = StudioRepositories.of(tx).schedules();
         if (!before.isClass() || !after.isClass()) {
             schedules.ifPresent(stored -> stored.replaceSuccessors(after.id(), List.of()));
             return after;

@@ -9,6 +9,7 @@ import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.CallRepository.Change;
 import dev.bookpost.domain.studio.internal.CallRepository.Topic;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
@@ -83,7 +84,7 @@ public record Untold(Transaction tx, Instant now) {
 
     /** Like {@link #find}, but includes bookings without topics, such as those whose change was undone. */
     public List<News> compare(Filter filter) {
-        NoticeRepository notices = NoticeRepository.of(tx).orElse(null);
+        NoticeRepository notices = StudioRepositories.of(tx).notices().orElse(null);
         if (notices == null) {
             return List.of();
         }
@@ -122,8 +123,10 @@ public record Untold(Transaction tx, Instant now) {
     }
 
     private List<BookedTime> times(Filter filter, BiPredicate<Resource, BookedTime> wanted) {
-        List<BookedTime> times =
-                NoticeRepository.of(tx).map(notices -> notices.times(filter)).orElse(List.of());
+        List<BookedTime> times = StudioRepositories.of(tx)
+                .notices()
+                .map(notices -> notices.times(filter))
+                .orElse(List.of());
         Map<UUID, Resource> resources = new HashMap<>();
         if (!times.isEmpty()) {
             tx.resources().all().forEach(resource -> resources.put(resource.id(), resource));
@@ -164,7 +167,7 @@ public record Untold(Transaction tx, Instant now) {
                 known.changed(),
                 null,
                 0);
-        NoticeRepository notices = NoticeRepository.of(tx).orElseThrow();
+        NoticeRepository notices = StudioRepositories.of(tx).notices().orElseThrow();
         if (!updated.equals(known)) {
             notices.save(news.booking(), updated);
         }

@@ -13,7 +13,6 @@ import dev.bookpost.domain.member.MemberMails;
 import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.studio.StudioRepositories;
-import dev.bookpost.domain.studio.internal.CallRepository;
 import java.time.Clock;
 import java.time.ZoneId;
 import java.util.HashMap;
@@ -80,7 +79,7 @@ public record Importer(Transactions transactions, Clock clock) {
             }
         }
         if (!addresses.isEmpty()) {
-            CallRepository.of(tx).ifPresent(calls -> calls.addFamilyContacts(addresses));
+            StudioRepositories.of(tx).calls().ifPresent(calls -> calls.addFamilyContacts(addresses));
         }
     }
 

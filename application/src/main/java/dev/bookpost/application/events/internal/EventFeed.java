@@ -10,6 +10,7 @@ import dev.bookpost.domain.events.internal.EventRepository.Entry;
 import dev.bookpost.domain.events.internal.StudioEvent;
 import dev.bookpost.domain.events.internal.WebhookRepository;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.studio.StudioRepositories;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -87,11 +88,12 @@ public record EventFeed(Transactions transactions, Clock clock) {
 
     /** Runs the work in a transaction of its own. */
     <R> R call(Function<EventRepository, R> work) {
-        return transactions.call(tx -> work.apply(EventRepository.of(tx).orElseThrow(Refusal::notFound)));
+        return transactions.call(
+                tx -> work.apply(StudioRepositories.of(tx).events().orElseThrow(Refusal::notFound)));
     }
 
     void updateWebhook(Consumer<WebhookRepository> work) {
-        transactions.run(
-                tx -> EventRepository.of(tx).map(EventRepository::webhook).ifPresent(work));
+        transactions.run(tx ->
+                StudioRepositories.of(tx).events().map(EventRepository::webhook).ifPresent(work));
     }
 }

@@ -6,6 +6,7 @@ import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.CallRepository;
 import java.time.Clock;
 import java.time.Duration;
@@ -24,7 +25,8 @@ public record Calls(Transactions transactions, Clock clock) {
     /** Returns who missed a change in the filter's resource and period, with the most urgent first. */
     public List<CallRepository.Call> open(Member reader, Filter filter, int limit) {
         Access.toRead(reader);
-        return transactions.call(tx -> CallRepository.of(tx)
+        return transactions.call(tx -> StudioRepositories.of(tx)
+                .calls()
                 .map(calls -> new OpenCalls(tx, calls, clock.instant()).list(filter, limit))
                 .orElse(List.of()));
     }
@@ -46,14 +48,15 @@ public record Calls(Transactions transactions, Clock clock) {
                         .filter(news -> ids.contains(news.id()))
                         .forEach(untold::settle);
             }
-            CallRepository.of(tx).ifPresent(calls -> calls.close(memberId, ids));
+            StudioRepositories.of(tx).calls().ifPresent(calls -> calls.close(memberId, ids));
         });
     }
 
     /** Whether an email about a change to a session that is near has been delayed. */
     public boolean isAnyDelayed(Member reader) {
         Access.toRead(reader);
-        return transactions.call(tx -> CallRepository.of(tx)
+        return transactions.call(tx -> StudioRepositories.of(tx)
+                .calls()
                 .filter(calls -> calls.isAnyDelayed(clock.instant().plus(Untold.LEAD)))
                 .isPresent());
     }
@@ -63,7 +66,8 @@ public record Calls(Transactions transactions, Clock clock) {
         Access.toRead(reader);
         return memberIds.isEmpty()
                 ? Map.of()
-                : transactions.call(tx -> CallRepository.of(tx)
+                : transactions.call(tx -> StudioRepositories.of(tx)
+                        .calls()
                         .map(calls -> calls.familyContacts(memberIds))
                         .orElse(Map.of()));
     }
@@ -71,7 +75,8 @@ public record Calls(Transactions transactions, Clock clock) {
     /** Returns who is booked or waiting at the wanted times that have not ended, and has no working address. */
     public List<Member> withoutWorkingAddress(Member reader, Filter filter, Predicate<Slot> wanted) {
         Access.toRead(reader);
-        return transactions.call(tx -> CallRepository.of(tx)
+        return transactions.call(tx -> StudioRepositories.of(tx)
+                .calls()
                 .map(calls -> calls.withoutWorkingAddress(
                         filter, wanted.and(slot -> slot.end().isAfter(clock.instant()))))
                 .orElse(List.of()));
@@ -79,7 +84,8 @@ public record Calls(Transactions transactions, Clock clock) {
 
     /** Call it every hour. */
     public void cleanUp() {
-        transactions.run(tx -> CallRepository.of(tx)
+        transactions.run(tx -> StudioRepositories.of(tx)
+                .calls()
                 .ifPresent(calls -> calls.cleanUp(clock.instant().minus(KEPT_AFTER_THE_END))));
     }
 }

@@ -9,6 +9,7 @@ import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.CallRepository.Topic;
 import dev.bookpost.domain.studio.internal.NoticeRepository;
 import dev.bookpost.domain.studio.internal.NoticeRepository.BookedTime;
@@ -148,7 +149,7 @@ public record Announcements(Transactions transactions, BookingLifecycle lifecycl
     }
 
     private static NoticeRepository notices(Transaction tx) {
-        return NoticeRepository.of(tx).orElseThrow();
+        return StudioRepositories.of(tx).notices().orElseThrow();
     }
 
     private Untold untold(Transaction tx) {

@@ -6,7 +6,7 @@ import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.TimeRules;
-import dev.bookpost.domain.studio.internal.ScheduleRepository;
+import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.ScheduleRepository.Successor;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -29,7 +29,8 @@ record MoveDecision(
                 tx,
                 resource,
                 moves,
-                ScheduleRepository.of(tx)
+                StudioRepositories.of(tx)
+                        .schedules()
                         .map(stored -> stored.successors(resource.id()))
                         .orElse(List.of()),
                 now);
@@ -161,7 +162,8 @@ record MoveDecision(
     }
 
     private void store(Stream<Successor> successors) {
-        ScheduleRepository.of(tx)
+        StudioRepositories.of(tx)
+                .schedules()
                 .ifPresent(stored -> stored.replaceSuccessors(
                         resource.id(), successors.distinct().toList()));
     }

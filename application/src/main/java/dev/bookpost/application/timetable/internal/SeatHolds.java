@@ -6,7 +6,7 @@ import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.TimeRules;
-import dev.bookpost.domain.studio.internal.ScheduleRepository;
+import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.ScheduleRepository.Successor;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,7 +48,7 @@ record SeatHolds(Resource resource, List<Successor> holds, NavigableMap<Instant,
     private static SeatHolds read(Transaction tx, Resource resource, Filter bookings, Instant now) {
         Map<Slot, Integer> booked = tx.bookings().countLiveByTime(bookings);
         Set<Instant> starts = booked.keySet().stream().map(Slot::start).collect(Collectors.toSet());
-        List<Successor> holds = ScheduleRepository.of(tx).stream()
+        List<Successor> holds = StudioRepositories.of(tx).schedules().stream()
                 .flatMap(stored -> stored.successors(resource.id()).stream())
                 .filter(next ->
                         !next.cancelled() && starts.contains(next.oldStart()) && resource.hasSessionAt(next.newStart()))

@@ -10,6 +10,7 @@ import dev.bookpost.domain.member.MemberRepository;
 import dev.bookpost.domain.member.Passwords;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.member.Token;
+import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.text.Typed;
 import dev.bookpost.domain.token.internal.ApiToken;
 import dev.bookpost.domain.token.internal.ApiTokenNotice;
@@ -51,7 +52,7 @@ public record ApiTokens(Transactions transactions, Passwords passwords, Clock cl
                     .isEmpty()) {
                 throw wrongPassword();
             }
-            ApiTokenRepository tokens = ApiTokenRepository.of(tx).orElseThrow(Refusal::notFound);
+            ApiTokenRepository tokens = StudioRepositories.of(tx).apiTokens().orElseThrow(Refusal::notFound);
             tokens.all().stream()
                     .filter(old -> !old.isValid(token.createdAt()))
                     .forEach(old -> tokens.remove(old.id()));
@@ -95,7 +96,7 @@ public record ApiTokens(Transactions transactions, Passwords passwords, Clock cl
     /** Returns the token's owner with the token's role, or nothing if the token is unknown or has ended. */
     public Optional<Member> authenticate(String secret) {
         Instant now = clock.instant();
-        return transactions.call(tx -> ApiTokenRepository.of(tx).flatMap(tokens -> {
+        return transactions.call(tx -> StudioRepositories.of(tx).apiTokens().flatMap(tokens -> {
             Optional<ApiToken> found = tokens.find(Token.digest(secret)).filter(token -> token.isValid(now));
             found.filter(token -> token.lastUsedAt() == null
                             || !token.lastUsedAt().plus(USE_PRECISION).isAfter(now))
@@ -108,8 +109,10 @@ public record ApiTokens(Transactions transactions, Passwords passwords, Clock cl
     public List<ApiToken> list(Member operator) {
         Access.toChange(operator);
         return transactions
-                .call(tx ->
-                        ApiTokenRepository.of(tx).map(ApiTokenRepository::all).orElse(List.of()))
+                .call(tx -> StudioRepositories.of(tx)
+                        .apiTokens()
+                        .map(ApiTokenRepository::all)
+                        .orElse(List.of()))
                 .stream()
                 .filter(token -> token.isValid(clock.instant()))
                 .toList();
@@ -125,8 +128,10 @@ public record ApiTokens(Transactions transactions, Passwords passwords, Clock cl
 
     public void revoke(Member operator, UUID id) {
         Access.toChange(operator);
-        if (!transactions.call(
-                tx -> ApiTokenRepository.of(tx).orElseThrow(Refusal::notFound).remove(id))) {
+        if (!transactions.call(tx -> StudioRepositories.of(tx)
+                .apiTokens()
+                .orElseThrow(Refusal::notFound)
+                .remove(id))) {
             throw Refusal.notFound();
         }
     }

@@ -5,8 +5,8 @@ import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.BookingWindow;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
-import dev.bookpost.domain.studio.internal.ScheduleRepository;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
 import java.time.Instant;
 import org.jspecify.annotations.NullMarked;
@@ -41,7 +41,9 @@ public final class WaitlistTimes {
     public static WaitlistEntry follow(Transaction tx, Resource resource, WaitlistEntry entry) {
         Slot session = ChangePolicy.currentTime(resource, entry.slot());
         if (!session.equals(entry.slot())) {
-            ScheduleRepository.of(tx).ifPresent(stored -> stored.resizeWaitlistEntry(entry.id(), session.end()));
+            StudioRepositories.of(tx)
+                    .schedules()
+                    .ifPresent(stored -> stored.resizeWaitlistEntry(entry.id(), session.end()));
         }
         return new WaitlistEntry(
                 entry.id(), entry.resourceId(), entry.memberId(), session, entry.note(), entry.position());

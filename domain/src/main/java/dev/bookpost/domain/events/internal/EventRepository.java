@@ -1,10 +1,7 @@
 package dev.bookpost.domain.events.internal;
 
-import dev.bookpost.domain.Transaction;
-import dev.bookpost.domain.studio.StudioRepositories;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 
@@ -17,22 +14,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public interface EventRepository {
-    /** Implemented by the {@link StudioRepositories} of a store that has this repository. */
-    interface Provider {
-        EventRepository events();
-    }
-
-    /** A store that was written for an earlier release has none. */
-    static Optional<EventRepository> of(Transaction tx) {
-        return StudioRepositories.of(tx) instanceof Provider provider
-                ? Optional.of(provider.events())
-                : Optional.empty();
-    }
-
-    /** Writes an event in the transaction of its change. */
-    static void record(Transaction tx, StudioEvent event) {
-        of(tx).ifPresent(events -> events.add(event));
-    }
 
     /** An event that has its place in the feed. */
     record Entry(EventCursor cursor, StudioEvent event) {}

@@ -23,17 +23,6 @@ import org.jspecify.annotations.Nullable;
 /** Follows the emails about the studio's changes, so that staff can call the members whom they did not reach. */
 @NullMarked
 public interface CallRepository {
-    /** Implemented by the {@link StudioRepositories} of a store that has this repository. */
-    interface Provider {
-        CallRepository calls();
-    }
-
-    /** A store that was written for an earlier release has none. */
-    static Optional<CallRepository> of(Transaction tx) {
-        return StudioRepositories.of(tx) instanceof Provider provider
-                ? Optional.of(provider.calls())
-                : Optional.empty();
-    }
 
     /** What happened to a member's time. */
     enum Topic {
@@ -107,7 +96,7 @@ public interface CallRepository {
      */
     static void follow(Transaction tx, Member member, @Nullable UUID reference, List<Change> changes) {
         if (!changes.isEmpty()) {
-            of(tx).ifPresent(calls -> calls.add(member, reference, changes));
+            StudioRepositories.of(tx).calls().ifPresent(calls -> calls.add(member, reference, changes));
         }
     }
 

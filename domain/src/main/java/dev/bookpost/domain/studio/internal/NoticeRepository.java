@@ -1,18 +1,15 @@
 package dev.bookpost.domain.studio.internal;
 
-import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.CallRepository.Topic;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
@@ -21,17 +18,6 @@ import org.jspecify.annotations.Nullable;
 /** Stores what members know about the sessions that they have booked. Write only while the resource is locked. */
 @NullMarked
 public interface NoticeRepository {
-    /** Implemented by the {@link StudioRepositories} of a store that has this repository. */
-    interface Provider {
-        NoticeRepository notices();
-    }
-
-    /** A store that was written for an earlier release has none. */
-    static Optional<NoticeRepository> of(Transaction tx) {
-        return StudioRepositories.of(tx) instanceof Provider provider
-                ? Optional.of(provider.notices())
-                : Optional.empty();
-    }
 
     /**
      * What was last announced about a booking, by email or through the call list.

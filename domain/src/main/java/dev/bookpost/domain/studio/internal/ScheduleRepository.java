@@ -1,28 +1,14 @@
 package dev.bookpost.domain.studio.internal;
 
-import dev.bookpost.domain.Transaction;
-import dev.bookpost.domain.studio.StudioRepositories;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 
 /** Stores what edits to a resource have left for staff to decide. Write only while the resource is locked. */
 @NullMarked
 public interface ScheduleRepository {
-    /** Implemented by the {@link StudioRepositories} of a store that has this repository. */
-    interface Provider {
-        ScheduleRepository schedules();
-    }
-
-    /** A store that was written for an earlier release has none. */
-    static Optional<ScheduleRepository> of(Transaction tx) {
-        return StudioRepositories.of(tx) instanceof Provider provider
-                ? Optional.of(provider.schedules())
-                : Optional.empty();
-    }
 
     /**
      * A session that a dropped one may have become. The two starts are equal while there is none.

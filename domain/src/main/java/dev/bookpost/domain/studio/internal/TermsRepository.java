@@ -1,7 +1,5 @@
 package dev.bookpost.domain.studio.internal;
 
-import dev.bookpost.domain.Transaction;
-import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.BookingTerms.Mark;
 import java.time.Instant;
 import java.util.Collection;
@@ -18,16 +16,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public interface TermsRepository {
-
-    /** Implemented by the {@link StudioRepositories} of a store that has this repository. */
-    interface Provider {
-        TermsRepository terms();
-    }
-
-    /** In a store written for an earlier release, every booking follows its resource's current rules. */
-    static TermsRepository of(Transaction tx) {
-        return StudioRepositories.of(tx) instanceof Provider provider ? provider.terms() : new UnrecordedTerms();
-    }
 
     default BookingTerms find(UUID bookingId) {
         return findAll(List.of(bookingId)).getOrDefault(bookingId, BookingTerms.NONE);

@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Stands in for a store that has nowhere to keep terms. */
 @NullMarked
-final class UnrecordedTerms implements TermsRepository {
+public final class UnrecordedTerms implements TermsRepository {
     @Override
     public Map<UUID, BookingTerms> findAll(Collection<UUID> bookingIds) {
         return Map.of();

@@ -2,8 +2,8 @@ package dev.bookpost.tests.studio;
 
 import dev.bookpost.application.events.internal.EventFeed;
 import dev.bookpost.domain.Transaction;
-import dev.bookpost.domain.events.internal.EventRepository;
 import dev.bookpost.domain.events.internal.StudioEvent;
+import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.tests.Client;
 import dev.bookpost.tests.Client.Answer;
 import dev.bookpost.tests.booking.TestStudio;
@@ -35,7 +35,7 @@ abstract class EventsFixture {
 
     static String addEvent(Transaction tx) {
         StudioEvent event = StudioEvent.resourceUpdated(UUID.randomUUID(), CLOCK.now);
-        EventRepository.record(tx, event);
+        StudioRepositories.of(tx).addEvent(event);
         return event.id().toString();
     }
 
