@@ -17,7 +17,7 @@ import dev.bookpost.domain.outbox.DeliveryFigures;
 import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.RelayState;
-import dev.bookpost.domain.outbox.internal.SendingEvidence;
+import dev.bookpost.domain.outbox.internal.Heartbeat;
 import dev.bookpost.persistence.outbox.internal.ReportRenewal;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.util.List;
@@ -88,11 +88,11 @@ final class DispatcherReports {
                 .convertFrom(dispatchers -> StoreConventions.worstOf(dispatchers.map(mapping(MailDesk.Relay::new))));
     }
 
-    static List<SendingEvidence.Heartbeat> heartbeats(DSLContext db) {
+    static List<Heartbeat> heartbeats(DSLContext db) {
         return db.select(STATE.convertFrom(RelayState::valueOf), field(OUTBOX_DISPATCHER.SEEN_AT.gt(currentInstant())))
                 .from(OUTBOX_DISPATCHER)
                 .where(IS_RUNNING)
-                .fetch(mapping(SendingEvidence.Heartbeat::new));
+                .fetch(mapping(Heartbeat::new));
     }
 
     static SelectField<DeliveryFigures> figures() {

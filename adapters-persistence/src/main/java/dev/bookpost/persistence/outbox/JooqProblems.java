@@ -17,9 +17,9 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.internal.DelayRule;
-import dev.bookpost.domain.outbox.internal.SendingEvidence;
+import dev.bookpost.domain.outbox.internal.FailureStart;
+import dev.bookpost.domain.outbox.internal.Heartbeat;
 import dev.bookpost.domain.outbox.internal.UndeliveredEmail;
-import dev.bookpost.domain.outbox.internal.UndeliveredEmails;
 import dev.bookpost.persistence.outbox.internal.StoredJson;
 import java.time.Instant;
 import java.util.LinkedHashSet;
@@ -40,7 +40,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Finds recent problems in PostgreSQL. */
 @NullMarked
-record JooqProblems(DSLContext db) implements ProblemRepository, UndeliveredEmails, SendingEvidence {
+record JooqProblems(DSLContext db) implements ProblemRepository {
     private static final DayToSecond DELAY = DayToSecond.valueOf(DelayedEmails.AFTER);
 
     @Override

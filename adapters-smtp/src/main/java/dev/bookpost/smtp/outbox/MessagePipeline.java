@@ -17,7 +17,6 @@ import dev.bookpost.smtp.outbox.internal.mime.EncodedBody;
 import dev.bookpost.smtp.outbox.internal.mime.RepeatableMessage;
 import dev.bookpost.smtp.outbox.internal.mime.StreamProviderLoader;
 import dev.bookpost.smtp.outbox.internal.mime.TextEncoding;
-import dev.bookpost.smtp.outbox.internal.mime.WithoutIdempotencyKey;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
 import jakarta.mail.internet.MimeMessage;
@@ -55,6 +54,15 @@ final class MessagePipeline implements AutoCloseable {
         T take(AddressedMessage message) throws IOException, MessagingException;
     }
 
+    /** Which attempts to send an email must have the same bytes. See {@link RepeatableMessage}. */
+    enum Repeatability {
+        NONE,
+        /** No provider compares the attempts, so each text can get its {@link TextEncoding}. */
+        WITHIN_RELEASE,
+        /** Keeps the composer's encoding: a retry after an upgrade must have the bytes that its idempotency key was used with. */
+        ACROSS_RELEASES
+    }
+
     private final Composer composer;
     private final @Nullable EmailAddress sender;
     private final SmtpOptions options;
@@ -71,22 +79,19 @@ final class MessagePipeline implements AutoCloseable {
     @SuppressWarnings("ThreadLocalUsage") // It is removed after each email.
     private final ThreadLocal<Transfer<?>> current = new ThreadLocal<>();
 
-    /**
-     * @param isRepeatable whether every attempt must have the same bytes; see {@link RepeatableMessage}
-     * @param sharesIds whether the copies of a message have one Message-ID; see {@link CombinedSends#sharedCodeOf}
-     */
+    /** @param sharesIds whether the copies of a message have one Message-ID; see {@link CombinedSends#sharedCodeOf} */
     MessagePipeline(
             Composer composer,
             @Nullable EmailAddress sender,
             SmtpOptions options,
-            boolean isRepeatable,
+            Repeatability repeatability,
             boolean sharesIds) {
         this.sharesIds = sharesIds;
         this.composer = composer;
         this.sender = sender;
         this.options = options;
-        this.isRepeatable = isRepeatable;
-        keepsEncoding = isRepeatable && !(composer instanceof WithoutIdempotencyKey);
+        isRepeatable = repeatability != Repeatability.NONE;
+        keepsEncoding = repeatability == Repeatability.ACROSS_RELEASES;
         mailer = newMailerIfCompatible();
     }
 

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.util.ByteArrayBuilder;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.internal.IncompatibleLibraryError;
+import dev.bookpost.domain.outbox.internal.Internal;
+import dev.bookpost.smtp.outbox.MessagePipeline.Repeatability;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
@@ -25,7 +27,7 @@ public final class MessageWriter {
 
     /** @param sender the default sender, or null if every message has its own */
     public MessageWriter(Composer composer, @Nullable EmailAddress sender, SmtpOptions options) {
-        this(new MessagePipeline(composer, sender, options, true, false));
+        this(new MessagePipeline(composer, sender, options, Repeatability.ACROSS_RELEASES, false));
     }
 
     private MessageWriter(MessagePipeline messages) {
@@ -34,7 +36,14 @@ public final class MessageWriter {
 
     /** Returns a writer whose messages have a Date header, and so may differ between attempts. */
     public static MessageWriter withDates(Composer composer, @Nullable EmailAddress sender, SmtpOptions options) {
-        return new MessageWriter(new MessagePipeline(composer, sender, options, false, false));
+        return new MessageWriter(new MessagePipeline(composer, sender, options, Repeatability.NONE, false));
+    }
+
+    /** Returns a writer for a provider that does not compare attempts, so that each text gets the encoding that suits it. */
+    @Internal
+    public static MessageWriter withoutIdempotencyKey(
+            Composer composer, @Nullable EmailAddress sender, SmtpOptions options) {
+        return new MessageWriter(new MessagePipeline(composer, sender, options, Repeatability.WITHIN_RELEASE, false));
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendOutcome.Unsendable;
 import dev.bookpost.domain.outbox.SendReceipt;
 import dev.bookpost.domain.outbox.SendRequest;
+import dev.bookpost.smtp.outbox.MessagePipeline.Repeatability;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -58,7 +59,8 @@ public final class SmtpMailGateway implements MailGateway, AutoCloseable {
         this.provider = provider;
         this.relay = relay;
         combines = features.combinedRecipients() && provider.takesCombinedRecipients();
-        messages = new MessagePipeline(composer, sender, options, provider.needsRepeatableMessages(), combines);
+        Repeatability repeatability = provider.needsRepeatableMessages() ? Repeatability.ACROSS_RELEASES : Repeatability.NONE;
+        messages = new MessagePipeline(composer, sender, options, repeatability, combines);
         connections = new SmtpConnectionPool(
                 relay, sender, deadline, options, provider, new Pipelining(features.pipelining(), nanoTime), nanoTime);
         combined = new CombinedSends(messages, connections);

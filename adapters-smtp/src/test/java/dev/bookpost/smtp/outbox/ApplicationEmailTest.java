@@ -7,6 +7,7 @@ import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.smtp.BookpostComposer;
+import dev.bookpost.smtp.outbox.MessagePipeline.Repeatability;
 import jakarta.mail.Multipart;
 import jakarta.mail.Session;
 import jakarta.mail.internet.InternetAddress;
@@ -104,7 +105,8 @@ class ApplicationEmailTest {
     /** Without this property, Jakarta Mail asks the resolver for each email, which is slow if the machine's name is unknown. */
     @Test
     void composing_does_not_look_up_the_name_of_this_machine() {
-        try (MessagePipeline pipeline = new MessagePipeline(LIBRARY, Wire.SENDER, SmtpOptions.DEFAULT, false, false)) {
+        try (MessagePipeline pipeline =
+                new MessagePipeline(LIBRARY, Wire.SENDER, SmtpOptions.DEFAULT, Repeatability.NONE, false)) {
             for (Mail mail : List.of(from(null), Wire.prebuilt("Subject: Hi\r\n\r\nHi\r\n"))) {
                 Session session = pipeline.run(
                                 mail,

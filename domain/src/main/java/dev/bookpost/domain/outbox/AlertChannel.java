@@ -1,5 +1,6 @@
 package dev.bookpost.domain.outbox;
 
+import dev.bookpost.domain.outbox.internal.Internal;
 import java.io.IOException;
 import org.jspecify.annotations.NullMarked;
 
@@ -17,4 +18,25 @@ public interface AlertChannel {
      * @throws IOException if the message was not delivered, so that it is tried again later
      */
     void post(String message) throws IOException;
+
+    /**
+     * Posts the message, and returns the receiver's answer without any secrets. By default the answer is empty.
+     *
+     * @hidden
+     */
+    @Internal
+    default String postForAnswer(String message) throws IOException {
+        post(message);
+        return "";
+    }
+
+    /**
+     * Whether the console may show this channel's errors. Those of an application's own channel may quote a secret URL.
+     *
+     * @hidden
+     */
+    @Internal
+    default boolean redactsErrors() {
+        return false;
+    }
 }

@@ -1,8 +1,14 @@
 package dev.bookpost.domain.outbox;
 
+import dev.bookpost.domain.outbox.internal.FailureStart;
+import dev.bookpost.domain.outbox.internal.Heartbeat;
+import dev.bookpost.domain.outbox.internal.Internal;
+import dev.bookpost.domain.outbox.internal.UndeliveredEmail;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -40,4 +46,56 @@ public interface ProblemRepository {
 
     /** Returns the logs of these emails, finished or not, in any order. */
     List<List<Attempt>> logsOf(List<UUID> ids);
+
+    /**
+     * Returns the emails whose first bounce, or failure at the provider, was recorded after this time. Complaints are left out. It reads
+     * only the newest {@link #MOST_SEARCHED} bounces and complaints.
+     */
+    @Internal
+    default List<UndeliveredEmail> bouncedAfter(Instant time) {
+        return List.of();
+    }
+
+    /** Returns the emails that were discarded after this time because their address is suppressed. */
+    @Internal
+    default List<UndeliveredEmail> suppressedAfter(Instant time) {
+        return List.of();
+    }
+
+    /** Returns both the bounced and the suppressed emails. */
+    @Internal
+    default List<UndeliveredEmail> undeliveredAfter(Instant time) {
+        return Stream.concat(bouncedAfter(time).stream(), suppressedAfter(time).stream())
+                .toList();
+    }
+
+    /** Returns the recipients of these dead emails, so that all losses to one address can be counted as one mailbox. */
+    @Internal
+    default Map<UUID, String> recipientsOfDead(List<UUID> ids) {
+        return Map.of();
+    }
+
+    /** Counts the emails that were sent in this period and have not bounced, up to the limit. */
+    @Internal
+    default int countDelivered(Instant from, Instant to, int limit) {
+        return limit; // without a count, losses must not seem to outnumber deliveries
+    }
+
+    /** Returns the latest report of each running dispatcher. */
+    @Internal
+    default List<Heartbeat> heartbeats() {
+        return List.of();
+    }
+
+    /** Whether any process is known to have sent an email after this time. */
+    @Internal
+    default boolean hasSentAfter(Instant time) {
+        return false;
+    }
+
+    /** Returns when each email that waits for a failure first failed, in any order. A store may read only a large sample. */
+    @Internal
+    default List<FailureStart> failureStarts() {
+        return List.of();
+    }
 }

@@ -7,9 +7,9 @@ import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.internal.DelayRule;
-import dev.bookpost.domain.outbox.internal.SendingEvidence;
+import dev.bookpost.domain.outbox.internal.FailureStart;
+import dev.bookpost.domain.outbox.internal.Heartbeat;
 import dev.bookpost.domain.outbox.internal.UndeliveredEmail;
-import dev.bookpost.domain.outbox.internal.UndeliveredEmails;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The recent problems of a {@link SimulatedStore}. */
-final class SimulatedProblems implements ProblemRepository, UndeliveredEmails, SendingEvidence {
+final class SimulatedProblems implements ProblemRepository {
     private record End(SimulatedEmail email, Instant at) {}
 
     private final SimulatedStore store;

@@ -19,7 +19,7 @@ import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.WaitRepository;
-import dev.bookpost.domain.outbox.internal.SendingEvidence;
+import dev.bookpost.domain.outbox.internal.Heartbeat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -298,10 +298,9 @@ final class SimulatedStore implements OutboxStore, OutboxRepository, DeliveryRep
         return false;
     }
 
-    List<SendingEvidence.Heartbeat> heartbeats() {
+    List<Heartbeat> heartbeats() {
         return running()
-                .map(id -> new SendingEvidence.Heartbeat(
-                        relays.get(id).state(), seenAt.get(id).isAfter(now())))
+                .map(id -> new Heartbeat(relays.get(id).state(), seenAt.get(id).isAfter(now())))
                 .toList();
     }
 

@@ -9,7 +9,7 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.WaitRepository;
 import dev.bookpost.domain.outbox.WaitRepository.Wait;
 import dev.bookpost.domain.outbox.internal.DelayRule;
-import dev.bookpost.domain.outbox.internal.SendingEvidence.FailureStart;
+import dev.bookpost.domain.outbox.internal.FailureStart;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

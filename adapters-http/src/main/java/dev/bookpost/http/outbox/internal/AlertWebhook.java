@@ -2,7 +2,8 @@ package dev.bookpost.http.outbox.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.bookpost.application.outbox.internal.alerts.AnsweringChannel;
+import dev.bookpost.application.outbox.internal.alerts.SlowRetryException;
+import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.internal.AlertText;
 import java.io.IOException;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Posts alerts to a chat service. The URL is a secret, so no answer or error contains more of it than the host. */
 @NullMarked
-public final class AlertWebhook implements AnsweringChannel {
+public final class AlertWebhook implements AlertChannel {
     private static final Duration TIME_TO_CONNECT = Duration.ofSeconds(10);
 
     /** Just below the 30 seconds for which other processes leave an alert to this one. */
@@ -43,7 +44,17 @@ public final class AlertWebhook implements AnsweringChannel {
     }
 
     @Override
-    public String exchange(String message) throws IOException {
+    public void post(String message) throws IOException {
+        postForAnswer(message);
+    }
+
+    @Override
+    public boolean redactsErrors() {
+        return true;
+    }
+
+    @Override
+    public String postForAnswer(String message) throws IOException {
         String text = ("Bookpost: " + AlertText.inert(message) + "\n" + consoleUrl).strip();
         HttpRequest request = HttpRequest.newBuilder(url)
                 .header("Content-Type", "application/json")

@@ -5,9 +5,9 @@ import dev.bookpost.domain.outbox.OutboxActivity;
 import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.internal.FailureStart;
 import dev.bookpost.domain.outbox.internal.Impact;
 import dev.bookpost.domain.outbox.internal.NoServer;
-import dev.bookpost.domain.outbox.internal.SendingEvidence;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.EnumSet;
@@ -123,10 +123,9 @@ final class Drain {
 
     /** Emails that a failure has put back for a second are not due meanwhile. */
     private boolean hasJustFailed() {
-        return store.readProblems(problems -> problems instanceof SendingEvidence evidence
-                        && evidence.failureStarts().stream()
-                                .map(SendingEvidence.FailureStart::at)
-                                .anyMatch(problems.now().minus(BRIEF_FAILURE)::isBefore))
+        return store.readProblems(problems -> problems.failureStarts().stream()
+                        .map(FailureStart::at)
+                        .anyMatch(problems.now().minus(BRIEF_FAILURE)::isBefore))
                 .orElse(false);
     }
 

@@ -3,7 +3,6 @@ package dev.bookpost.domain.outbox.internal;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.RelayState;
-import dev.bookpost.domain.outbox.internal.SendingEvidence.FailureStart;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -33,49 +32,47 @@ public enum Impact {
     /** Judges statistics that look like a stop. */
     public static Impact of(MailDesk.Stats stats, ProblemRepository problems) {
         RelayState state = stats.relay().state();
-        if (!(problems instanceof SendingEvidence evidence)
-                || state == RelayState.UNKNOWN
-                || state == RelayState.KEY_MISSING) {
+        if (state == RelayState.UNKNOWN || state == RelayState.KEY_MISSING) {
             return ALL_EMAILS;
         }
         if (state.isUp()) {
-            return waitsForPoll(stats, evidence) ? UNTIL_NEXT_POLL : ALL_EMAILS;
+            return waitsForPoll(stats, problems) ? UNTIL_NEXT_POLL : ALL_EMAILS;
         }
-        if (state == RelayState.REJECTING && hasSentSinceRefusalsBegan(evidence)) {
+        if (state == RelayState.REJECTING && hasSentSinceRefusalsBegan(problems)) {
             return SOME_EMAILS;
         }
-        return isAnotherSending(stats, evidence, problems.now()) ? ONE_PROCESS : ALL_EMAILS;
+        return isAnotherSending(stats, problems, problems.now()) ? ONE_PROCESS : ALL_EMAILS;
     }
 
     /** When the server blames itself, one new email is enough for a stop, however many older ones are waiting. */
-    private static boolean hasSentSinceRefusalsBegan(SendingEvidence evidence) {
-        List<FailureStart> failures = evidence.failureStarts();
+    private static boolean hasSentSinceRefusalsBegan(ProblemRepository problems) {
+        List<FailureStart> failures = problems.failureStarts();
         return Stream.of(
                         startOfLatestFailures(IN_A_ROW, failures.stream()),
                         startOfLatestFailures(1, failures.stream().filter(FailureStart::isServerError)))
                 .flatMap(Optional::stream)
                 .max(Comparator.naturalOrder())
-                .filter(evidence::hasSentAfter)
+                .filter(problems::hasSentAfter)
                 .isPresent();
     }
 
-    private static boolean waitsForPoll(MailDesk.Stats stats, SendingEvidence evidence) {
+    private static boolean waitsForPoll(MailDesk.Stats stats, ProblemRepository problems) {
         return stats.relay().state() == RelayState.REACHABLE
                 && stats.sending() + stats.published() == 0
-                && evidence.heartbeats().stream().anyMatch(SendingEvidence.Heartbeat::isResting);
+                && problems.heartbeats().stream().anyMatch(Heartbeat::isResting);
     }
 
     /** A healthy report alone proves nothing, because an idle dispatcher or a Kafka publisher has not tried the mail server. */
-    private static boolean isAnotherSending(MailDesk.Stats stats, SendingEvidence evidence, Instant now) {
-        if (evidence.heartbeats().stream().noneMatch(each -> each.state().isUp())
-                || !evidence.hasSentAfter(stats.relay().since())) {
+    private static boolean isAnotherSending(MailDesk.Stats stats, ProblemRepository problems, Instant now) {
+        if (problems.heartbeats().stream().noneMatch(each -> each.state().isUp())
+                || !problems.hasSentAfter(stats.relay().since())) {
             return false;
         }
         boolean isNothingLeftBehind = stats.due() + stats.published() == 0
-                && startOfLatestFailures(1, evidence.failureStarts().stream())
-                        .map(evidence::hasSentAfter)
+                && startOfLatestFailures(1, problems.failureStarts().stream())
+                        .map(problems::hasSentAfter)
                         .orElse(true);
-        return isNothingLeftBehind || evidence.hasSentAfter(now.minus(Duration.ofMinutes(1)));
+        return isNothingLeftBehind || problems.hasSentAfter(now.minus(Duration.ofMinutes(1)));
     }
 
     /** Takes the emails that began to fail most recently, and returns when the first of them did. */

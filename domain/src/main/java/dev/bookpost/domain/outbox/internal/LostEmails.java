@@ -31,9 +31,8 @@ public record LostEmails(
                 .filter(death -> death.reason() == Reason.NO_SUCH_ADDRESS)
                 .map(Death::id)
                 .toList();
-        Map<UUID, String> addresses =
-                !ids.isEmpty() && problems instanceof UndeliveredEmails store ? store.recipientsOfDead(ids) : Map.of();
-        return new LostEmails(deaths, addresses, problems.expiredAfter(time), UndeliveredEmails.after(problems, time));
+        Map<UUID, String> addresses = ids.isEmpty() ? Map.of() : problems.recipientsOfDead(ids);
+        return new LostEmails(deaths, addresses, problems.expiredAfter(time), problems.undeliveredAfter(time));
     }
 
     /** Leaves out the losses that were recorded after this time. */

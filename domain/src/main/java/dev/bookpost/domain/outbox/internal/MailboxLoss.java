@@ -39,12 +39,11 @@ public record MailboxLoss(String mailbox, Instant finishedAt, Instant at) {
                 .stream()
                 .sorted()
                 .toList();
-        return problems instanceof UndeliveredEmails store
-                && (outnumberDeliveries(times, Duration.ofHours(1), store)
-                        || outnumberDeliveries(times, Duration.ofDays(1), store));
+        return outnumberDeliveries(times, Duration.ofHours(1), problems)
+                || outnumberDeliveries(times, Duration.ofDays(1), problems);
     }
 
-    private static boolean outnumberDeliveries(List<Instant> times, Duration period, UndeliveredEmails store) {
+    private static boolean outnumberDeliveries(List<Instant> times, Duration period, ProblemRepository problems) {
         int most = 0;
         Instant end = Instant.EPOCH;
         int first = 0;
@@ -58,11 +57,11 @@ public record MailboxLoss(String mailbox, Instant finishedAt, Instant at) {
             }
         }
         int latest = times.size() - first;
-        return outnumberDeliveries(most, end, period, store)
-                || (latest < most && outnumberDeliveries(latest, times.getLast(), period, store));
+        return outnumberDeliveries(most, end, period, problems)
+                || (latest < most && outnumberDeliveries(latest, times.getLast(), period, problems));
     }
 
-    private static boolean outnumberDeliveries(int losses, Instant end, Duration period, UndeliveredEmails store) {
-        return losses >= SEVERAL && store.countDelivered(end.minus(period), end.plus(LOOK_AHEAD), losses) < losses;
+    private static boolean outnumberDeliveries(int losses, Instant end, Duration period, ProblemRepository problems) {
+        return losses >= SEVERAL && problems.countDelivered(end.minus(period), end.plus(LOOK_AHEAD), losses) < losses;
     }
 }

@@ -9,9 +9,7 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.internal.Losses;
-import dev.bookpost.domain.outbox.internal.SendingEvidence;
 import dev.bookpost.domain.outbox.internal.UndeliveredEmail;
-import dev.bookpost.domain.outbox.internal.UndeliveredEmails;
 import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.outbox.OutboxConsole;
 import java.lang.reflect.Proxy;
@@ -115,7 +113,7 @@ abstract class LargeConsoleContract extends StoreFixture {
         database.store.bounces().add(commit(welcome(ANN)), BounceType.SOFT, "5.7.26");
         database.passTime(Duration.ofMinutes(1));
         Supplier<List<UndeliveredEmail>> found = () -> database.store
-                .readProblems(problems -> UndeliveredEmails.after(problems, Instant.EPOCH))
+                .readProblems(problems -> problems.undeliveredAfter(Instant.EPOCH))
                 .orElseThrow();
 
         IntStream.range(0, 9).forEach(batch -> database.addComplaints());
@@ -210,9 +208,9 @@ abstract class LargeConsoleContract extends StoreFixture {
                 .map(problems -> List.of(
                         Losses.since(problems, longAgo),
                         problems.delayedAfter(longAgo),
-                        ((UndeliveredEmails) problems).countDelivered(longAgo, Instant.now(), 100),
-                        ((SendingEvidence) problems).hasSentAfter(longAgo),
-                        ((SendingEvidence) problems).failureStarts(),
+                        problems.countDelivered(longAgo, Instant.now(), 100),
+                        problems.hasSentAfter(longAgo),
+                        problems.failureStarts(),
                         problems.sentLate(longAgo, longAgo))));
         assertThat(reads.get()).isPositive();
         byPage.put("a report about all of them", reads.get());

@@ -16,9 +16,9 @@ import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.internal.DelayRule;
-import dev.bookpost.domain.outbox.internal.SendingEvidence;
+import dev.bookpost.domain.outbox.internal.FailureStart;
+import dev.bookpost.domain.outbox.internal.Heartbeat;
 import dev.bookpost.domain.outbox.internal.UndeliveredEmail;
-import dev.bookpost.domain.outbox.internal.UndeliveredEmails;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Finds recent problems in MySQL, MariaDB and H2, where {@code next_attempt_at} is the time at which an email ended. */
 @NullMarked
-record MysqlProblems(DSLContext db) implements ProblemRepository, UndeliveredEmails, SendingEvidence {
+record MysqlProblems(DSLContext db) implements ProblemRepository {
     @Override
     public Instant now() {
         return db.fetchValue(Sql.NOW);

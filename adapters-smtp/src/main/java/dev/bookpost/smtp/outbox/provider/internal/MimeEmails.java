@@ -8,14 +8,11 @@ import dev.bookpost.domain.outbox.internal.ComposedEmails;
 import dev.bookpost.domain.outbox.internal.ComposedEmails.UnsendableException;
 import dev.bookpost.domain.outbox.internal.Envelope;
 import dev.bookpost.smtp.outbox.Composer;
-import dev.bookpost.smtp.outbox.EmailComposer;
 import dev.bookpost.smtp.outbox.MessageWriter;
 import dev.bookpost.smtp.outbox.SmtpOptions;
 import dev.bookpost.smtp.outbox.internal.Payloads;
 import dev.bookpost.smtp.outbox.internal.mime.HeaderText;
 import dev.bookpost.smtp.outbox.internal.mime.StoredMessage;
-import dev.bookpost.smtp.outbox.internal.mime.WithoutIdempotencyKey;
-import jakarta.mail.MessagingException;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
@@ -25,7 +22,6 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.simplejavamail.api.email.EmailPopulatingBuilder;
 
 /** Composes each email as for SMTP, and takes the message apart again for providers that accept no MIME. */
 @NullMarked
@@ -36,8 +32,8 @@ final class MimeEmails implements ComposedEmails {
     private final @Nullable EmailAddress envelopeFrom;
 
     MimeEmails(Composer composer, @Nullable EmailAddress sender, SmtpOptions options) {
-        signed = new MessageWriter(
-                composer instanceof EmailComposer emails ? new ForSes(emails) : composer, sender, options);
+        // SES, the only API that takes MIME, delivers the message in the encoding that it was given.
+        signed = MessageWriter.withoutIdempotencyKey(composer, sender, options);
         unsigned = new MessageWriter(
                 composer, sender, new SmtpOptions(Duration.ZERO, null, options.replyTo(), null, null, List.of()));
         envelopeFrom = options.envelopeFrom();
@@ -87,23 +83,5 @@ final class MimeEmails implements ComposedEmails {
 
     private static UnsendableException unsendable(IOException logged) {
         return new UnsendableException(String.valueOf(logged.getMessage()));
-    }
-
-    /** SES, the only API that takes MIME, delivers the message in the encoding that it was given. */
-    private record ForSes(EmailComposer composer) implements EmailComposer, WithoutIdempotencyKey {
-        @Override
-        public EmailPopulatingBuilder describe(Mail mail) throws IOException {
-            return composer.describe(mail);
-        }
-
-        @Override
-        public Optional<MimeMessage> prebuilt(Mail mail) throws IOException, MessagingException {
-            return composer.prebuilt(mail);
-        }
-
-        @Override
-        public String spellingOf(EmailAddress configured) {
-            return composer.spellingOf(configured);
-        }
     }
 }

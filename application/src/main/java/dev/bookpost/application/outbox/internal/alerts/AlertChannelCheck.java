@@ -43,17 +43,10 @@ public record AlertChannelCheck(AlertChannel channel, AlertRepository store, Ins
     private Result post() {
         log.warn("Alert: {}", TEXT);
         try {
-            if (channel instanceof AnsweringChannel webhook) {
-                return new Result(true, webhook.exchange(TEXT));
-            }
-            channel.post(TEXT);
-            return new Result(true, "");
+            return new Result(true, channel.postForAnswer(TEXT));
         } catch (IOException | RuntimeException e) {
-            log.warn(
-                    "Could not deliver a test alert: {}",
-                    channel instanceof AnsweringChannel ? e.getMessage() : e.toString());
-            // The error of an application's own channel may quote a secret URL.
-            return new Result(false, channel instanceof AnsweringChannel ? String.valueOf(e.getMessage()) : "");
+            log.warn("Could not deliver a test alert: {}", channel.redactsErrors() ? e.getMessage() : e.toString());
+            return new Result(false, channel.redactsErrors() ? String.valueOf(e.getMessage()) : "");
         }
     }
 }

@@ -103,7 +103,7 @@ public final class AlertPoster {
         Instant now = clock.instant();
         failingSince = requireNonNullElse(failingSince, now);
         Duration failingFor = Duration.between(failingSince, now);
-        Duration wait = failure instanceof AnsweringChannel.SlowRetryException
+        Duration wait = failure instanceof SlowRetryException
                 ? failingFor.plus(SHORTEST_WAIT)
                 : failingFor.minus(QUICK_RETRIES_FOR);
         nextTry = now.plus(Collections.min(List.of(wait, LONGEST_WAIT)));

@@ -29,7 +29,6 @@ import dev.bookpost.domain.outbox.internal.Losses;
 import dev.bookpost.domain.outbox.internal.QuotedLinks;
 import dev.bookpost.domain.outbox.internal.RequeueRule;
 import dev.bookpost.domain.outbox.internal.UndeliveredEmail;
-import dev.bookpost.domain.outbox.internal.UndeliveredEmails;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
@@ -217,7 +216,7 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
     /** Returns the newest emails that bounced, that their provider did not send, or whose address was suppressed. */
     public List<UUID> undeliveredIds() {
         return transactions.manage(desk -> desk.problems().stream()
-                .flatMap(problems -> UndeliveredEmails.after(problems, Instant.EPOCH).stream())
+                .flatMap(problems -> problems.undeliveredAfter(Instant.EPOCH).stream())
                 .map(UndeliveredEmail::id)
                 .toList());
     }

@@ -79,7 +79,7 @@ class AlertChecksTest {
 
     private void post(String text) throws IOException {
         if (isChannelRefusing) {
-            throw new AnsweringChannel.SlowRetryException("HTTP 403");
+            throw new SlowRetryException("HTTP 403");
         }
         if (second() < channelFailsUntil) {
             throw new IllegalStateException("The pager is down");

@@ -39,7 +39,7 @@ class AlertPosterTest {
 
     @Test
     void a_refusing_channel_is_tried_ever_more_rarely_and_each_text_is_logged_once() {
-        failure = new AnsweringChannel.SlowRetryException("HTTP 400");
+        failure = new SlowRetryException("HTTP 400");
 
         offerFor(100);
         assertThat(poster.post("Another", log)).isFalse();
@@ -62,12 +62,12 @@ class AlertPosterTest {
 
     @Test
     void a_delivery_ends_the_back_off() {
-        failure = new AnsweringChannel.SlowRetryException("HTTP 400");
+        failure = new SlowRetryException("HTTP 400");
         offerFor(10);
         failure = null;
         offerFor(10);
 
-        failure = new AnsweringChannel.SlowRetryException("HTTP 400");
+        failure = new SlowRetryException("HTTP 400");
         offerFor(2);
 
         assertThat(triedAtMinutes).endsWith(7L, 15L, 15L, 16L);
