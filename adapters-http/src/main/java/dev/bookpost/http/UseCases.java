@@ -20,7 +20,9 @@ import dev.bookpost.application.pass.Passes;
 import dev.bookpost.application.report.MonthlyReports;
 import dev.bookpost.application.series.WeeklySeries;
 import dev.bookpost.application.timetable.Timetable;
+import dev.bookpost.application.token.internal.ApiTokens;
 import dev.bookpost.application.waitlist.Waitlists;
+import dev.bookpost.domain.outbox.internal.Internal;
 import java.time.Clock;
 
 /** What can be done from outside. */
@@ -83,7 +85,13 @@ public record UseCases(
         return factory().reports();
     }
 
-    private UseCaseFactory factory() {
+    @Internal
+    public ApiTokens apiTokens() {
+        return UseCaseFactory.apiTokens(members);
+    }
+
+    @Internal
+    public UseCaseFactory factory() {
         return new UseCaseFactory(bookings.transactions(), approvals, clock);
     }
 }

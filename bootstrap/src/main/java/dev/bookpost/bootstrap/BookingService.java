@@ -79,7 +79,7 @@ final class BookingService {
                 new Mails(transactions, preview, settings.relayCheck()),
                 branding,
                 clock);
-        UseCaseFactory factory = new UseCaseFactory(transactions, approvals, clock);
+        UseCaseFactory factory = useCases.factory();
         addFirstOperator(settings, new Staff(transactions, passwords));
         running.every(Duration.ofSeconds(5), () -> transactions.run(approvals::expireHolds));
         running.every(Duration.ofSeconds(1), () -> reminders.refreshQueued(transactions, REMINDER_BATCH));

@@ -47,7 +47,7 @@ record DemoTour(Inbox inbox, SampleAccounts.@Nullable Owner owner) implements Te
 
     /** Hands the tour to the pages, whose routes for it answer 404 otherwise. */
     HttpExtension extension(UseCases useCases) {
-        UseCaseFactory factory = UseCaseFactory.of(useCases.bookings());
+        UseCaseFactory factory = useCases.factory();
         Tour tour = new Tour(
                 this,
                 new SampleAccounts(useCases.members(), owner),

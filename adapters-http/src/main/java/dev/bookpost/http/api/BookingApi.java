@@ -8,7 +8,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.bookpost.application.booking.Bookings.Wish;
 import dev.bookpost.application.booking.internal.BookingView;
-import dev.bookpost.application.internal.UseCaseFactory;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.booking.Attendance;
 import dev.bookpost.domain.booking.Booking;
@@ -95,7 +94,7 @@ public record BookingApi(UseCases useCases, Limits limits) {
         routes.get("/api/bookings/{id}/mails", ctx -> {
             Member reader = member(ctx);
             List<TrackedMail> mails = useCases.bookings().mails(reader, Request.id(ctx));
-            ctx.json(Map.of("items", MailJson.list(reader, mails, UseCaseFactory.of(useCases.bookings()).deliveries())));
+            ctx.json(Map.of("items", MailJson.list(reader, mails, useCases.factory().deliveries())));
         });
     }
 

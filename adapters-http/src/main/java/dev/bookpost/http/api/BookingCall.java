@@ -22,7 +22,7 @@ record BookingCall(Context ctx, BookingRequest request) {
     /** Authenticates the caller. */
     static BookingCall of(Context ctx, UseCases useCases) {
         Member caller = new Request(ctx).member(useCases.members());
-        return new BookingCall(ctx, UseCaseFactory.of(useCases.bookings()).request(caller));
+        return new BookingCall(ctx, useCases.factory().request(caller));
     }
 
     /** Acts as this member if the body had {@code memberAsked}. */

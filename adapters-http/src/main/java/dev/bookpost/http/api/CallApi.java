@@ -1,7 +1,6 @@
 package dev.bookpost.http.api;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.bookpost.application.internal.UseCaseFactory;
 import dev.bookpost.application.notice.internal.Calls;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Refusal;
@@ -97,6 +96,6 @@ record CallApi(UseCases useCases) {
     }
 
     private Calls calls() {
-        return UseCaseFactory.of(useCases.bookings()).calls();
+        return useCases.factory().calls();
     }
 }

@@ -6,7 +6,6 @@ import dev.bookpost.application.directory.internal.ImportChoices;
 import dev.bookpost.application.directory.internal.ImportFile;
 import dev.bookpost.application.directory.internal.ImportPlan;
 import dev.bookpost.application.directory.internal.Importer;
-import dev.bookpost.application.internal.UseCaseFactory;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.member.Profile;
 import dev.bookpost.domain.Refusal;
@@ -66,7 +65,7 @@ record DirectoryApi(UseCases useCases) {
             throw Refusal.because(Code.UNSUPPORTED_MEDIA_TYPE, "fault.csv.type");
         }
         CsvTable table = new CsvTable(MemberCsv.readLimited(ctx.req().getInputStream()));
-        Importer importer = UseCaseFactory.of(useCases.bookings()).importer();
+        Importer importer = useCases.factory().importer();
         Function<ImportFile, ImportPlan> previewOrSave = file -> dryRun
                 ? importer.preview(actor, file, ImportChoices.UNATTENDED)
                 : importer.save(actor, file, ImportChoices.UNATTENDED, invite);

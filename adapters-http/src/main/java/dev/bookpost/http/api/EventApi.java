@@ -1,6 +1,5 @@
 package dev.bookpost.http.api;
 
-import dev.bookpost.application.internal.UseCaseFactory;
 import dev.bookpost.http.UseCases;
 import dev.bookpost.http.events.internal.EventJson;
 import io.javalin.config.RoutesConfig;
@@ -16,7 +15,7 @@ record EventApi(UseCases useCases) {
 
     private void list(Context ctx) {
         Request request = new Request(ctx);
-        UseCaseFactory.of(useCases.bookings())
+        useCases.factory()
                 .events()
                 .read(request.member(useCases.members()), request.page())
                 .ifPresentOrElse(

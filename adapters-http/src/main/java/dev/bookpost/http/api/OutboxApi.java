@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import dev.bookpost.application.desk.Mails;
-import dev.bookpost.application.internal.UseCaseFactory;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.EmailAddress;
@@ -109,7 +108,7 @@ public record OutboxApi(UseCases useCases) {
     }
 
     private void discardQueued(Context ctx) {
-        ctx.json(UseCaseFactory.of(useCases.members()).staffOperations()
+        ctx.json(useCases.factory().staffOperations()
                 .as(member(ctx), operations -> new Request(ctx).body(QueueDiscardRequest.class).run(operations)));
     }
 

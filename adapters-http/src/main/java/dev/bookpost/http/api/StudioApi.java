@@ -19,7 +19,7 @@ public record StudioApi(UseCases useCases, Limits limits, String publicUrl) {
         new PassApi(useCases).addTo(routes);
         new TimetableApi(useCases).addTo(routes);
         new CallApi(useCases).addTo(routes);
-        new TokenApi(useCases.members(), limits).addTo(routes);
+        new TokenApi(useCases, limits).addTo(routes);
         new EventApi(useCases).addTo(routes);
         new UpdatesApi(useCases, publicUrl).addTo(routes);
     }

@@ -2,14 +2,12 @@ package dev.bookpost.http.api;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.bookpost.application.internal.UseCaseFactory;
-import dev.bookpost.application.member.Members;
-import dev.bookpost.application.token.internal.ApiTokens;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.text.Typed;
 import dev.bookpost.domain.token.internal.ApiToken;
 import dev.bookpost.http.Limits;
+import dev.bookpost.http.UseCases;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.time.Instant;
@@ -22,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Creating, listing and revoking API tokens. */
 @NullMarked
-record TokenApi(Members members, Limits limits) {
+record TokenApi(UseCases useCases, Limits limits) {
     record Creation(
             @Nullable String name,
             @Nullable String role,
@@ -55,34 +53,33 @@ record TokenApi(Members members, Limits limits) {
         routes.post("/api/tokens", this::create);
         routes.get("/api/tokens", this::list);
         routes.delete("/api/tokens/{id}", ctx -> {
-            tokens().revoke(new Request(ctx).member(members), Request.id(ctx));
+            useCases.apiTokens().revoke(new Request(ctx).member(useCases.members()), Request.id(ctx));
             ctx.status(204);
         });
     }
 
     private void create(Context ctx) {
         Request request = new Request(ctx);
-        Member operator = request.member(members);
+        Member operator = request.member(useCases.members());
         Creation body = request.body(Creation.class);
         Instant expiresAt = Faults.readOne("expiresAt", body.expiresAt(), null, "fault.unreadable", Typed::instant);
-        ApiToken token = tokens().draft(
+        ApiToken token = useCases.apiTokens()
+                .draft(
                         operator,
                         UUID.randomUUID(),
                         requireNonNullElse(body.name(), ""),
                         requireNonNullElse(body.role(), ""),
                         expiresAt);
         String secret = limits.countIfRefused(
-                ctx, operator.email().value(), () -> tokens().issue(token, requireNonNullElse(body.password(), "")));
+                ctx,
+                operator.email().value(),
+                () -> useCases.apiTokens().issue(token, requireNonNullElse(body.password(), "")));
         ctx.status(201).json(TokenJson.of(token, secret));
     }
 
     private void list(Context ctx) {
-        List<ApiToken> all = tokens().list(new Request(ctx).member(members));
+        List<ApiToken> all = useCases.apiTokens().list(new Request(ctx).member(useCases.members()));
         ctx.json(Map.of(
                 "items", all.stream().map(token -> TokenJson.of(token, null)).toList()));
-    }
-
-    private ApiTokens tokens() {
-        return UseCaseFactory.apiTokens(members);
     }
 }

@@ -3,7 +3,6 @@ package dev.bookpost.http.legacy;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
-import dev.bookpost.application.internal.UseCaseFactory;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.booking.Occupancy;
 import dev.bookpost.domain.booking.Slot;
@@ -66,10 +65,7 @@ public record LegacyRoutes(UseCases useCases) implements HttpExtension {
             ctx.status(202);
             return;
         }
-        String address = UseCaseFactory.of(useCases.bookings())
-                .newcomers()
-                .addressToConfirm(member)
-                .value();
+        String address = useCases.factory().newcomers().addressToConfirm(member).value();
         limits.countMail(ctx, address, () -> {
             useCases.members().resendConfirmation(member);
             return ctx.status(202);

@@ -2,7 +2,6 @@ package dev.bookpost.http.pages;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.bookpost.application.internal.UseCaseFactory;
 import dev.bookpost.application.member.Profile;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
@@ -70,7 +69,7 @@ public record AccountPages(Pages pages, LimitedMembers limited) {
         List<Login> logins = pages.useCases().accounts().logins(member, pages.session(ctx));
         int unusedVisits = PassRow.unused(PassRow.of(pages, form.page(), member));
         List<String> apiTokens =
-                UseCaseFactory.apiTokens(pages.useCases().members()).ownedBy(member).stream().map(ApiToken::name).toList();
+                pages.useCases().apiTokens().ownedBy(member).stream().map(ApiToken::name).toList();
         pages.render(ctx, "account.jte", new Account(form, member, refused, done, ahead, unusedVisits, logins, apiTokens));
     }
 

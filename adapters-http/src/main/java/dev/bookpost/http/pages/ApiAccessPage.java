@@ -3,7 +3,6 @@ package dev.bookpost.http.pages;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.bookpost.application.events.internal.WebhookMonitor;
-import dev.bookpost.application.internal.UseCaseFactory;
 import dev.bookpost.application.token.internal.ApiTokens;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Refusal;
@@ -95,6 +94,6 @@ record ApiAccessPage(Pages pages, Limits limits) {
     }
 
     private ApiTokens tokens() {
-        return UseCaseFactory.apiTokens(pages.useCases().members());
+        return pages.useCases().apiTokens();
     }
 }

@@ -92,9 +92,8 @@ public record Pages(UseCases useCases, HttpSettings settings, LimitedMembers lim
         return ctx.path() + (ctx.queryString() == null ? "" : "?" + ctx.queryString());
     }
 
-    /** Internal use cases are not in {@link UseCases}, whose signatures are public API. */
     UseCaseFactory factory() {
-        return UseCaseFactory.of(useCases.bookings());
+        return useCases.factory();
     }
 
     static String encode(String parameter) {

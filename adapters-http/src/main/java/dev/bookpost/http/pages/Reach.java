@@ -156,7 +156,7 @@ record Reach(UseCases useCases, Page page) {
     }
 
     private UseCaseFactory factory() {
-        return UseCaseFactory.of(useCases.bookings());
+        return useCases.factory();
     }
 
     private Member reader() {

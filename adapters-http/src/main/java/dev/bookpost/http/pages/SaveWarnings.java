@@ -3,7 +3,6 @@ package dev.bookpost.http.pages;
 import dev.bookpost.application.booking.ResourceForm;
 import dev.bookpost.application.booking.Resources;
 import dev.bookpost.application.booking.StudioForm;
-import dev.bookpost.application.internal.UseCaseFactory;
 import dev.bookpost.application.timetable.internal.EditWarnings;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.booking.Resource;
@@ -49,7 +48,7 @@ record SaveWarnings(Form form) {
     }
 
     private EditWarnings warnings() {
-        return UseCaseFactory.of(form.page().useCases().bookings()).editWarnings();
+        return form.page().useCases().factory().editWarnings();
     }
 
     private Resources resources() {

@@ -1,6 +1,5 @@
 package dev.bookpost.http.pages;
 
-import dev.bookpost.application.internal.UseCaseFactory;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.timetable.internal.TeacherTimes;
 import dev.bookpost.application.timetable.internal.TeacherTimes.OpenTime;
@@ -37,7 +36,7 @@ record TeacherForm(String name, List<OpenTime> otherTimes) {
 
     static TeacherForm of(Pages pages, Member reader, Resource resource, Slot session) {
         UseCases useCases = pages.useCases();
-        TeacherTimes times = UseCaseFactory.of(useCases.bookings()).teacherTimes();
+        TeacherTimes times = useCases.factory().teacherTimes();
         return new TeacherForm(
                 useCases.timetable().teacher(resource, session),
                 reader.role().runsDesk() ? times.besides(reader, resource, session) : List.of());

@@ -1,6 +1,5 @@
 package dev.bookpost.http.pages;
 
-import dev.bookpost.application.internal.UseCaseFactory;
 import dev.bookpost.application.member.internal.Newcomers;
 import dev.bookpost.domain.member.Member;
 import java.util.Optional;
@@ -17,7 +16,7 @@ record Unconfirmed(Page page, Member member) {
     }
 
     private Newcomers newcomers() {
-        return UseCaseFactory.of(page.useCases().bookings()).newcomers();
+        return page.useCases().factory().newcomers();
     }
 
     /** It reads the database. */

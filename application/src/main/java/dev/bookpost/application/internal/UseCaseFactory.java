@@ -50,12 +50,7 @@ public final class UseCaseFactory {
         this.clock = clock;
     }
 
-    /** Returns a factory whose use cases share the database, listeners and clock of this one. */
-    public static UseCaseFactory of(Bookings bookings) {
-        return new UseCaseFactory(bookings.transactions(), bookings.approvals(), bookings.clock());
-    }
-
-    /** Like {@link #of(Bookings)}, for routes that are only given the accounts. */
+    /** For the released routes that are only given the accounts. */
     public static UseCaseFactory of(Members members) {
         return new UseCaseFactory(members.transactions(), members.approvals(), members.clock());
     }

@@ -4,7 +4,6 @@ import static dev.bookpost.tests.booking.TestStudio.times;
 import static java.util.Objects.requireNonNullElse;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.application.internal.UseCaseFactory;
 import dev.bookpost.application.timetable.internal.ClassMoves;
 import dev.bookpost.domain.booking.OpeningHours;
 import dev.bookpost.domain.member.Member;
@@ -197,7 +196,7 @@ class FeedCopyPropertyTest {
     }
 
     private void moveClass() {
-        ClassMoves moves = UseCaseFactory.of(STUDIO.useCases.bookings()).classMoves();
+        ClassMoves moves = STUDIO.useCases.factory().classMoves();
         Member owner = STUDIO.operator.member();
         moves.move(
                 owner,
@@ -216,7 +215,7 @@ class FeedCopyPropertyTest {
         STUDIO.transactions.run(STUDIO.useCases.approvals()::expireHolds);
         STUDIO.useCases.waitlists().review();
         STUDIO.useCases.resources().returnClosedVisits();
-        UseCaseFactory.of(STUDIO.useCases.bookings()).announcements().sendDue();
+        STUDIO.useCases.factory().announcements().sendDue();
         copy.assertExact(CLOCK.now, "at " + CLOCK.now);
     }
 
