@@ -1,5 +1,6 @@
 package dev.bookpost.http;
 
+import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.text.Typed;
 import dev.bookpost.http.Limits.Limit;
 import dev.bookpost.http.api.BookingApi;
@@ -24,6 +25,7 @@ import dev.bookpost.http.pages.SettingsPages;
 import dev.bookpost.http.pages.SetupPages;
 import dev.bookpost.http.pages.SignInPages;
 import dev.bookpost.http.pages.StudioPages;
+import dev.bookpost.http.pages.internal.PageFeatures;
 import io.javalin.Javalin;
 import io.javalin.config.JavalinConfig;
 import io.javalin.config.SizeUnit;
@@ -53,6 +55,13 @@ public final class HttpServer implements AutoCloseable {
     public HttpServer(
             HttpSettings settings, UseCases useCases, Monitoring monitoring, Inbox inbox,
             List<HttpExtension> extensions) {
+        this(settings, useCases, monitoring, inbox, extensions, PageFeatures.NONE);
+    }
+
+    @Internal
+    public HttpServer(
+            HttpSettings settings, UseCases useCases, Monitoring monitoring, Inbox inbox,
+            List<HttpExtension> extensions, PageFeatures features) {
         Limits limits = new Limits(new Sources(settings.trustedProxies()), settings.throttleFactor(), useCases.clock());
         LimitedMembers members = new LimitedMembers(useCases.members(), useCases.accounts(), limits);
         Pages pages = new Pages(useCases, settings, members);
@@ -78,18 +87,18 @@ public final class HttpServer implements AutoCloseable {
             new ChoicePages(pages, signIn, limits).addTo(config.routes);
             new BookingPages(pages).addTo(config.routes);
             new DayPages(pages).addTo(config.routes);
-            new StudioPages(pages, limits).addTo(config.routes);
+            new StudioPages(pages, limits).addTo(config.routes, features.hasEventWebhook());
             new EndTimePage(pages).addTo(config.routes);
             signIn.addTo(config.routes);
             new AccountPages(pages, members).addTo(config.routes);
             new MailLinkPages(pages).addTo(config.routes);
             new SetupPages(pages).addTo(config.routes);
             new SettingsPages(pages).addTo(config.routes);
-            new ConsolePages(pages).addTo(config.routes);
+            new ConsolePages(pages).addTo(config.routes, features.alerts(), inbox != null);
             new MailListPages(pages, useCases.mails()).addTo(config.routes);
             new BrandPages(pages).addTo(config.routes);
             if (inbox != null) {
-                new InboxPages(pages, inbox).addTo(config.routes);
+                new InboxPages(pages, inbox).addTo(config.routes, features.tour());
             }
         });
         javalin.start(settings.host(), settings.port());

@@ -16,6 +16,7 @@ import dev.bookpost.application.member.Accounts;
 import dev.bookpost.application.member.Members;
 import dev.bookpost.application.member.Staff;
 import dev.bookpost.application.outbox.internal.Running;
+import dev.bookpost.application.outbox.internal.alerts.AlertChannelCheck;
 import dev.bookpost.application.outbox.internal.alerts.AlertPoster;
 import dev.bookpost.application.studio.StudioLifecycle;
 import dev.bookpost.domain.Transactions;
@@ -29,15 +30,16 @@ import dev.bookpost.http.HttpServer;
 import dev.bookpost.http.HttpSettings;
 import dev.bookpost.http.Monitoring;
 import dev.bookpost.http.UseCases;
-import dev.bookpost.http.events.internal.SignedWebhook;
 import dev.bookpost.http.legacy.LegacyRoutes;
 import dev.bookpost.http.outbox.WebhookAlertChannel;
 import dev.bookpost.http.pages.InboxPages;
+import dev.bookpost.http.pages.internal.PageFeatures;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -111,21 +113,22 @@ final class BookingService {
 
     /** Starts answering requests. Call it last, when everything else is ready. */
     HttpServer serve(
-            HttpSettings http, Monitoring monitoring, InboxPages.@Nullable Inbox inbox, List<HttpExtension> routes) {
+            HttpSettings http,
+            Monitoring monitoring,
+            InboxPages.@Nullable Inbox inbox,
+            List<HttpExtension> routes,
+            Optional<AlertChannelCheck> alerts) {
         List<HttpExtension> extensions = new ArrayList<>(routes);
         extensions.add(new LegacyRoutes(useCases));
-        if (settings.tour != null) {
-            extensions.add(settings.tour.extension(useCases));
-        }
-        if (settings.eventWebhook.url != null) {
-            extensions.add(
-                    (config, limits) -> config.routes.before(ctx -> ctx.attribute(SignedWebhook.IS_CONFIGURED, true)));
-        }
+        PageFeatures features = new PageFeatures(
+                alerts,
+                settings.eventWebhook.url != null,
+                settings.tour == null ? null : settings.tour.create(useCases));
         if (settings.outboxSchema != null) {
             extensions.add(new ConsoleOnly(settings.publicUrl));
-            return running.add(new HttpServer(http, useCases, monitoring, inbox, extensions));
+            return running.add(new HttpServer(http, useCases, monitoring, inbox, extensions, features));
         }
-        HttpServer server = running.add(new HttpServer(http, useCases, monitoring, inbox, extensions));
+        HttpServer server = running.add(new HttpServer(http, useCases, monitoring, inbox, extensions, features));
         useCases.firstRun().issueToken().ifPresent(this::printSetupLink);
         return server;
     }

@@ -23,7 +23,6 @@ import dev.bookpost.http.HttpSettings;
 import dev.bookpost.http.Monitoring;
 import dev.bookpost.http.internal.DispatcherHealth;
 import dev.bookpost.http.legacy.LegacyServerSettings;
-import dev.bookpost.http.outbox.internal.Console;
 import dev.bookpost.http.pages.InboxPages.Inbox;
 import dev.bookpost.http.webhooks.internal.WebhookRoutes;
 import dev.bookpost.metrics.outbox.internal.MicrometerMetrics;
@@ -118,12 +117,11 @@ public final class Bookpost implements AutoCloseable {
                 settings.legacy.corsOrigins, settings.legacy.httpMaxRequests, settings.legacy.httpMaxConnections)));
         Optional<AlertChannelCheck> alerts =
                 Optional.ofNullable(adapters.alerts()).map(channel -> new AlertChannelCheck(channel, storage.alerts(), clock));
-        alerts.ifPresent(check -> routes.add((config, limits) -> config.routes.before(ctx -> ctx.attribute(Console.ALERTS, check))));
         if (settings.console.hasPassword()) {
             routes.add(settings.console.routes(
                     new JooqOutboxStore(pool, database.schema()), previews, settings.relayCheck(), outbox::wakeUp, alerts));
         }
-        answer(settings, bookings, monitoring, inbox, routes);
+        answer(settings, bookings, monitoring, inbox, routes, alerts);
         outbox.start(adapters);
     }
 
@@ -139,7 +137,8 @@ public final class Bookpost implements AutoCloseable {
 
     /** Comes last: a process that answers must be complete. */
     private void answer(
-            Settings settings, BookingService bookings, Monitoring monitoring, Inbox inbox, List<HttpExtension> routes) {
+            Settings settings, BookingService bookings, Monitoring monitoring, Inbox inbox, List<HttpExtension> routes,
+            Optional<AlertChannelCheck> alerts) {
         if (settings.managementPort != null) {
             String host = requireNonNullElse(settings.legacy.managementHost, settings.httpHost);
             running.add(monitoring.serve(host, settings.managementPort));
@@ -148,7 +147,7 @@ public final class Bookpost implements AutoCloseable {
             HttpSettings server = settings.legacy.metrics ? settings.http().withPublicMetrics() : settings.http();
             http = bookings == null
                     ? running.add(new HttpServer(server, monitoring, routes))
-                    : bookings.serve(server, monitoring, inbox, routes);
+                    : bookings.serve(server, monitoring, inbox, routes, alerts);
         }
     }
 

@@ -6,7 +6,6 @@ import dev.bookpost.application.demo.internal.Step;
 import dev.bookpost.application.demo.internal.TestMailServer;
 import dev.bookpost.application.demo.internal.Tour;
 import dev.bookpost.application.internal.UseCaseFactory;
-import dev.bookpost.http.HttpExtension;
 import dev.bookpost.http.UseCases;
 import dev.bookpost.http.pages.InboxPages.Fault;
 import java.time.Duration;
@@ -45,16 +44,14 @@ record DemoTour(Inbox inbox, SampleAccounts.@Nullable Owner owner) implements Te
         return Optional.empty();
     }
 
-    /** Hands the tour to the pages, whose routes for it answer 404 otherwise. */
-    HttpExtension extension(UseCases useCases) {
+    Tour create(UseCases useCases) {
         UseCaseFactory factory = useCases.factory();
-        Tour tour = new Tour(
+        return new Tour(
                 this,
                 new SampleAccounts(useCases.members(), owner),
                 new SampleClasses(useCases.resources(), useCases.bookings()),
                 factory.staffOperations().readOnly(),
                 factory.failureCleanup());
-        return (config, limits) -> config.routes.before(ctx -> ctx.attribute(Tour.class.getName(), tour));
     }
 
     @Override

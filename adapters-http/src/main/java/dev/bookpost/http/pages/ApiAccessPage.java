@@ -10,7 +10,6 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.text.Typed;
 import dev.bookpost.domain.token.internal.ApiToken;
 import dev.bookpost.http.Limits;
-import dev.bookpost.http.events.internal.SignedWebhook;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.time.Instant;
@@ -23,7 +22,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** The settings page for API tokens and the state of the event webhook. */
 @NullMarked
-record ApiAccessPage(Pages pages, Limits limits) {
+record ApiAccessPage(Pages pages, Limits limits, boolean hasEventWebhook) {
     private static final String PATH = "/studio/api";
 
     /** The secret is empty unless a token was just created. */
@@ -51,9 +50,8 @@ record ApiAccessPage(Pages pages, Limits limits) {
 
     private void show(Context ctx, Form form, String secret) {
         Member operator = pages.member(form.page());
-        Optional<WebhookMonitor.Status> webhook = ctx.attribute(SignedWebhook.IS_CONFIGURED) == null
-                ? Optional.empty()
-                : pages.factory().webhookMonitor().status(operator);
+        Optional<WebhookMonitor.Status> webhook =
+                hasEventWebhook ? pages.factory().webhookMonitor().status(operator) : Optional.empty();
         pages.render(ctx, "apiaccess.jte", new View(form, tokens().list(operator), secret, webhook));
     }
 

@@ -1,6 +1,9 @@
 package dev.bookpost.http.pages;
 
+import dev.bookpost.application.outbox.internal.alerts.AlertChannelCheck;
+import dev.bookpost.domain.outbox.internal.Internal;
 import io.javalin.config.RoutesConfig;
+import java.util.Optional;
 
 /** Where staff see whether mail flows, and what happened to one. */
 public final class ConsolePages {
@@ -12,6 +15,11 @@ public final class ConsolePages {
     }
 
     public void addTo(RoutesConfig routes) {
-        ServiceConsole.mount(pages, pages.useCases().mails(), routes, route -> !MailListPages.has(route));
+        addTo(routes, Optional.empty(), false);
+    }
+
+    @Internal
+    public void addTo(RoutesConfig routes, Optional<AlertChannelCheck> alerts, boolean hasTestInbox) {
+        ServiceConsole.mount(pages, pages.useCases().mails(), alerts, hasTestInbox, routes, route -> !MailListPages.has(route));
     }
 }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The demo's tour and bar. They exist only under {@code demo}, and only for a browser that has opened the printed link. */
 @NullMarked
-record DemoPages(Pages pages, String secret) {
+record DemoPages(Pages pages, String secret, @Nullable Tour demoTour) {
     private static final String COOKIE = "demo";
     private static final String ADMITTED = DemoPages.class.getName();
 
@@ -32,7 +32,7 @@ record DemoPages(Pages pages, String secret) {
     void addTo(RoutesConfig routes) {
         routes.before(ctx -> {
             if (isSecret(pages.cookie(ctx, COOKIE))) {
-                ctx.attribute(ADMITTED, ctx.attribute(Tour.class.getName()));
+                ctx.attribute(ADMITTED, demoTour);
             }
         });
         routes.get("/demo", this::show);
@@ -53,18 +53,14 @@ record DemoPages(Pages pages, String secret) {
                         given.getBytes(StandardCharsets.UTF_8), secret.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static boolean isDemo(Context ctx) {
-        return ctx.attribute(Tour.class.getName()) != null;
-    }
-
-    private static Tour requireTour(Context ctx) {
+    private Tour requireTour(Context ctx) {
         return Optional.ofNullable(tourOf(ctx))
                 .orElseThrow(() ->
-                        isDemo(ctx) ? Refusal.because(Refusal.Code.NOT_FOUND, "tour.closed") : Refusal.notFound());
+                        demoTour != null ? Refusal.because(Refusal.Code.NOT_FOUND, "tour.closed") : Refusal.notFound());
     }
 
     private void show(Context ctx) {
-        if (isDemo(ctx) && isSecret(ctx.queryParam("secret"))) {
+        if (demoTour != null && isSecret(ctx.queryParam("secret"))) {
             pages.setCookie(ctx, COOKIE, secret, Duration.ofDays(30));
             pages.go(ctx, "/demo");
         } else {

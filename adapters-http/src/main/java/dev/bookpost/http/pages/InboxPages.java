@@ -3,10 +3,11 @@ package dev.bookpost.http.pages;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.demo.internal.FailureCleanup;
+import dev.bookpost.application.demo.internal.Tour;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
-import dev.bookpost.http.outbox.internal.Console;
+import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.http.pages.Pages.Message;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
@@ -43,8 +44,12 @@ public record InboxPages(Pages pages, Inbox inbox) {
             String source) {}
 
     public void addTo(RoutesConfig routes) {
-        routes.before("/console/inbox", ctx -> ctx.attribute(Console.HAS_TEST_INBOX, true));
-        new DemoPages(pages, inbox.secret()).addTo(routes);
+        addTo(routes, null);
+    }
+
+    @Internal
+    public void addTo(RoutesConfig routes, Tour tour) {
+        new DemoPages(pages, inbox.secret(), tour).addTo(routes);
         routes.get("/inbox", this::list);
         routes.post("/inbox", this::pretend);
         routes.get("/inbox/{number}", ctx -> pages.showMail(ctx, pages.page(ctx), there(mail(ctx).html())));

@@ -3,12 +3,13 @@ package dev.bookpost.http.pages;
 import dev.bookpost.application.desk.Mails;
 import dev.bookpost.http.outbox.internal.Console;
 import io.javalin.config.RoutesConfig;
+import java.util.Optional;
 
 /** Finds mails, and does something with many dead ones: first a page says what will happen. */
 public record MailListPages(Pages pages, Mails mails) {
 
     public void addTo(RoutesConfig routes) {
-        ServiceConsole.mount(pages, mails, routes, MailListPages::has);
+        ServiceConsole.mount(pages, mails, Optional.empty(), false, routes, MailListPages::has);
     }
 
     static boolean has(Console.Route route) {

@@ -33,7 +33,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Shows the console to the studio's staff, with the service's accounts, layout and members' names. */
 @NullMarked
-record ServiceConsole(Pages pages, Mails mails, Context ctx, Page page, Member member) implements ConsoleHost {
+record ServiceConsole(
+        Pages pages,
+        Mails mails,
+        Optional<AlertChannelCheck> alerts,
+        boolean hasTestInbox,
+        Context ctx,
+        Page page,
+        Member member)
+        implements ConsoleHost {
 
     private static final String PATH = "/console";
     private static final List<String> KINDS = List.of(
@@ -52,14 +60,22 @@ record ServiceConsole(Pages pages, Mails mails, Context ctx, Page page, Member m
     /** The model of the template that puts the service's layout around the console's HTML. */
     record Frame(Page page, String title, String content, boolean isLive) {}
 
-    static void mount(Pages pages, Mails mails, RoutesConfig routes, Predicate<Console.Route> which) {
+    static void mount(
+            Pages pages,
+            Mails mails,
+            Optional<AlertChannelCheck> alerts,
+            boolean hasTestInbox,
+            RoutesConfig routes,
+            Predicate<Console.Route> which) {
         new Console()
                 .routes().stream()
                         .filter(which)
                         .forEach(route -> routes.addHttpHandler(
                                 HandlerType.findOrCreate(route.method()), PATH + route.path(), ctx -> {
                                     Page page = pages.page(ctx);
-                                    new ServiceConsole(pages, mails, ctx, page, pages.member(page)).answer(route);
+                                    new ServiceConsole(
+                                                    pages, mails, alerts, hasTestInbox, ctx, page, pages.member(page))
+                                            .answer(route);
                                 }));
     }
 
@@ -116,13 +132,8 @@ record ServiceConsole(Pages pages, Mails mails, Context ctx, Page page, Member m
     }
 
     @Override
-    public Optional<AlertChannelCheck> alerts() {
-        return Optional.ofNullable(ctx.attribute(Console.ALERTS));
-    }
-
-    @Override
     public @Nullable String testInbox() {
-        return ctx.attribute(Console.HAS_TEST_INBOX) == null ? null : page.base() + "/inbox";
+        return hasTestInbox ? page.base() + "/inbox" : null;
     }
 
     @Override

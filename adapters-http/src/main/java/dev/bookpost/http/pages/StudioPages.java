@@ -2,6 +2,7 @@ package dev.bookpost.http.pages;
 
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
+import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.http.Limits;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
@@ -11,6 +12,11 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record StudioPages(Pages pages, Limits limits) {
     public void addTo(RoutesConfig routes) {
+        addTo(routes, false);
+    }
+
+    @Internal
+    public void addTo(RoutesConfig routes, boolean hasEventWebhook) {
         new ImportPages(pages).addTo(routes); // before /studio/members/{id}
         new MemberListPage(pages).addTo(routes);
         new MemberPage(pages).addTo(routes);
@@ -18,7 +24,7 @@ public record StudioPages(Pages pages, Limits limits) {
         new CallForm(pages).addTo(routes);
         new PassListPage(pages).addTo(routes);
         new StaffPage(pages).addTo(routes);
-        new ApiAccessPage(pages, limits).addTo(routes);
+        new ApiAccessPage(pages, limits, hasEventWebhook).addTo(routes);
         new SeriesPage(pages, limits).addTo(routes);
         new TimetablePages(pages).addTo(routes);
         new NotificationsPage(pages).addTo(routes);

@@ -25,8 +25,6 @@ import org.jspecify.annotations.NullMarked;
 /** Posts events with the headers of the Standard Webhooks specification. It follows no redirect, and logs nothing. */
 @NullMarked
 public final class SignedWebhook implements WebhookEndpoint, AutoCloseable {
-    /** The request attribute that tells the settings page that this process has a webhook. */
-    public static final String IS_CONFIGURED = "hasEventWebhook";
 
     private static final String ALGORITHM = "HmacSHA256";
     private static final JsonMapper JSON = new JsonMapper();

@@ -19,12 +19,6 @@ public final class Console {
      */
     public record Route(String method, String path, Function<Visit, ConsoleResponse> handler) {}
 
-    /** The request attribute that the booking service sets to an {@code AlertChannelCheck} if it has an alert webhook. */
-    public static final String ALERTS = "alerts";
-
-    /** The request attribute that it sets if its emails go to its own test inbox. */
-    public static final String HAS_TEST_INBOX = "hasTestInbox";
-
     private final List<Route> routes;
 
     public Console() {
