@@ -81,14 +81,17 @@ public record BookingApi(UseCases useCases, Limits limits) {
     }
 
     public void addTo(RoutesConfig routes) {
+        routes.beforeMatched(new BookingRevisions(useCases)::checkIfMatch);
         routes.post("/api/bookings", this::book);
         routes.get("/api/bookings", this::list);
-        routes.get("/api/bookings/{id}", ctx ->
-                ctx.json(BookingJson.of(call(ctx).request().find(Request.id(ctx)))));
+        routes.get("/api/bookings/{id}", ctx -> {
+            BookingCall call = call(ctx);
+            call.answerWith(call.request().find(Request.id(ctx)));
+        });
         routes.post("/api/bookings/{id}/approve", ctx ->
-                call(ctx).answer((factory, actor) -> factory.approvals().approve(actor, Request.id(ctx), seen(ctx))));
-        routes.post("/api/bookings/{id}/reject", ctx -> call(ctx).answer((factory, actor) ->
-                factory.approvals().reject(actor, Request.id(ctx), seen(ctx), reason(ctx))));
+                call(ctx).answer(actor -> useCases.approvals().approveAndView(actor, Request.id(ctx), seen(ctx))));
+        routes.post("/api/bookings/{id}/reject", ctx -> call(ctx).answer(actor ->
+                useCases.approvals().rejectAndView(actor, Request.id(ctx), seen(ctx), reason(ctx))));
         routes.post("/api/bookings/{id}/cancel", this::cancel);
         routes.post("/api/bookings/{id}/reschedule", this::reschedule);
         routes.get("/api/bookings/{id}/mails", ctx -> {
@@ -110,10 +113,9 @@ public record BookingApi(UseCases useCases, Limits limits) {
                 ctx.header("Idempotency-Key"), true);
         BookingWindow window = window(body.override());
         BookingCall call = caller.asMemberIf(body.memberAsked(), body.memberId(), window);
-        Booking booking = call.withinLimits(
+        call.answerCreated(call.withinLimits(
                 limits, () -> call.request().isRepeat(wish.requestKey()),
-                () -> call.useCases().bookings().book(call.actor(), wish, window));
-        ctx.status(201).json(call.json(booking));
+                () -> useCases.bookings().bookAndView(call.request().callerId(), call.actor(), wish, window)));
     }
 
     private void list(Context ctx) {
@@ -124,7 +126,7 @@ public record BookingApi(UseCases useCases, Limits limits) {
                 request.query("to", Typed::instant));
         BookingCall call = call(ctx);
         new ListFilters(ctx).reportOtherMember(call.actor());
-        ctx.json(call.useCases().bookings().list(call.actor(), filter, request.page()).map(call::json));
+        ctx.json(useCases.bookings().listViews(call.actor(), filter, request.page()).map(BookingJson::of));
     }
 
     private static Integer seen(Context ctx) {
@@ -143,9 +145,7 @@ public record BookingApi(UseCases useCases, Limits limits) {
         BookingCall call = call(ctx);
         UUID id = Request.id(ctx);
         Explanation body = explanation(ctx);
-        call.answer((factory, actor) -> body.memberAsked()
-                ? factory.bookings().cancelForMember(actor, id, body.reason(), seen(ctx))
-                : factory.bookings().cancel(actor, id, body.reason(), seen(ctx)));
+        call.answer(actor -> useCases.bookings().cancelAndView(actor, id, body.reason(), seen(ctx), body.memberAsked()));
     }
 
     private void reschedule(Context ctx) {
@@ -156,9 +156,9 @@ public record BookingApi(UseCases useCases, Limits limits) {
         UUID id = Request.id(ctx);
         BookingWindow window = window(body.override());
         BookingCall call = caller.asBookingMemberIf(body.memberAsked(), window);
-        ctx.json(call.json(call.withinLimits(
+        call.answerWith(call.withinLimits(
                 limits, () -> call.request().find(id).booking().slot().equals(slot),
-                () -> call.useCases().bookings().reschedule(call.actor(), id, slot, window, seen(ctx)))));
+                () -> useCases.bookings().rescheduleAndView(call.actor(), id, slot, window, seen(ctx))));
     }
 
     static BookingWindow window(boolean override) {

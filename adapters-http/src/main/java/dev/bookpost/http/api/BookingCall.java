@@ -1,8 +1,8 @@
 package dev.bookpost.http.api;
 
+import dev.bookpost.application.booking.internal.BookingResult;
+import dev.bookpost.application.booking.internal.BookingView;
 import dev.bookpost.application.internal.BookingRequest;
-import dev.bookpost.application.internal.UseCaseFactory;
-import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingWindow;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.http.Limits;
@@ -10,37 +10,33 @@ import dev.bookpost.http.UseCases;
 import dev.bookpost.http.api.BookingApi.BookingJson;
 import io.javalin.http.Context;
 import java.util.UUID;
-import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** What the routes that answer with bookings have in common. */
 @NullMarked
-record BookingCall(Context ctx, BookingRequest request) {
+record BookingCall(Context ctx, UseCases useCases, BookingRequest request) {
     /** Authenticates the caller. */
     static BookingCall of(Context ctx, UseCases useCases) {
         Member caller = new Request(ctx).member(useCases.members());
-        return new BookingCall(ctx, useCases.factory().request(caller));
+        return new BookingCall(ctx, useCases, useCases.factory().request(caller));
     }
 
     /** Acts as this member if the body had {@code memberAsked}. */
     BookingCall asMemberIf(boolean memberAsked, @Nullable UUID memberId, BookingWindow window) {
-        return memberAsked ? new BookingCall(ctx, request.askedBy(memberId, window)) : this;
+        return memberAsked ? new BookingCall(ctx, useCases, request.askedBy(memberId, window)) : this;
     }
 
     /** Acts as the member who has the booking in the path if the body had {@code memberAsked}. */
     BookingCall asBookingMemberIf(boolean memberAsked, BookingWindow window) {
-        return memberAsked ? new BookingCall(ctx, request.askedByMemberOf(Request.id(ctx), window)) : this;
+        return memberAsked ? new BookingCall(ctx, useCases, request.askedByMemberOf(Request.id(ctx), window)) : this;
     }
 
     Member actor() {
         return request.actor();
-    }
-
-    UseCaseFactory useCases() {
-        return request.useCases();
     }
 
     /**
@@ -52,16 +48,26 @@ record BookingCall(Context ctx, BookingRequest request) {
         limits.countBooking(ctx, actor(), false);
         return request.hasUnconfirmedMailbox() && !changesNothing.getAsBoolean()
                 ? limits.countMail(
-                        ctx, useCases().newcomers().addressToConfirm(actor()).value(), change)
+                        ctx,
+                        useCases.factory().newcomers().addressToConfirm(actor()).value(),
+                        change)
                 : change.get();
     }
 
-    BookingJson json(Booking booking) {
-        return BookingJson.of(request.view(booking));
+    /** Runs a use case as the actor, and answers with the booking that it returns. */
+    void answer(Function<Member, BookingView> action) {
+        answerWith(action.apply(actor()));
     }
 
-    /** Runs a use case as the actor, and answers with the booking that it returns. */
-    void answer(BiFunction<UseCaseFactory, Member, Booking> action) {
-        ctx.json(json(action.apply(useCases(), actor())));
+    void answerWith(BookingView view) {
+        ctx.header("ETag", BookingRevisions.etag(view.booking().revision())).json(BookingJson.of(view));
+    }
+
+    void answerCreated(BookingResult result) {
+        ctx.status(201).header("Location", "bookings/" + result.view().booking().id());
+        if (result.isReplay()) {
+            ctx.header("Idempotency-Replayed", "true");
+        }
+        answerWith(result.view());
     }
 }

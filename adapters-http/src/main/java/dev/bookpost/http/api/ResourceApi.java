@@ -47,7 +47,8 @@ public record ResourceApi(Resources resources, Members members) {
             String key = Optional.ofNullable(ctx.header("Idempotency-Key"))
                     .filter(given -> !given.isEmpty())
                     .orElseGet(() -> UUID.randomUUID().toString());
-            ctx.status(201).json(json(ctx, resources.addOnce(operator, key, form)));
+            Resource added = resources.addOnce(operator, key, form);
+            ctx.status(201).header("Location", "resources/" + added.id()).json(json(ctx, added));
         });
         routes.get("/api/resources/{id}", ctx -> ctx.json(json(ctx, resources.get(Request.id(ctx)))));
         routes.patch("/api/resources/{id}", ctx ->

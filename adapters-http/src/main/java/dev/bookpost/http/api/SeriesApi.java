@@ -5,9 +5,10 @@ import static java.util.Objects.requireNonNullElse;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.bookpost.application.booking.Seats;
+import dev.bookpost.application.booking.internal.BookingView;
 import dev.bookpost.application.series.SeriesConflicts;
 import dev.bookpost.application.series.WeeklySeries;
-import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.application.series.internal.SeriesResult;
 import dev.bookpost.domain.booking.BookingWindow;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.http.Limits;
@@ -62,12 +63,13 @@ record SeriesApi(UseCases useCases, Limits limits) {
         var first = new Seats.SeatRequest(
                 call.actor(), memberId, body.resourceId(), new Slot(body.start(), body.end()), window);
         try {
-            WeeklySeries.BookedSeries series = call.withinLimits(
+            SeriesResult result = call.withinLimits(
                     limits,
                     () -> false,
-                    () -> call.useCases().series().book(first, body.weeks(), body.skipConflicts()));
+                    () -> useCases.series().bookAndView(first, body.weeks(), body.skipConflicts()));
             List<BookingJson> booked =
-                    series.bookings().stream().map(call::json).toList();
+                    result.views().stream().map(BookingJson::of).toList();
+            WeeklySeries.BookedSeries series = result.series();
             ctx.status(201).json(new SeriesJson(series.id(), booked, json(series.skipped())));
         } catch (SeriesConflicts refused) {
             Problem problem = new Request(ctx)
@@ -81,9 +83,9 @@ record SeriesApi(UseCases useCases, Limits limits) {
     private void cancel(Context ctx) {
         BookingCall call = BookingCall.of(ctx, useCases);
         BookingApi.Explanation body = BookingApi.explanation(ctx);
-        List<Booking> cancelled =
-                call.useCases().series().cancelFrom(call.actor(), Request.id(ctx), body.reason(), body.memberAsked());
-        ctx.json(Map.of("items", cancelled.stream().map(call::json).toList()));
+        List<BookingView> cancelled =
+                useCases.series().cancelFromAndView(call.actor(), Request.id(ctx), body.reason(), body.memberAsked());
+        ctx.json(Map.of("items", cancelled.stream().map(BookingJson::of).toList()));
     }
 
     private static List<ConflictJson> json(List<SeriesConflicts.Conflict> conflicts) {

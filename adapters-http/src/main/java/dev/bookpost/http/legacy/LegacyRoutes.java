@@ -10,6 +10,7 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.http.HttpExtension;
+import dev.bookpost.http.Json;
 import dev.bookpost.http.Limits;
 import dev.bookpost.http.UseCases;
 import dev.bookpost.http.api.MemberApi;
@@ -18,6 +19,7 @@ import dev.bookpost.http.api.Request;
 import io.javalin.config.JavalinConfig;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
+import io.javalin.router.Endpoint;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,7 +51,6 @@ public record LegacyRoutes(UseCases useCases) implements HttpExtension {
             ctx.status(204);
         });
         routes.afterMatched(this::addEmailDetails);
-        new LegacyHeaders(useCases).addTo(routes);
         config.jetty.modifyServer(server -> server.insertHandler(new UncachedBookings()));
     }
 
@@ -101,8 +102,10 @@ public record LegacyRoutes(UseCases useCases) implements HttpExtension {
     }
 
     private void addEmailDetails(Context ctx) throws IOException {
-        if (LegacyHeaders.route(ctx).equals("/api/outbox/{id}")
-                && LegacyHeaders.successBody(ctx) instanceof ObjectNode email) {
+        Endpoint route = ctx.endpoints().matchedHttpEndpoint();
+        boolean isEmail = route != null && route.path.equals("/api/outbox/{id}");
+        String body = isEmail && ctx.status().isSuccess() ? ctx.result() : null;
+        if (body != null && Json.MAPPER.readTree(body) instanceof ObjectNode email) {
             email.set("attemptCount", email.get("attempts"));
             useCases.mails()
                     .payload(caller(ctx), Request.id(ctx))

@@ -3,6 +3,7 @@ package dev.bookpost.application.attendance;
 import dev.bookpost.application.booking.BookingLifecycle;
 import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.Bookings;
+import dev.bookpost.application.booking.internal.BookingView;
 import dev.bookpost.application.booking.internal.NoShows;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Refusal;
@@ -11,6 +12,7 @@ import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Attendance;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.outbox.internal.Internal;
 import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
@@ -23,6 +25,11 @@ import org.jspecify.annotations.Nullable;
 public record AttendanceRegister(Transactions transactions, BookingLifecycle lifecycle, Clock clock) {
     /** Sets the attendance of a confirmed booking. Null clears it. */
     public Booking mark(Member actor, UUID id, @Nullable Attendance attendance) {
+        return markAndView(actor, id, attendance).booking();
+    }
+
+    @Internal
+    public BookingView markAndView(Member actor, UUID id, @Nullable Attendance attendance) {
         return change(actor, id, (locks, booking) -> {
             if (!booking.takesAttendance(clock.instant())) {
                 throw Refusal.because(Code.WRONG_STATE, "fault.attendance");
@@ -35,6 +42,11 @@ public record AttendanceRegister(Transactions transactions, BookingLifecycle lif
     }
     /** Excuses a no-show or late cancellation. This is final, because the returned visit can be used right away. */
     public Booking waive(Member actor, UUID id) {
+        return waiveAndView(actor, id).booking();
+    }
+
+    @Internal
+    public BookingView waiveAndView(Member actor, UUID id) {
         return change(actor, id, (locks, booking) -> {
             if (!booking.details().canBeWaived() && !booking.details().waived()) {
                 throw Refusal.because(Code.WRONG_STATE, "fault.waive");
@@ -43,12 +55,12 @@ public record AttendanceRegister(Transactions transactions, BookingLifecycle lif
         });
     }
 
-    private Booking change(Member actor, UUID id, BiFunction<BookingLocks, Booking, Booking> change) {
+    private BookingView change(Member actor, UUID id, BiFunction<BookingLocks, Booking, Booking> change) {
         Access.toRunDesk(actor);
         return transactions.call(tx -> {
             Booking found = Bookings.visible(tx, actor, id);
             BookingLocks locks = lifecycle.lockFor(tx, List.of(found));
-            return change.apply(locks, locks.lock(found));
+            return locks.view(change.apply(locks, locks.lock(found)));
         });
     }
 }

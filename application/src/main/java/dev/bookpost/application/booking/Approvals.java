@@ -2,6 +2,7 @@ package dev.bookpost.application.booking;
 
 import dev.bookpost.application.booking.internal.BookingEmails;
 import dev.bookpost.application.booking.internal.BookingFacts;
+import dev.bookpost.application.booking.internal.BookingView;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
@@ -19,6 +20,7 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.internal.Internal;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -141,6 +143,11 @@ public record Approvals(
 
     /** @param seen the revision that the operator has looked at, for members can move a request; null: any */
     public Booking approve(Member operator, UUID id, Integer seen) {
+        return approveAndView(operator, id, seen).booking();
+    }
+
+    @Internal
+    public BookingView approveAndView(Member operator, UUID id, Integer seen) {
         return decide(operator, id, seen, BookingState.confirmed(clock.instant()));
     }
 
@@ -149,18 +156,23 @@ public record Approvals(
      * @param reason null: the operator gives none
      */
     public Booking reject(Member operator, UUID id, Integer seen, String reason) {
+        return rejectAndView(operator, id, seen, reason).booking();
+    }
+
+    @Internal
+    public BookingView rejectAndView(Member operator, UUID id, Integer seen, String reason) {
         String cleanReason = Bookings.cleanReason(reason);
         return decide(operator, id, seen, BookingState.failed(Failure.REJECTED, cleanReason, clock.instant()));
     }
 
-    private Booking decide(Member operator, UUID id, Integer seen, BookingState wanted) {
+    private BookingView decide(Member operator, UUID id, Integer seen, BookingState wanted) {
         Access.toRunDesk(operator);
         return transactions.call(tx -> {
             Booking found = tx.bookings().find(id).orElseThrow(Refusal::notFound);
             BookingLocks locks = lifecycle.lockFor(tx, List.of(found));
             Booking booking = locks.lock(found);
             if (booking.state().status() == wanted.status()) {
-                return booking;
+                return locks.view(booking);
             }
             boolean changed = seen != null && seen != booking.revision();
             if (changed || booking.state().status() != Status.PENDING
@@ -170,7 +182,7 @@ public record Approvals(
             if (wanted.isLive() && locks.resource(booking.resourceId()).isCalledOff(booking.slot())) {
                 throw new Refusal(Code.OUTSIDE_HOURS);
             }
-            return lifecycle.decide(locks, booking, wanted);
+            return locks.view(lifecycle.decide(locks, booking, wanted));
         });
     }
 

@@ -1,6 +1,7 @@
 package dev.bookpost.application.booking;
 
 import dev.bookpost.application.booking.internal.BookingFacts;
+import dev.bookpost.application.booking.internal.BookingView;
 import dev.bookpost.application.booking.internal.Cancellation;
 import dev.bookpost.application.booking.internal.PassExtension;
 import dev.bookpost.application.member.Access;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 record BookingChanges(Transactions transactions, Approvals approvals, Clock clock) {
 
-    Booking cancel(
+    BookingView cancel(
             Member actor,
             UUID id,
             @Nullable String reason,
@@ -46,16 +47,13 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
             BookingLocks locks = lifecycle().lockFor(tx, List.of(found));
             Booking booking = lock(locks, found, seen);
             if (booking.state().status() == Status.CANCELLED) {
-                return booking;
+                return locks.view(booking);
             }
             refuseUnlessAhead(actor, booking);
             Cancellation cancellation =
                     Cancellation.by(tx, actor, booking, memberAsked, excuse, cleanReason, clock.instant());
-            return lifecycle()
-                    .changeStatus(
-                            locks,
-                            cancellation.prepare(booking, locks.resource(booking.resourceId())),
-                            cancellation.state());
+            Booking prepared = cancellation.prepare(booking, locks.resource(booking.resourceId()));
+            return locks.view(lifecycle().changeStatus(locks, prepared, cancellation.state()));
         });
     }
 
@@ -75,7 +73,7 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
         });
     }
 
-    Booking reschedule(Member actor, UUID id, Slot slot, BookingWindow window, @Nullable Integer seen) {
+    BookingView reschedule(Member actor, UUID id, Slot slot, BookingWindow window, @Nullable Integer seen) {
         Access.toBook(actor, actor.id());
         TimeChecks.checkOverride(actor, window);
         return checks().takeTime(slot, tx -> {
@@ -85,7 +83,7 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
             Booking booking = lock(locks, found, seen);
             refuseUnlessAhead(actor, booking);
             if (booking.slot().equals(slot)) {
-                return booking;
+                return locks.view(booking);
             }
             if (booking.details().offered()) {
                 throw Refusal.because(Code.WRONG_STATE, "fault.offer.move");
@@ -106,7 +104,8 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
             Member member = locks.member(booking.memberId());
             int unit = checks().unitFor(locks, actor, resource, slot, id);
             Booking moved = booking.movedTo(unit, slot, approvals.stateOfMoved(booking, resource, slot, member, actor));
-            return lifecycle().apply(locks, new BookingEvent.Moved(booking, recordMover(locks, actor, booking, moved)));
+            BookingEvent move = new BookingEvent.Moved(booking, recordMover(locks, actor, booking, moved));
+            return locks.view(lifecycle().apply(locks, move));
         });
     }
 

@@ -3,12 +3,14 @@ package dev.bookpost.application.booking;
 import static java.util.Objects.requireNonNull;
 
 import dev.bookpost.application.booking.internal.BookingFacts;
+import dev.bookpost.application.booking.internal.BookingView;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.events.internal.StudioEvent;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.BookingTerms;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
@@ -142,6 +144,13 @@ public final class BookingLocks {
     /** Whether this transaction let the booking take over the visit of a late cancellation. */
     public boolean isRetaken(UUID bookingId) {
         return retaken.contains(bookingId);
+    }
+
+    /** Reads the view of a booking whose resource is locked. */
+    @Internal
+    public BookingView view(Booking booking) {
+        return BookingView.of(
+                tx, new BookingFacts(tx).policy(booking, resource(booking.resourceId())), lifecycle.now());
     }
 
     /** A new booking has its resource's terms, which saves it a query. */

@@ -1,7 +1,6 @@
 package dev.bookpost.application.booking;
 
 import dev.bookpost.domain.Refusal;
-import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingWindow;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Role;
@@ -56,7 +55,7 @@ final class BookingQueue {
      *
      * @param isRepeat whether the request has already made a booking, which it must get back even if the time is full
      */
-    Booking book(Request request, Supplier<Booking> attempt, BooleanSupplier isRepeat) {
+    <T> T book(Request request, Supplier<T> attempt, BooleanSupplier isRepeat) {
         long arrivedAt = sequence.incrementAndGet();
         Line line = join(request.resourceId());
         Full known;
@@ -81,7 +80,7 @@ final class BookingQueue {
         throw known.refusal();
     }
 
-    private Booking attemptAndRemember(Line line, Request request, Supplier<Booking> attempt) {
+    private <T> T attemptAndRemember(Line line, Request request, Supplier<T> attempt) {
         long checkedAt = sequence.incrementAndGet();
         try {
             return attempt.get();

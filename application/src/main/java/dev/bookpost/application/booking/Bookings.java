@@ -2,6 +2,8 @@ package dev.bookpost.application.booking;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.bookpost.application.booking.internal.BookingResult;
+import dev.bookpost.application.booking.internal.BookingView;
 import dev.bookpost.application.booking.internal.RequestKeys;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Page;
@@ -17,6 +19,7 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.text.Typed;
 import java.time.Clock;
 import java.time.Instant;
@@ -44,12 +47,18 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
 
     /** Books a time. Operators can override the notice period and horizon. */
     public Booking book(Member actor, Wish wish, BookingWindow window) {
-        return newBookings().book(actor, wish, window, false);
+        return bookAndView(actor.id(), actor, wish, window).view().booking();
+    }
+
+    /** @param callerId the account that sent the request and owns its key; staff can act as another member */
+    @Internal
+    public BookingResult bookAndView(UUID callerId, Member actor, Wish wish, BookingWindow window) {
+        return newBookings().book(callerId, actor, wish, window, false);
     }
 
     /** Books at the front desk. If the member lacks a pass for it, a single visit is issued with the booking. */
     public Booking bookWithSingleVisit(Member actor, Wish wish) {
-        return newBookings().book(actor, wish, BookingWindow.OVERRIDDEN, true);
+        return newBookings().book(actor.id(), actor, wish, BookingWindow.OVERRIDDEN, true).view().booking();
     }
 
     /** Finds an overlapping booking of the same member, on any resource, that this request did not make itself. */
@@ -80,18 +89,23 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
 
     /** @param seen the revision that the booking must still have, or null for any */
     public Booking cancel(Member actor, UUID id, String reason, Integer seen) {
-        return changes().cancel(actor, id, reason, seen, false, false);
+        return cancelAndView(actor, id, reason, seen, false).booking();
     }
 
     /** Cancels because the member asked for it, for example by phone, so the cancellation deadline applies. */
     public Booking cancelForMember(Member actor, UUID id, String reason, Integer seen) {
-        return changes().cancel(actor, id, reason, seen, true, false);
+        return cancelAndView(actor, id, reason, seen, true).booking();
+    }
+
+    @Internal
+    public BookingView cancelAndView(Member actor, UUID id, String reason, Integer seen, boolean memberAsked) {
+        return changes().cancel(actor, id, reason, seen, memberAsked, false);
     }
 
     /** Cancels because the member asked for it, and excuses the cancellation if it is late. */
     public Booking cancelForMemberExcused(Member actor, UUID id, String reason) {
         Access.toRunDesk(actor);
-        return changes().cancel(actor, id, reason, null, true, true);
+        return changes().cancel(actor, id, reason, null, true, true).booking();
     }
 
     /**
@@ -114,6 +128,11 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
      * @param seen the revision that the booking must still have, or null for any
      */
     public Booking reschedule(Member actor, UUID id, Slot slot, BookingWindow window, Integer seen) {
+        return rescheduleAndView(actor, id, slot, window, seen).booking();
+    }
+
+    @Internal
+    public BookingView rescheduleAndView(Member actor, UUID id, Slot slot, BookingWindow window, Integer seen) {
         return changes().reschedule(actor, id, slot, window, seen);
     }
 
@@ -127,9 +146,21 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
 
     /** Members see their own bookings only. */
     public Page<Booking> list(Member reader, Filter filter, Page.Request request) {
+        return transactions.call(tx -> listVisible(tx, reader, filter, request));
+    }
+
+    @Internal
+    public Page<BookingView> listViews(Member reader, Filter filter, Page.Request request) {
+        return transactions.call(tx -> {
+            Page<Booking> page = listVisible(tx, reader, filter, request);
+            return new Page<>(BookingView.read(tx, page.items(), clock.instant()), page.next());
+        });
+    }
+
+    private static Page<Booking> listVisible(Transaction tx, Member reader, Filter filter, Page.Request request) {
         UUID memberId = reader.role() == Role.MEMBER ? reader.id() : filter.memberId();
         Filter visible = new Filter(filter.status(), filter.resourceId(), memberId, filter.from(), filter.to());
-        return transactions.call(tx -> tx.bookings().list(visible, request));
+        return tx.bookings().list(visible, request);
     }
 
     public record Visit(Booking booking, Resource resource, Member member) {}

@@ -1,8 +1,8 @@
 package dev.bookpost.application.booking;
 
 import dev.bookpost.application.booking.Bookings.Wish;
+import dev.bookpost.application.booking.internal.BookingResult;
 import dev.bookpost.application.booking.internal.BookingView;
-import dev.bookpost.application.booking.internal.CallerTransactions;
 import dev.bookpost.application.booking.internal.RequestKeys;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Refusal;
@@ -30,26 +30,27 @@ record NewBookings(Transactions transactions, Approvals approvals, Clock clock) 
 
     private static final int LONGEST_NOTE = 2_000;
 
-    Booking book(Member actor, Wish wish, BookingWindow window, boolean singleVisit) {
+    BookingResult book(UUID callerId, Member actor, Wish wish, BookingWindow window, boolean singleVisit) {
         TimeChecks.checkOverride(actor, window);
         Access.toBook(actor, wish.memberId());
         String note = Bookings.clean(wish.note(), LONGEST_NOTE, "note");
-        UUID id = RequestKeys.bookingId(RequestKeys.owner(transactions, actor), wish.requestKey());
+        UUID id = RequestKeys.bookingId(callerId, wish.requestKey());
         return lifecycle()
                 .queue()
                 .book(
                         new BookingQueue.Request(wish.resourceId(), wish.slot(), actor.role(), window),
-                        () -> book(actor, wish, window, id, note, singleVisit),
+                        () -> book(callerId, actor, wish, window, id, note, singleVisit),
                         () -> wish.requestKey() != null
                                 && transactions
                                         .call(tx -> tx.bookings().find(id))
                                         .isPresent());
     }
 
-    private Booking book(Member actor, Wish wish, BookingWindow window, UUID id, String note, boolean singleVisit) {
+    private BookingResult book(
+            UUID callerId, Member actor, Wish wish, BookingWindow window, UUID id, String note, boolean singleVisit) {
         return checks().takeTime(wish.slot(), tx -> {
             // Request keys belong to the caller, whose lock makes requests with the same key take turns.
-            UUID keyOwner = wish.requestKey() == null ? wish.memberId() : RequestKeys.owner(transactions, actor);
+            UUID keyOwner = wish.requestKey() == null ? wish.memberId() : callerId;
             BookingLocks locks = lifecycle().lockToBook(tx, wish.resourceId(), List.of(wish.memberId(), keyOwner));
             Resource resource = TimeChecks.asOffered(locks.resource(wish.resourceId()), actor, window);
             int request = Objects.hash(
@@ -62,6 +63,7 @@ record NewBookings(Transactions transactions, Approvals approvals, Clock clock) 
                     wish.requestKey() == null ? Optional.empty() : tx.bookings().find(id);
             if (earlier.isPresent()) {
                 return earlier.filter(same -> same.request() == request)
+                        .map(same -> new BookingResult(locks.view(same), true))
                         .orElseThrow(() -> new Refusal(Code.IDEMPOTENCY_CONFLICT));
             }
             Member member = locks.member(wish.memberId());
@@ -87,13 +89,10 @@ record NewBookings(Transactions transactions, Approvals approvals, Clock clock) 
         });
     }
 
-    private Booking add(BookingLocks locks, Booking wanted, boolean confirm) {
+    private BookingResult add(BookingLocks locks, Booking wanted, boolean confirm) {
         Booking booking = lifecycle().apply(locks, new BookingEvent.Created(wanted, confirm));
-        if (transactions instanceof CallerTransactions request) {
-            ChangePolicy policy = locks.policyAfter(new BookingEvent.Created(booking, confirm));
-            request.onBooked(BookingView.of(locks.tx(), policy, clock.instant()));
-        }
-        return booking;
+        ChangePolicy policy = locks.policyAfter(new BookingEvent.Created(booking, confirm));
+        return new BookingResult(BookingView.of(locks.tx(), policy, clock.instant()), false);
     }
 
     private TimeChecks checks() {

@@ -6,7 +6,6 @@ import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
-import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingWindow;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
@@ -21,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record TimeChecks(Transactions transactions, BookingLifecycle lifecycle, Clock clock) {
 
-    Booking takeTime(Slot slot, Function<Transaction, Booking> work) {
+    <T> T takeTime(Slot slot, Function<Transaction, T> work) {
         try {
             return transactions.call(work);
         } catch (TimeUnavailable unavailable) {

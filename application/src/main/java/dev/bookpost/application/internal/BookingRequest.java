@@ -1,46 +1,32 @@
 package dev.bookpost.application.internal;
 
-import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.booking.Approvals;
 import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.booking.internal.BookingView;
-import dev.bookpost.application.booking.internal.CallerTransactions;
 import dev.bookpost.application.booking.internal.RequestKeys;
 import dev.bookpost.application.member.Access;
-import dev.bookpost.application.series.WeeklySeries;
 import dev.bookpost.domain.Faults;
-import dev.bookpost.domain.Page;
 import dev.bookpost.domain.Refusal;
-import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
-import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingWindow;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
 import java.time.Clock;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One API request about bookings: who sent it, whom it acts as, and the views for its answer. For example:
+ * One API request about bookings: who sent it, and whom it acts as. For example:
  *
  * <pre>{@code
  * BookingRequest request = factory.request(desk).askedBy(annId, window);
- * Booking booking = request.useCases().bookings().book(request.actor(), wish, window);
- * return request.view(booking);
+ * bookings.bookAndView(request.callerId(), request.actor(), wish, window);
  * }</pre>
- *
- * <p>A view is read in the transaction that returned its booking. A second transaction could fail under load, and turn a
- * committed booking into an error.
  */
 @NullMarked
 public final class BookingRequest {
@@ -49,7 +35,6 @@ public final class BookingRequest {
     private final Clock clock;
     private final Member caller;
     private final Member member;
-    private final Map<UUID, BookingView> views = new HashMap<>();
 
     BookingRequest(Transactions transactions, Approvals approvals, Clock clock, Member caller, Member member) {
         this.transactions = transactions;
@@ -108,58 +93,15 @@ public final class BookingRequest {
                         .isPresent();
     }
 
-    /** Returns use cases whose results can be passed to {@link #view}. */
-    public UseCaseFactory useCases() {
-        return new UseCaseFactory(new ViewingTransactions(), approvals, clock);
+    /** Returns the account that sent the request, whoever it acts as. */
+    public UUID callerId() {
+        return caller.id();
     }
 
     /** Reads a booking that the caller may see. */
     public BookingView find(UUID id) {
-        return view(new ViewingTransactions().call(tx -> Bookings.visible(tx, caller, id)));
-    }
-
-    /** Returns the view of a booking that one of this request's {@link #useCases} has returned. */
-    public BookingView view(Booking booking) {
-        return requireNonNull(views.get(booking.id()), "No use case of this request returned the booking");
-    }
-
-    private final class ViewingTransactions implements CallerTransactions {
-        @Override
-        public UUID callerId() {
-            return caller.id();
-        }
-
-        @Override
-        public void onBooked(BookingView view) {
-            views.put(view.booking().id(), view);
-        }
-
-        @Override
-        public <R> R call(Function<Transaction, R> work) {
-            return transactions.call(tx -> {
-                R result = work.apply(tx);
-                List<Booking> unread = bookingsIn(result)
-                        .filter(booking -> !hasViewOf(booking))
-                        .toList();
-                BookingView.read(tx, unread, clock.instant())
-                        .forEach(view -> views.put(view.booking().id(), view));
-                return result;
-            });
-        }
-    }
-
-    private boolean hasViewOf(Booking booking) {
-        BookingView view = views.get(booking.id());
-        return view != null && view.booking().equals(booking);
-    }
-
-    private static Stream<Booking> bookingsIn(@Nullable Object result) {
-        return switch (result) {
-            case Booking booking -> Stream.of(booking);
-            case WeeklySeries.BookedSeries series -> series.bookings().stream();
-            case Page<?> page -> bookingsIn(page.items());
-            case List<?> items -> items.stream().flatMap(BookingRequest::bookingsIn);
-            case null, default -> Stream.empty();
-        };
+        return transactions
+                .call(tx -> BookingView.read(tx, List.of(Bookings.visible(tx, caller, id)), clock.instant()))
+                .getFirst();
     }
 }

@@ -2,7 +2,6 @@ package dev.bookpost.application.internal;
 
 import dev.bookpost.application.attendance.AttendanceRegister;
 import dev.bookpost.application.booking.Approvals;
-import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.demo.internal.FailureCleanup;
 import dev.bookpost.application.desk.Deliveries;
 import dev.bookpost.application.desk.internal.StaffOperations;
@@ -62,20 +61,6 @@ public final class UseCaseFactory {
 
     public BookingRequest request(Member caller) {
         return new BookingRequest(transactions, approvals, clock, caller, caller);
-    }
-
-    public Bookings bookings() {
-        return new Bookings(transactions, approvals, approvals.reminders(), clock);
-    }
-
-    public Approvals approvals() {
-        return new Approvals(
-                transactions,
-                approvals.reminders(),
-                approvals.operators(),
-                approvals.confirmedEmailOnly(),
-                clock,
-                approvals.lifecycle());
     }
 
     public MemberDirectory directory() {

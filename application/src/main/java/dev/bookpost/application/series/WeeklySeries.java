@@ -6,10 +6,12 @@ import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.booking.Seats;
 import dev.bookpost.application.booking.Seats.SeatRequest;
 import dev.bookpost.application.booking.internal.BookingFacts;
+import dev.bookpost.application.booking.internal.BookingView;
 import dev.bookpost.application.booking.internal.Cancellation;
 import dev.bookpost.application.booking.internal.SeriesEmails;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.series.SeriesConflicts.Conflict;
+import dev.bookpost.application.series.internal.SeriesResult;
 import dev.bookpost.application.waitlist.WaitlistPriority;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Refusal;
@@ -24,6 +26,7 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.BookingTerms;
 import java.time.Clock;
@@ -48,6 +51,11 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
      * unavailable and conflicts may not be skipped.
      */
     public BookedSeries book(SeatRequest first, int weeks, boolean skipConflicts) {
+        return bookAndView(first, weeks, skipConflicts).series();
+    }
+
+    @Internal
+    public SeriesResult bookAndView(SeatRequest first, int weeks, boolean skipConflicts) {
         authorize(first);
         new Faults()
                 .unless(weeks >= 1 && weeks <= MAX_WEEKS, "weeks", "fault.weeks|" + MAX_WEEKS)
@@ -64,7 +72,7 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
             if (series.bookings().getFirst().state().status() == Status.PENDING) {
                 locks.seats().requestApproval(series.bookings());
             }
-            return series;
+            return new SeriesResult(series, BookingView.read(tx, series.bookings(), clock.instant()));
         });
     }
 
@@ -108,16 +116,26 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
      * cancels, or asked staff to.
      */
     public List<Booking> cancelFrom(Member actor, UUID bookingId, @Nullable String typedReason, boolean memberAsked) {
+        return bookingsOf(cancelFromAndView(actor, bookingId, typedReason, memberAsked));
+    }
+
+    @Internal
+    public List<BookingView> cancelFromAndView(
+            Member actor, UUID bookingId, @Nullable String typedReason, boolean memberAsked) {
         return cancelFrom(actor, bookingId, typedReason, memberAsked, false);
     }
 
     /** Like {@link #cancelFrom} at the member's request, but excuses the dates that are late. */
     public List<Booking> cancelFromExcused(Member actor, UUID bookingId, @Nullable String typedReason) {
         Access.toRunDesk(actor);
-        return cancelFrom(actor, bookingId, typedReason, true, true);
+        return bookingsOf(cancelFrom(actor, bookingId, typedReason, true, true));
     }
 
-    private List<Booking> cancelFrom(
+    private static List<Booking> bookingsOf(List<BookingView> views) {
+        return views.stream().map(BookingView::booking).toList();
+    }
+
+    private List<BookingView> cancelFrom(
             Member actor, UUID bookingId, @Nullable String typedReason, boolean memberAsked, boolean excused) {
         Access.toBook(actor, actor.id());
         String reason = Bookings.cleanReason(typedReason);
@@ -143,7 +161,7 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
             if (!cancelled.isEmpty()) {
                 new SeriesEmails(tx).send(cancelled, resource, locks.member(found.memberId()), cancellation.byDesk());
             }
-            return cancelled;
+            return BookingView.read(tx, cancelled, clock.instant());
         });
     }
 

@@ -7,6 +7,7 @@ import dev.bookpost.application.booking.BookingLifecycle;
 import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.booking.Seats;
+import dev.bookpost.application.booking.internal.BookingView;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.waitlist.internal.WaitlistTimes;
 import dev.bookpost.domain.Page;
@@ -16,11 +17,13 @@ import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
+import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.booking.BookingWindow;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.Role;
+import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.WaitlistRequestRepository.WaitlistRequest;
 import dev.bookpost.domain.text.Typed;
@@ -120,13 +123,18 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
     }
     /** Accepts an offer. Accepting again changes nothing. Cancelling the booking declines it. */
     public Booking accept(Member actor, UUID bookingId) {
+        return acceptAndView(actor, bookingId).booking();
+    }
+
+    @Internal
+    public BookingView acceptAndView(Member actor, UUID bookingId) {
         Access.toBook(actor, actor.id());
         return transactions.call(tx -> {
             Booking found = Bookings.visible(tx, actor, bookingId);
             BookingLocks locks = approvals.lifecycle().lockFor(tx, List.of(found));
             Booking booking = locks.lock(found);
             if (booking.state().isLive() && !booking.details().offered()) {
-                return booking;
+                return locks.view(booking);
             }
             if (!booking.state().isLive() || booking.isOverdue(clock.instant())) {
                 throw new Refusal(Code.WRONG_STATE);
@@ -134,8 +142,8 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
             if (locks.resource(booking.resourceId()).rules().isClosed(booking.slot())) {
                 throw new Refusal(Code.OUTSIDE_HOURS);
             }
-            return locks.seats()
-                    .changeStatus(booking, locks.seats().initialState(actor, booking.resourceId(), booking.slot()));
+            BookingState accepted = locks.seats().initialState(actor, booking.resourceId(), booking.slot());
+            return locks.view(locks.seats().changeStatus(booking, accepted));
         });
     }
     /** Lists entries by start time and position. Members can list only their own. */

@@ -23,6 +23,9 @@ import org.jspecify.annotations.NullMarked;
 /**
  * A booking with the facts that its own row does not hold. Its page and its JSON are both made from this.
  *
+ * <p>A use case that changes a booking reads its view in the same transaction. A second one could fail under load, and turn a
+ * committed change into an error.
+ *
  * @param teacher the substitute, or else the regular teacher, or else an empty string
  */
 @NullMarked

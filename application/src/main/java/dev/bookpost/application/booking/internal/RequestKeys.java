@@ -1,7 +1,5 @@
 package dev.bookpost.application.booking.internal;
 
-import dev.bookpost.domain.Transactions;
-import dev.bookpost.domain.member.Member;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
@@ -12,15 +10,10 @@ import org.jspecify.annotations.Nullable;
 public final class RequestKeys {
     private RequestKeys() {}
 
-    /** Returns the account that a key belongs to, which is always the one that sent the request. */
-    public static UUID owner(Transactions transactions, Member actor) {
-        return transactions instanceof CallerTransactions request ? request.callerId() : actor.id();
-    }
-
-    /** Returns a random id if there is no key. */
-    public static UUID bookingId(UUID owner, @Nullable String key) {
+    /** Returns a random id if there is no key. A key belongs to the account that sent the request. */
+    public static UUID bookingId(UUID callerId, @Nullable String key) {
         return key == null || key.isEmpty()
                 ? UUID.randomUUID()
-                : UUID.nameUUIDFromBytes((owner + " " + key).getBytes(StandardCharsets.UTF_8));
+                : UUID.nameUUIDFromBytes((callerId + " " + key).getBytes(StandardCharsets.UTF_8));
     }
 }

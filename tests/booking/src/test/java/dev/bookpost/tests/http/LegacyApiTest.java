@@ -87,7 +87,6 @@ class LegacyApiTest {
         String booking = request(UUID.fromString(id), 33, 34);
         assertThat(header(post("/api/bookings", "Idempotency-Key", "b", booking), "Idempotency-Replayed"))
                 .isEmpty();
-        STUDIO.db.execute("update booking set created_at = created_at - interval '1 second'"); // the clock is fixed
         assertThat(header(post("/api/bookings", "Idempotency-Key", "b", booking), "Idempotency-Replayed"))
                 .isEqualTo("true");
     }
