@@ -141,6 +141,7 @@ public final class HttpServer implements AutoCloseable {
     }
 
     private static void configure(JavalinConfig config) {
+        config.jetty.modifyServer(server -> server.insertHandler(new UncachedBookings()));
         config.http.prefer405over404 = true;
         config.http.maxRequestSize = MAX_REQUEST_BYTES;
         config.jetty.multipartConfig.maxTotalRequestSize(BrandPages.MOST_BYTES, SizeUnit.BYTES);

@@ -51,7 +51,6 @@ public record LegacyRoutes(UseCases useCases) implements HttpExtension {
             ctx.status(204);
         });
         routes.afterMatched(this::addEmailDetails);
-        config.jetty.modifyServer(server -> server.insertHandler(new UncachedBookings()));
     }
 
     private void member(Context ctx) {

@@ -1,4 +1,4 @@
-package dev.bookpost.http.legacy;
+package dev.bookpost.http;
 
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
