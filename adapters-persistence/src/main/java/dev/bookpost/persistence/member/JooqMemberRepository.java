@@ -21,6 +21,7 @@ import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.member.Token.Purpose;
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.persistence.generated.tables.records.MemberRecord;
 import dev.bookpost.persistence.generated.tables.records.MemberTokenRecord;
 import dev.bookpost.persistence.jdbc.SqlTemplate;
@@ -104,6 +105,12 @@ public record JooqMemberRepository(DSLContext db) implements MemberRepository {
     @Override
     public Member get(UUID id) {
         return toMember(db.fetchSingle(MEMBER, MEMBER.ID.eq(id)));
+    }
+
+    @Internal
+    @Override
+    public Optional<Member> findExisting(UUID id) {
+        return db.fetchOptional(MEMBER, MEMBER.ID.eq(id), MEMBER.NAME.ne("")).map(row -> toMember(row));
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.bookpost.domain.Page;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.member.Token.Purpose;
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.internal.Internal;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -32,6 +33,12 @@ public interface MemberRepository {
      * @return empty if the member has been erased
      */
     Optional<Member> lock(UUID id);
+
+    /** Reads a member who has not been erased. It needs no lock, although the default takes one. */
+    @Internal
+    default Optional<Member> findExisting(UUID id) {
+        return lock(id);
+    }
 
     /** Like {@link #lock}, but refuses with "not found" if the member has been erased. */
     default Member lockExisting(UUID id) {
