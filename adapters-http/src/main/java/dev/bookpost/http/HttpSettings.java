@@ -1,6 +1,6 @@
 package dev.bookpost.http;
 
-import dev.bookpost.domain.outbox.internal.Loopback;
+import dev.bookpost.domain.outbox.internal.providers.Loopback;
 
 /**
  * @param managementPort where health and metrics are; null: on the port of everything else

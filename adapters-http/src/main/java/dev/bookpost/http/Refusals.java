@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.toMap;
 
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
-import dev.bookpost.domain.outbox.internal.Causes;
+import dev.bookpost.domain.outbox.internal.runtime.Causes;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.http.internal.TransferFailure;
 import dev.bookpost.http.pages.Pages;

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.bootstrap.settings.Secrets;
 import dev.bookpost.domain.Refusal;
-import dev.bookpost.domain.outbox.internal.Causes;
+import dev.bookpost.domain.outbox.internal.runtime.Causes;
 import dev.bookpost.domain.text.Texts;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;

@@ -1,9 +1,9 @@
 package dev.bookpost.bootstrap;
 
 import dev.bookpost.domain.outbox.MailGateway;
-import dev.bookpost.domain.outbox.internal.AllowedRecipients;
-import dev.bookpost.domain.outbox.internal.Loopback;
-import dev.bookpost.domain.outbox.internal.ProviderUrl;
+import dev.bookpost.domain.outbox.internal.providers.Loopback;
+import dev.bookpost.domain.outbox.internal.providers.ProviderUrl;
+import dev.bookpost.domain.outbox.internal.rules.AllowedRecipients;
 import dev.bookpost.smtp.outbox.SmtpFeatures;
 import dev.bookpost.wiring.outbox.internal.ProviderChoice;
 import java.util.ArrayList;

@@ -11,7 +11,7 @@ import dev.bookpost.bootstrap.settings.SettingsFile;
 import dev.bookpost.domain.member.Passwords;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.RelayCheck;
-import dev.bookpost.domain.outbox.internal.Loopback;
+import dev.bookpost.domain.outbox.internal.providers.Loopback;
 import dev.bookpost.http.HttpSettings;
 import dev.bookpost.kafka.outbox.Topic;
 import dev.bookpost.kafka.outbox.TopicLayout;

@@ -1,6 +1,6 @@
 package dev.bookpost.http.internal;
 
-import dev.bookpost.domain.outbox.internal.Causes;
+import dev.bookpost.domain.outbox.internal.runtime.Causes;
 import jakarta.servlet.ServletException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.FileSystemException;

@@ -8,7 +8,7 @@ import dev.bookpost.domain.outbox.Publication;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.SendOutcome.Published;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
-import dev.bookpost.domain.outbox.internal.EmailNames;
+import dev.bookpost.domain.outbox.internal.runtime.EmailNames;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

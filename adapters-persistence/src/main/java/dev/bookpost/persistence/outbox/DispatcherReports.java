@@ -17,7 +17,7 @@ import dev.bookpost.domain.outbox.DeliveryFigures;
 import dev.bookpost.domain.outbox.DispatcherReport;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.RelayState;
-import dev.bookpost.domain.outbox.internal.Heartbeat;
+import dev.bookpost.domain.outbox.internal.health.Heartbeat;
 import dev.bookpost.persistence.outbox.internal.ReportRenewal;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.util.List;

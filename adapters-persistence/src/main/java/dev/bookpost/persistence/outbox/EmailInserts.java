@@ -8,7 +8,7 @@ import static dev.bookpost.persistence.outbox.JooqOutboxRepository.currentInstan
 
 import dev.bookpost.domain.outbox.NewMail;
 import dev.bookpost.domain.outbox.PayloadCipher;
-import dev.bookpost.domain.outbox.internal.VersionedContents;
+import dev.bookpost.domain.outbox.internal.storage.VersionedContents;
 import dev.bookpost.persistence.Json;
 import dev.bookpost.persistence.jdbc.SqlTemplate;
 import java.time.Instant;

@@ -11,7 +11,7 @@ import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.WaitRepository;
 import dev.bookpost.domain.outbox.WaitRepository.Wait;
-import dev.bookpost.domain.outbox.internal.DelayRule;
+import dev.bookpost.domain.outbox.internal.health.DelayRule;
 import dev.bookpost.persistence.outbox.internal.StoredJson;
 import java.time.Duration;
 import java.time.Instant;

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.bookpost.domain.outbox.EncodedEmail;
 import dev.bookpost.domain.outbox.NewMessage;
 import dev.bookpost.domain.outbox.TrackingCode;
-import dev.bookpost.domain.outbox.internal.AddedEmail;
+import dev.bookpost.domain.outbox.internal.storage.AddedEmail;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

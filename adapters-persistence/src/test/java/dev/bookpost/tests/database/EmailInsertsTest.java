@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.NewMail;
-import dev.bookpost.domain.outbox.internal.VersionedContents;
+import dev.bookpost.domain.outbox.internal.storage.VersionedContents;
 import dev.bookpost.persistence.outbox.JooqOutbox;
 import java.time.Instant;
 import java.util.List;

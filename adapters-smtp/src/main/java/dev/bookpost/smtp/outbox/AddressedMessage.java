@@ -1,7 +1,7 @@
 package dev.bookpost.smtp.outbox;
 
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.internal.Envelope;
+import dev.bookpost.domain.outbox.internal.storage.Envelope;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.AddressException;
 import jakarta.mail.internet.InternetAddress;

@@ -6,7 +6,7 @@ import dev.bookpost.domain.outbox.BounceReport;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.TrackingCode;
-import dev.bookpost.domain.outbox.internal.BounceDiagnosis;
+import dev.bookpost.domain.outbox.internal.replies.BounceDiagnosis;
 import dev.bookpost.smtp.outbox.internal.bounces.BounceMessage;
 import dev.bookpost.smtp.outbox.internal.bounces.BounceText;
 import dev.bookpost.smtp.outbox.internal.bounces.TooComplexException;

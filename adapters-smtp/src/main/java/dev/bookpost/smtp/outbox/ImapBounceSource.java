@@ -2,7 +2,7 @@ package dev.bookpost.smtp.outbox;
 
 import dev.bookpost.domain.outbox.BounceReport;
 import dev.bookpost.domain.outbox.BounceSource;
-import dev.bookpost.domain.outbox.internal.LoginRefusedException;
+import dev.bookpost.domain.outbox.internal.providers.LoginRefusedException;
 import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.Folder;
 import jakarta.mail.FolderClosedException;

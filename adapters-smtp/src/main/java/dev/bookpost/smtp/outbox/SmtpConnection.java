@@ -4,7 +4,7 @@ import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
-import dev.bookpost.domain.outbox.internal.Causes;
+import dev.bookpost.domain.outbox.internal.runtime.Causes;
 import dev.bookpost.smtp.outbox.Relay.Security;
 import dev.bookpost.smtp.outbox.SmtpOutcomes.Ending;
 import dev.bookpost.smtp.outbox.SmtpOutcomes.Stage;

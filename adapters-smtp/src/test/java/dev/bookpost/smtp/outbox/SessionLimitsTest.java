@@ -7,7 +7,7 @@ import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.SendOutcome.Delivered;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
-import dev.bookpost.domain.outbox.internal.ReplyStatus;
+import dev.bookpost.domain.outbox.internal.replies.ReplyStatus;
 import dev.bookpost.smtp.outbox.ScriptedRelay.Offer;
 import java.io.IOException;
 import java.time.Instant;

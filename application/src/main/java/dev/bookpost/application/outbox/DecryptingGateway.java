@@ -11,7 +11,7 @@ import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
 import dev.bookpost.domain.outbox.SendReceipt;
 import dev.bookpost.domain.outbox.SendRequest;
-import dev.bookpost.domain.outbox.internal.EmailNames;
+import dev.bookpost.domain.outbox.internal.runtime.EmailNames;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

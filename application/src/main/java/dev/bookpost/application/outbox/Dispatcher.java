@@ -6,7 +6,7 @@ import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.OutboxTransactions;
-import dev.bookpost.domain.outbox.internal.ThreadLoop;
+import dev.bookpost.domain.outbox.internal.runtime.ThreadLoop;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.Callable;

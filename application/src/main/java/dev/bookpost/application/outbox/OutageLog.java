@@ -1,6 +1,6 @@
 package dev.bookpost.application.outbox;
 
-import dev.bookpost.domain.outbox.internal.Causes;
+import dev.bookpost.domain.outbox.internal.runtime.Causes;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;

@@ -11,7 +11,7 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.WaitRepository;
-import dev.bookpost.domain.outbox.internal.EmailNames;
+import dev.bookpost.domain.outbox.internal.runtime.EmailNames;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

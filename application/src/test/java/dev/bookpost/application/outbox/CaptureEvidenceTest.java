@@ -14,7 +14,7 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.WaitRepository.Position;
-import dev.bookpost.domain.outbox.internal.Captures;
+import dev.bookpost.domain.outbox.internal.replies.Captures;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;

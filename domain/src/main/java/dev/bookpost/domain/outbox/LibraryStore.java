@@ -1,9 +1,9 @@
 package dev.bookpost.domain.outbox;
 
 import dev.bookpost.domain.Page;
-import dev.bookpost.domain.outbox.internal.AddedEmail;
-import dev.bookpost.domain.outbox.internal.EmailCopies;
 import dev.bookpost.domain.outbox.internal.Internal;
+import dev.bookpost.domain.outbox.internal.storage.AddedEmail;
+import dev.bookpost.domain.outbox.internal.storage.EmailCopies;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

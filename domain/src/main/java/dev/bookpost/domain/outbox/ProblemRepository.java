@@ -1,9 +1,9 @@
 package dev.bookpost.domain.outbox;
 
-import dev.bookpost.domain.outbox.internal.FailureStart;
-import dev.bookpost.domain.outbox.internal.Heartbeat;
 import dev.bookpost.domain.outbox.internal.Internal;
-import dev.bookpost.domain.outbox.internal.UndeliveredEmail;
+import dev.bookpost.domain.outbox.internal.health.FailureStart;
+import dev.bookpost.domain.outbox.internal.health.Heartbeat;
+import dev.bookpost.domain.outbox.internal.health.UndeliveredEmail;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

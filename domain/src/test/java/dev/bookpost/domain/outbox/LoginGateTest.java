@@ -2,7 +2,7 @@ package dev.bookpost.domain.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bookpost.domain.outbox.internal.LoginGate;
+import dev.bookpost.domain.outbox.internal.providers.LoginGate;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;

@@ -2,9 +2,9 @@ package dev.bookpost.outbox;
 
 import dev.bookpost.domain.outbox.EncodedEmail;
 import dev.bookpost.domain.outbox.LibraryStore;
-import dev.bookpost.domain.outbox.internal.AddedEmail;
-import dev.bookpost.domain.outbox.internal.EmailCopies;
-import dev.bookpost.domain.outbox.internal.KeptSubjects;
+import dev.bookpost.domain.outbox.internal.storage.AddedEmail;
+import dev.bookpost.domain.outbox.internal.storage.EmailCopies;
+import dev.bookpost.domain.outbox.internal.storage.KeptSubjects;
 import dev.bookpost.smtp.outbox.internal.Subjects;
 import jakarta.mail.internet.MimeMessage;
 import java.sql.Connection;

@@ -1,6 +1,6 @@
 package dev.bookpost.outbox;
 
-import dev.bookpost.domain.outbox.internal.Envelope;
+import dev.bookpost.domain.outbox.internal.storage.Envelope;
 import dev.bookpost.smtp.outbox.internal.Payloads;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -32,7 +32,7 @@ import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.References;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.domain.outbox.internal.ContextLoader;
+import dev.bookpost.domain.outbox.internal.runtime.ContextLoader;
 import dev.bookpost.persistence.jdbc.internal.SessionProbe;
 import dev.bookpost.smtp.outbox.BounceParser;
 import dev.bookpost.smtp.outbox.provider.internal.CaptureReader;

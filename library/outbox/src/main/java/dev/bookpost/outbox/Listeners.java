@@ -5,7 +5,7 @@ import dev.bookpost.application.outbox.internal.WrittenEmails;
 import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.internal.Captures;
+import dev.bookpost.domain.outbox.internal.replies.Captures;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;

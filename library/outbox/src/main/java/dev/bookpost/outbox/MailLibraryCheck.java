@@ -1,7 +1,7 @@
 package dev.bookpost.outbox;
 
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.internal.IncompatibleLibraryError;
+import dev.bookpost.domain.outbox.internal.runtime.IncompatibleLibraryError;
 import dev.bookpost.smtp.outbox.MessageComposer;
 import dev.bookpost.smtp.outbox.MessageWriter;
 import dev.bookpost.smtp.outbox.SmtpOptions;

@@ -1,6 +1,6 @@
 package dev.bookpost.outbox;
 
-import dev.bookpost.domain.outbox.internal.Loopback;
+import dev.bookpost.domain.outbox.internal.providers.Loopback;
 import dev.bookpost.smtp.outbox.OAuthTokens;
 import dev.bookpost.smtp.outbox.Relay;
 import dev.bookpost.smtp.outbox.SmtpOptions;

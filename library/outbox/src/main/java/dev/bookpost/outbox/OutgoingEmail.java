@@ -4,7 +4,7 @@ import static dev.bookpost.outbox.EmailLimits.require;
 
 import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.NewMessage;
-import dev.bookpost.domain.outbox.internal.Envelope;
+import dev.bookpost.domain.outbox.internal.storage.Envelope;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;

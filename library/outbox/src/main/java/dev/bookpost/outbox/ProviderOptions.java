@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.MailGateway;
-import dev.bookpost.domain.outbox.internal.AllowedRecipients;
-import dev.bookpost.domain.outbox.internal.ProviderUrl;
+import dev.bookpost.domain.outbox.internal.providers.ProviderUrl;
+import dev.bookpost.domain.outbox.internal.rules.AllowedRecipients;
 import dev.bookpost.smtp.outbox.DkimKey;
 import dev.bookpost.smtp.outbox.Relay;
 import dev.bookpost.smtp.outbox.SmtpFeatures;

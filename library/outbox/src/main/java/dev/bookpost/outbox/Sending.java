@@ -2,7 +2,7 @@ package dev.bookpost.outbox;
 
 import dev.bookpost.domain.outbox.CaptureMode;
 import dev.bookpost.domain.outbox.EmailAddress;
-import dev.bookpost.domain.outbox.internal.ProviderUrl;
+import dev.bookpost.domain.outbox.internal.providers.ProviderUrl;
 import dev.bookpost.smtp.outbox.Relay;
 import dev.bookpost.smtp.outbox.provider.internal.SmtpProviders;
 import dev.bookpost.wiring.outbox.internal.ProviderChoice;

@@ -13,7 +13,7 @@ import dev.bookpost.domain.outbox.NewMail;
 import dev.bookpost.domain.outbox.NewMessage;
 import dev.bookpost.domain.outbox.References;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.domain.outbox.internal.RequeueRule;
+import dev.bookpost.domain.outbox.internal.rules.RequeueRule;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.smtp.outbox.MessageComposer;

@@ -19,7 +19,7 @@ import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.WaitRepository;
-import dev.bookpost.domain.outbox.internal.Heartbeat;
+import dev.bookpost.domain.outbox.internal.health.Heartbeat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.bookpost.application.outbox.internal.alerts.SlowRetryException;
 import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.outbox.Reply;
-import dev.bookpost.domain.outbox.internal.AlertText;
+import dev.bookpost.domain.outbox.internal.health.AlertText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

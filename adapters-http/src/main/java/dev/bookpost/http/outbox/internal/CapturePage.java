@@ -3,7 +3,7 @@ package dev.bookpost.http.outbox.internal;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.domain.outbox.CapturedMessage;
-import dev.bookpost.domain.outbox.internal.ContentIds;
+import dev.bookpost.domain.outbox.internal.storage.ContentIds;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.BitSet;

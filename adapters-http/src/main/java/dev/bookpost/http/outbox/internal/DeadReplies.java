@@ -3,7 +3,7 @@ package dev.bookpost.http.outbox.internal;
 import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.domain.outbox.internal.CommonReplies;
+import dev.bookpost.domain.outbox.internal.health.CommonReplies;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;

@@ -9,7 +9,7 @@ import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailDesk.Filter;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.domain.outbox.internal.KeptSubjects;
+import dev.bookpost.domain.outbox.internal.storage.KeptSubjects;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.temporal.ChronoUnit;

@@ -4,7 +4,7 @@ import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.References;
-import dev.bookpost.domain.outbox.internal.RecipientPatterns;
+import dev.bookpost.domain.outbox.internal.rules.RecipientPatterns;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.Reason;
-import dev.bookpost.domain.outbox.internal.RecipientLimit;
+import dev.bookpost.domain.outbox.internal.rules.RecipientLimit;
 import dev.bookpost.domain.outbox.internal.text.DistantDates;
 import java.text.MessageFormat;
 import java.time.Instant;

@@ -10,7 +10,7 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.SendOutcome;
-import dev.bookpost.domain.outbox.internal.Captures;
+import dev.bookpost.domain.outbox.internal.replies.Captures;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;

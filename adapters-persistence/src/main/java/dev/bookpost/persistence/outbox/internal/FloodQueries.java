@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.bookpost.domain.outbox.BusyRecipient;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.internal.RecipientLimit;
+import dev.bookpost.domain.outbox.internal.rules.RecipientLimit;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;

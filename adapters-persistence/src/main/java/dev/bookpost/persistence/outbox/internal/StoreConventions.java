@@ -6,7 +6,7 @@ import dev.bookpost.domain.outbox.InvalidCursorException;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.RelayState;
-import dev.bookpost.domain.outbox.internal.Captures;
+import dev.bookpost.domain.outbox.internal.replies.Captures;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

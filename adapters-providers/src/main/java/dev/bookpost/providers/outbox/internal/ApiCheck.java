@@ -6,7 +6,7 @@ import dev.bookpost.domain.outbox.RelayCheck.Finding;
 import dev.bookpost.domain.outbox.RelayCheck.Result;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.SendOutcome;
-import dev.bookpost.domain.outbox.internal.TestEmail;
+import dev.bookpost.domain.outbox.internal.providers.TestEmail;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;

@@ -2,9 +2,9 @@ package dev.bookpost.providers.outbox.internal;
 
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.RelayCheck;
-import dev.bookpost.domain.outbox.internal.ComposedEmails;
-import dev.bookpost.domain.outbox.internal.EventParser;
-import dev.bookpost.domain.outbox.internal.ProviderUrl;
+import dev.bookpost.domain.outbox.internal.providers.ComposedEmails;
+import dev.bookpost.domain.outbox.internal.providers.EventParser;
+import dev.bookpost.domain.outbox.internal.providers.ProviderUrl;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Locale;

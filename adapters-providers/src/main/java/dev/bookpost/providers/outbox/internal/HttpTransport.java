@@ -1,6 +1,6 @@
 package dev.bookpost.providers.outbox.internal;
 
-import dev.bookpost.domain.outbox.internal.LiveHttpClient;
+import dev.bookpost.domain.outbox.internal.runtime.LiveHttpClient;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;

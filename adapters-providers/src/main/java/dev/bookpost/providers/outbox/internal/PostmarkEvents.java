@@ -6,11 +6,11 @@ import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.bookpost.domain.outbox.internal.DeliveryEvent;
-import dev.bookpost.domain.outbox.internal.DeliveryEvent.Type;
-import dev.bookpost.domain.outbox.internal.EventParser;
-import dev.bookpost.domain.outbox.internal.EventParser.NotAuthenticException;
-import dev.bookpost.domain.outbox.internal.Provider;
+import dev.bookpost.domain.outbox.internal.providers.DeliveryEvent;
+import dev.bookpost.domain.outbox.internal.providers.DeliveryEvent.Type;
+import dev.bookpost.domain.outbox.internal.providers.EventParser;
+import dev.bookpost.domain.outbox.internal.providers.EventParser.NotAuthenticException;
+import dev.bookpost.domain.outbox.internal.providers.Provider;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.List;

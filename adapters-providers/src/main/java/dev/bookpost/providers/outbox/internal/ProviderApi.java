@@ -2,7 +2,7 @@ package dev.bookpost.providers.outbox.internal;
 
 import dev.bookpost.domain.outbox.SendReceipt;
 import dev.bookpost.domain.outbox.SendRequest;
-import dev.bookpost.domain.outbox.internal.ComposedEmails.UnsendableException;
+import dev.bookpost.domain.outbox.internal.providers.ComposedEmails.UnsendableException;
 import java.io.IOException;
 import org.jspecify.annotations.NullMarked;
 

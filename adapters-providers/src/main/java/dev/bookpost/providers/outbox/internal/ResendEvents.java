@@ -4,12 +4,12 @@ import static dev.bookpost.providers.outbox.internal.ReportedEmail.textOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.bookpost.domain.outbox.internal.DeliveryEvent;
-import dev.bookpost.domain.outbox.internal.DeliveryEvent.Type;
-import dev.bookpost.domain.outbox.internal.EventParser;
-import dev.bookpost.domain.outbox.internal.EventParser.NotAuthenticException;
-import dev.bookpost.domain.outbox.internal.Provider;
-import dev.bookpost.domain.outbox.internal.ProviderUrl;
+import dev.bookpost.domain.outbox.internal.providers.DeliveryEvent;
+import dev.bookpost.domain.outbox.internal.providers.DeliveryEvent.Type;
+import dev.bookpost.domain.outbox.internal.providers.EventParser;
+import dev.bookpost.domain.outbox.internal.providers.EventParser.NotAuthenticException;
+import dev.bookpost.domain.outbox.internal.providers.Provider;
+import dev.bookpost.domain.outbox.internal.providers.ProviderUrl;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.time.Clock;

@@ -5,11 +5,11 @@ import static dev.bookpost.providers.outbox.internal.ReportedEmail.textOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.bookpost.domain.outbox.internal.DeliveryEvent;
-import dev.bookpost.domain.outbox.internal.DeliveryEvent.Type;
-import dev.bookpost.domain.outbox.internal.EventParser;
-import dev.bookpost.domain.outbox.internal.EventParser.NotAuthenticException;
-import dev.bookpost.domain.outbox.internal.Provider;
+import dev.bookpost.domain.outbox.internal.providers.DeliveryEvent;
+import dev.bookpost.domain.outbox.internal.providers.DeliveryEvent.Type;
+import dev.bookpost.domain.outbox.internal.providers.EventParser;
+import dev.bookpost.domain.outbox.internal.providers.EventParser.NotAuthenticException;
+import dev.bookpost.domain.outbox.internal.providers.Provider;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

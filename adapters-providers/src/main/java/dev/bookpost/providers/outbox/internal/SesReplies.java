@@ -4,8 +4,8 @@ import static dev.bookpost.providers.outbox.internal.ReplyTable.rule;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.bookpost.domain.outbox.SendReceipt;
-import dev.bookpost.domain.outbox.internal.ProviderUrl;
-import dev.bookpost.domain.outbox.internal.SesSpelling;
+import dev.bookpost.domain.outbox.internal.providers.ProviderUrl;
+import dev.bookpost.domain.outbox.internal.providers.SesSpelling;
 import dev.bookpost.providers.outbox.internal.ReplyTable.Answer;
 import dev.bookpost.providers.outbox.internal.ReplyTable.Meaning;
 import dev.bookpost.providers.outbox.internal.ReplyTable.Rule;

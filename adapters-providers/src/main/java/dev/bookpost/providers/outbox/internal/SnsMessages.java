@@ -3,8 +3,8 @@ package dev.bookpost.providers.outbox.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.bookpost.domain.outbox.internal.EventParser.NotAuthenticException;
-import dev.bookpost.domain.outbox.internal.Loopback;
+import dev.bookpost.domain.outbox.internal.providers.EventParser.NotAuthenticException;
+import dev.bookpost.domain.outbox.internal.providers.Loopback;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MessageContent;
-import dev.bookpost.domain.outbox.internal.Envelope;
+import dev.bookpost.domain.outbox.internal.storage.Envelope;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;

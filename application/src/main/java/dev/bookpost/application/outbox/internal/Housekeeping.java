@@ -1,6 +1,6 @@
 package dev.bookpost.application.outbox.internal;
 
-import dev.bookpost.domain.outbox.internal.ThreadLoop;
+import dev.bookpost.domain.outbox.internal.runtime.ThreadLoop;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

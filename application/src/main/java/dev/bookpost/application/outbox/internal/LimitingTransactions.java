@@ -3,7 +3,7 @@ package dev.bookpost.application.outbox.internal;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
-import dev.bookpost.domain.outbox.internal.RecipientLimit;
+import dev.bookpost.domain.outbox.internal.rules.RecipientLimit;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

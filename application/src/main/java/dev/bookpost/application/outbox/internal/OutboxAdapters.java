@@ -5,7 +5,7 @@ import dev.bookpost.application.outbox.Providers;
 import dev.bookpost.application.outbox.RecordBounceUseCase;
 import dev.bookpost.domain.outbox.AlertChannel;
 import dev.bookpost.domain.outbox.BounceSource;
-import dev.bookpost.domain.outbox.internal.Provider;
+import dev.bookpost.domain.outbox.internal.providers.Provider;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;

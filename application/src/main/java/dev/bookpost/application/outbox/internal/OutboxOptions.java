@@ -6,7 +6,7 @@ import dev.bookpost.application.outbox.DispatcherSettings;
 import dev.bookpost.domain.outbox.Backoff;
 import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.RetryPolicy;
-import dev.bookpost.domain.outbox.internal.RecipientLimit;
+import dev.bookpost.domain.outbox.internal.rules.RecipientLimit;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -26,7 +26,7 @@ import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.ProviderStatus;
-import dev.bookpost.domain.outbox.internal.EventParser;
+import dev.bookpost.domain.outbox.internal.providers.EventParser;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -6,7 +6,7 @@ import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.OutboxActivity;
 import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.RelayState;
-import dev.bookpost.domain.outbox.internal.NoServer;
+import dev.bookpost.domain.outbox.internal.replies.NoServer;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package dev.bookpost.domain.notice.internal;
 
 import dev.bookpost.domain.booking.CalendarEntry;
 import dev.bookpost.domain.notice.Notice;
-import dev.bookpost.domain.outbox.internal.VersionedContents;
+import dev.bookpost.domain.outbox.internal.storage.VersionedContents;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 

@@ -5,7 +5,7 @@ import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.member.MemberMails;
 import dev.bookpost.domain.outbox.NewMail;
-import dev.bookpost.domain.outbox.internal.VersionedContents;
+import dev.bookpost.domain.outbox.internal.storage.VersionedContents;
 import dev.bookpost.domain.text.Texts;
 import org.jspecify.annotations.NullMarked;
 

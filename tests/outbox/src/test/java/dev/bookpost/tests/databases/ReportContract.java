@@ -10,7 +10,7 @@ import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.WaitRepository.Wait;
-import dev.bookpost.domain.outbox.internal.DelayRule;
+import dev.bookpost.domain.outbox.internal.health.DelayRule;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailOutboxBuilder;

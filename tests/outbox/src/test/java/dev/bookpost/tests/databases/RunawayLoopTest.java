@@ -16,7 +16,7 @@ import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.SendOutcome;
-import dev.bookpost.domain.outbox.internal.RecipientLimit;
+import dev.bookpost.domain.outbox.internal.rules.RecipientLimit;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

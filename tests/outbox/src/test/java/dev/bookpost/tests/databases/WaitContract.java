@@ -12,7 +12,7 @@ import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.SendOutcome;
 import dev.bookpost.domain.outbox.WaitRepository;
 import dev.bookpost.domain.outbox.WaitRepository.Wait;
-import dev.bookpost.domain.outbox.internal.DelayRule;
+import dev.bookpost.domain.outbox.internal.health.DelayRule;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.OutboxMetrics;
 import dev.bookpost.testkit.OutboxContract;

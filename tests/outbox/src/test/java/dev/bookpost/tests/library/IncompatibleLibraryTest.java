@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.domain.outbox.internal.IncompatibleLibraryError;
+import dev.bookpost.domain.outbox.internal.runtime.IncompatibleLibraryError;
 import dev.bookpost.testkit.FakeGateway;
 import java.util.UUID;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bookpost.domain.outbox.MailState;
-import dev.bookpost.domain.outbox.internal.NoServer;
+import dev.bookpost.domain.outbox.internal.replies.NoServer;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailServer;
 import dev.bookpost.outbox.MailServerSource;

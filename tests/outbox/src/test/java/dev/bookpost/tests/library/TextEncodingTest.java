@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.internal.ComposedEmails;
+import dev.bookpost.domain.outbox.internal.providers.ComposedEmails;
 import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.smtp.outbox.MessageComposer;
 import dev.bookpost.smtp.outbox.SmtpOptions;

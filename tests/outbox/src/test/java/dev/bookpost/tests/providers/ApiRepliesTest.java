@@ -9,7 +9,7 @@ import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
 import dev.bookpost.domain.outbox.SendReceipt;
 import dev.bookpost.domain.outbox.SendRequest;
-import dev.bookpost.domain.outbox.internal.ProviderUrl;
+import dev.bookpost.domain.outbox.internal.providers.ProviderUrl;
 import dev.bookpost.providers.outbox.internal.ApiGateway;
 import dev.bookpost.providers.outbox.internal.ApiProviders;
 import dev.bookpost.tests.providers.StandIn.Behaviour;

@@ -13,7 +13,7 @@ import dev.bookpost.domain.outbox.SendOutcome.Delivered;
 import dev.bookpost.domain.outbox.SendOutcome.Unsendable;
 import dev.bookpost.domain.outbox.SendRequest;
 import dev.bookpost.domain.outbox.TrackingCode;
-import dev.bookpost.domain.outbox.internal.ComposedEmails;
+import dev.bookpost.domain.outbox.internal.providers.ComposedEmails;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.providers.outbox.internal.ApiGateway;
 import dev.bookpost.smtp.outbox.DkimKey;

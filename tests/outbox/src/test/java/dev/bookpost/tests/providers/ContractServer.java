@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.bookpost.domain.outbox.MailGateway;
 import dev.bookpost.domain.outbox.RejectionCause;
-import dev.bookpost.domain.outbox.internal.ComposedEmails;
-import dev.bookpost.domain.outbox.internal.ProviderUrl;
+import dev.bookpost.domain.outbox.internal.providers.ComposedEmails;
+import dev.bookpost.domain.outbox.internal.providers.ProviderUrl;
 import dev.bookpost.providers.outbox.internal.ApiProviders;
 import dev.bookpost.smtp.outbox.Composer;
 import dev.bookpost.smtp.outbox.SmtpFeatures;

@@ -14,7 +14,7 @@ import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
 import dev.bookpost.domain.outbox.SendOutcome.Unsendable;
 import dev.bookpost.domain.outbox.TrackingCode;
-import dev.bookpost.domain.outbox.internal.IncompatibleLibraryError;
+import dev.bookpost.domain.outbox.internal.runtime.IncompatibleLibraryError;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.smtp.outbox.Composer;
 import dev.bookpost.smtp.outbox.EmailComposer;

@@ -6,7 +6,7 @@ import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.RelayCheck.Finding;
 import dev.bookpost.domain.outbox.SendReceipt;
 import dev.bookpost.domain.outbox.SendRequest;
-import dev.bookpost.domain.outbox.internal.ProviderUrl;
+import dev.bookpost.domain.outbox.internal.providers.ProviderUrl;
 import dev.bookpost.smtp.outbox.ClockedGateway;
 import dev.bookpost.smtp.outbox.Relay;
 import dev.bookpost.smtp.outbox.SmtpFeatures;

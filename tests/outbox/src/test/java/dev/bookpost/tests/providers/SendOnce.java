@@ -1,6 +1,6 @@
 package dev.bookpost.tests.providers;
 
-import dev.bookpost.domain.outbox.internal.ProviderUrl;
+import dev.bookpost.domain.outbox.internal.providers.ProviderUrl;
 import dev.bookpost.providers.outbox.internal.ApiGateway;
 import dev.bookpost.providers.outbox.internal.ApiProviders;
 import java.time.Clock;

@@ -6,7 +6,7 @@ import dev.bookpost.domain.outbox.CapturedMessage;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailPreview;
 import dev.bookpost.domain.outbox.PayloadCipher;
-import dev.bookpost.domain.outbox.internal.KeptSubjects;
+import dev.bookpost.domain.outbox.internal.storage.KeptSubjects;
 import dev.bookpost.smtp.outbox.internal.Subjects;
 import dev.bookpost.smtp.outbox.provider.internal.CaptureReader;
 import java.util.Map;

@@ -2,9 +2,9 @@ package dev.bookpost.wiring.outbox.internal;
 
 import dev.bookpost.domain.outbox.CaptureMode;
 import dev.bookpost.domain.outbox.MailGateway;
-import dev.bookpost.domain.outbox.internal.AllowedRecipients;
-import dev.bookpost.domain.outbox.internal.Provider;
-import dev.bookpost.domain.outbox.internal.ProviderUrl;
+import dev.bookpost.domain.outbox.internal.providers.Provider;
+import dev.bookpost.domain.outbox.internal.providers.ProviderUrl;
+import dev.bookpost.domain.outbox.internal.rules.AllowedRecipients;
 import dev.bookpost.smtp.outbox.Relay;
 import dev.bookpost.smtp.outbox.SmtpFeatures;
 import dev.bookpost.smtp.outbox.SmtpOptions;

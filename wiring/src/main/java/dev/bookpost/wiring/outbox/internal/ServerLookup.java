@@ -1,7 +1,7 @@
 package dev.bookpost.wiring.outbox.internal;
 
 import dev.bookpost.domain.outbox.Reply;
-import dev.bookpost.domain.outbox.internal.NoServer;
+import dev.bookpost.domain.outbox.internal.replies.NoServer;
 import dev.bookpost.wiring.outbox.internal.ServerSource.Answer;
 import dev.bookpost.wiring.outbox.internal.ServerSource.Server;
 import dev.bookpost.wiring.outbox.internal.ServerSource.Unavailable;

@@ -13,7 +13,7 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.NewMessage;
 import dev.bookpost.domain.outbox.References;
 import dev.bookpost.domain.outbox.TrackingCode;
-import dev.bookpost.domain.outbox.internal.StoredCodes;
+import dev.bookpost.domain.outbox.internal.storage.StoredCodes;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.List;

@@ -8,7 +8,7 @@ import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailDesk.DeadMail;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
-import dev.bookpost.domain.outbox.internal.RequeueRule;
+import dev.bookpost.domain.outbox.internal.rules.RequeueRule;
 import dev.bookpost.persistence.outbox.internal.mysql.generated.tables.Email;
 import java.util.Collection;
 import java.util.Comparator;

@@ -7,7 +7,7 @@ import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
-import dev.bookpost.domain.outbox.internal.RecipientPatterns;
+import dev.bookpost.domain.outbox.internal.rules.RecipientPatterns;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -3,7 +3,7 @@ package dev.bookpost.smtp.outbox.internal.bounces;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.domain.outbox.BounceType;
-import dev.bookpost.domain.outbox.internal.BounceDiagnosis;
+import dev.bookpost.domain.outbox.internal.replies.BounceDiagnosis;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;

@@ -2,7 +2,7 @@ package dev.bookpost.smtp.outbox.internal.mime;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.bookpost.domain.outbox.internal.ContextLoader;
+import dev.bookpost.domain.outbox.internal.runtime.ContextLoader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

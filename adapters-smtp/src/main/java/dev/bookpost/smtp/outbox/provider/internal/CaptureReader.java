@@ -8,7 +8,7 @@ import dev.bookpost.domain.outbox.CapturedEmail;
 import dev.bookpost.domain.outbox.CapturedEmails;
 import dev.bookpost.domain.outbox.CapturedMessage;
 import dev.bookpost.domain.outbox.PayloadCipher;
-import dev.bookpost.domain.outbox.internal.ComposedEmails.Parts;
+import dev.bookpost.domain.outbox.internal.providers.ComposedEmails.Parts;
 import dev.bookpost.smtp.outbox.internal.mime.StoredMessage;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeUtility;

@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.domain.outbox.MessageContent;
-import dev.bookpost.domain.outbox.internal.ComposedEmails.Attachment;
-import dev.bookpost.domain.outbox.internal.ComposedEmails.Parts;
-import dev.bookpost.domain.outbox.internal.ContentIds;
+import dev.bookpost.domain.outbox.internal.providers.ComposedEmails.Attachment;
+import dev.bookpost.domain.outbox.internal.providers.ComposedEmails.Parts;
+import dev.bookpost.domain.outbox.internal.storage.ContentIds;
 import dev.bookpost.smtp.outbox.internal.mime.HeaderText;
 import jakarta.mail.Header;
 import jakarta.mail.MessagingException;

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.Mail;
-import dev.bookpost.domain.outbox.internal.ComposedEmails;
-import dev.bookpost.domain.outbox.internal.ComposedEmails.UnsendableException;
-import dev.bookpost.domain.outbox.internal.Envelope;
+import dev.bookpost.domain.outbox.internal.providers.ComposedEmails;
+import dev.bookpost.domain.outbox.internal.providers.ComposedEmails.UnsendableException;
+import dev.bookpost.domain.outbox.internal.storage.Envelope;
 import dev.bookpost.smtp.outbox.Composer;
 import dev.bookpost.smtp.outbox.MessageWriter;
 import dev.bookpost.smtp.outbox.SmtpOptions;

@@ -3,7 +3,7 @@ package dev.bookpost.application.outbox.internal.alerts;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.domain.outbox.AlertChannel;
-import dev.bookpost.domain.outbox.internal.AlertText;
+import dev.bookpost.domain.outbox.internal.health.AlertText;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

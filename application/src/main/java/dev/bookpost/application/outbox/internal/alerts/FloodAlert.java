@@ -3,7 +3,7 @@ package dev.bookpost.application.outbox.internal.alerts;
 import dev.bookpost.domain.outbox.AlertRepository;
 import dev.bookpost.domain.outbox.BusyRecipient;
 import dev.bookpost.domain.outbox.MailDesk;
-import dev.bookpost.domain.outbox.internal.RecipientLimit;
+import dev.bookpost.domain.outbox.internal.rules.RecipientLimit;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,7 +1,7 @@
 package dev.bookpost.application.outbox.internal.claiming;
 
 import dev.bookpost.domain.outbox.ClaimLimits;
-import dev.bookpost.domain.outbox.internal.SizeLimits;
+import dev.bookpost.domain.outbox.internal.storage.SizeLimits;
 import org.jspecify.annotations.NullMarked;
 
 /**

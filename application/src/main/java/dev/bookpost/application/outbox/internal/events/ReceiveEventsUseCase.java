@@ -1,7 +1,7 @@
 package dev.bookpost.application.outbox.internal.events;
 
-import dev.bookpost.domain.outbox.internal.DeliveryEvent;
-import dev.bookpost.domain.outbox.internal.EventParser;
+import dev.bookpost.domain.outbox.internal.providers.DeliveryEvent;
+import dev.bookpost.domain.outbox.internal.providers.EventParser;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;

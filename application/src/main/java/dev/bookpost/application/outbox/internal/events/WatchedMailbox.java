@@ -2,8 +2,8 @@ package dev.bookpost.application.outbox.internal.events;
 
 import dev.bookpost.domain.outbox.BounceReport;
 import dev.bookpost.domain.outbox.BounceSource;
-import dev.bookpost.domain.outbox.internal.LoginLimit;
-import dev.bookpost.domain.outbox.internal.LoginRefusedException;
+import dev.bookpost.domain.outbox.internal.providers.LoginLimit;
+import dev.bookpost.domain.outbox.internal.providers.LoginRefusedException;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

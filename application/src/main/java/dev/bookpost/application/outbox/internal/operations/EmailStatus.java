@@ -2,7 +2,7 @@ package dev.bookpost.application.outbox.internal.operations;
 
 import dev.bookpost.domain.outbox.Delivery;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.domain.outbox.internal.Provider;
+import dev.bookpost.domain.outbox.internal.providers.Provider;
 import java.time.Instant;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;

@@ -79,7 +79,7 @@ public final class PayloadFields {
         }
     }
 
-    /** See {@link dev.bookpost.domain.outbox.internal.Envelope#retriesRefused}. The envelope is never encrypted. */
+    /** See {@link dev.bookpost.domain.outbox.internal.storage.Envelope#retriesRefused}. The envelope is never encrypted. */
     public static boolean retriesRefusedAddress(Mail mail) {
         return RETRIES_REFUSED.matcher(mail.contents()).find(endOfMessage(mail));
     }

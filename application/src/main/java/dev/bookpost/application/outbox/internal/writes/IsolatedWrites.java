@@ -7,7 +7,7 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.Reply;
-import dev.bookpost.domain.outbox.internal.EmailNames;
+import dev.bookpost.domain.outbox.internal.runtime.EmailNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -2,7 +2,7 @@ package dev.bookpost.application.outbox.internal.writes;
 
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
-import dev.bookpost.domain.outbox.internal.Causes;
+import dev.bookpost.domain.outbox.internal.runtime.Causes;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package dev.bookpost.application.outbox.internal.events;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.bookpost.domain.outbox.internal.LoginRefusedException;
+import dev.bookpost.domain.outbox.internal.providers.LoginRefusedException;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -13,7 +13,7 @@ import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
-import dev.bookpost.domain.outbox.internal.QuotedLinks;
+import dev.bookpost.domain.outbox.internal.replies.QuotedLinks;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.OutboxActions;
 import java.security.Principal;

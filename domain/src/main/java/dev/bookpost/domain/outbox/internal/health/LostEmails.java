@@ -1,0 +1,79 @@
+package dev.bookpost.domain.outbox.internal.health;
+
+import dev.bookpost.domain.outbox.ProblemRepository;
+import dev.bookpost.domain.outbox.ProblemRepository.Death;
+import dev.bookpost.domain.outbox.Reason;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The individual emails that were lost in some period, in any way. {@link Losses} sums them up.
+ *
+ * @param unknownAddresses the recipient of each email that died because its address does not exist, if the store can tell
+ */
+@NullMarked
+public record LostEmails(
+        List<Death> deaths,
+        Map<UUID, String> unknownAddresses,
+        List<Instant> expiries,
+        List<UndeliveredEmail> undelivered) {
+    /** Reads the losses that were recorded after this time. */
+    public static LostEmails after(ProblemRepository problems, Instant time) {
+        List<Death> deaths = problems.deadAfter(time);
+        List<UUID> ids = deaths.stream()
+                .filter(death -> death.reason() == Reason.NO_SUCH_ADDRESS)
+                .map(Death::id)
+                .toList();
+        Map<UUID, String> addresses = ids.isEmpty() ? Map.of() : problems.recipientsOfDead(ids);
+        return new LostEmails(deaths, addresses, problems.expiredAfter(time), problems.undeliveredAfter(time));
+    }
+
+    /** Leaves out the losses that were recorded after this time. */
+    public LostEmails upTo(Instant time) {
+        return new LostEmails(
+                deaths.stream().filter(death -> !death.at().isAfter(time)).toList(),
+                unknownAddresses,
+                expiries.stream().filter(at -> !at.isAfter(time)).toList(),
+                undelivered.stream().filter(email -> !email.at().isAfter(time)).toList());
+    }
+
+    /** Returns the losses that concern only their own mailbox. */
+    public List<MailboxLoss> mailboxLosses() {
+        return Stream.concat(
+                        deaths.stream()
+                                .filter(death -> death.reason() == Reason.NO_SUCH_ADDRESS)
+                                .map(death -> new MailboxLoss(
+                                        unknownAddresses.getOrDefault(death.id(), ""), death.at(), death.at())),
+                        undelivered.stream()
+                                .filter(UndeliveredEmail::isMailboxProblem)
+                                .map(email -> new MailboxLoss(email.recipient(), email.finishedAt(), email.at())))
+                .toList();
+    }
+
+    /** Returns the time of the latest loss that is not among the {@link #mailboxLosses}. */
+    public Optional<Instant> latestSerious() {
+        return Stream.of(
+                        expiries.stream(),
+                        deaths.stream()
+                                .filter(death -> death.reason() != Reason.NO_SUCH_ADDRESS)
+                                .map(Death::at),
+                        undelivered.stream()
+                                .filter(email -> !email.isMailboxProblem())
+                                .map(UndeliveredEmail::at))
+                .flatMap(Function.identity())
+                .max(Comparator.naturalOrder());
+    }
+
+    /** Returns the time of the latest loss of any kind. */
+    public Optional<Instant> latest() {
+        return Stream.concat(latestSerious().stream(), mailboxLosses().stream().map(MailboxLoss::at))
+                .max(Comparator.naturalOrder());
+    }
+}

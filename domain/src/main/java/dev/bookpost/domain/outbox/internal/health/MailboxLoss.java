@@ -1,0 +1,67 @@
+package dev.bookpost.domain.outbox.internal.health;
+
+import dev.bookpost.domain.outbox.ProblemRepository;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * An email that was lost to a bad or full mailbox, or to a suppressed address. Such losses are routine unless they are widespread.
+ *
+ * @param mailbox the recipient's address; empty if it is not known
+ * @param finishedAt when the email was sent, discarded or given up
+ * @param at when the loss was recorded
+ */
+@NullMarked
+public record MailboxLoss(String mailbox, Instant finishedAt, Instant at) {
+    private static final int SEVERAL = 3;
+
+    /** A few bad addresses at the start of a newsletter are compared with the emails that follow them too. */
+    private static final Duration LOOK_AHEAD = Duration.ofMinutes(5);
+
+    /**
+     * Whether at least three mailboxes were affected in an hour or a day in which fewer emails were delivered. It examines the latest
+     * such period and the one with the most losses.
+     * For example, ten bounces are routine among a thousand emails, but not among fifteen.
+     */
+    public static boolean areWidespread(Collection<MailboxLoss> losses, ProblemRepository problems) {
+        List<Instant> times = losses.stream()
+                .collect(Collectors.toMap(
+                        MailboxLoss::mailbox,
+                        MailboxLoss::finishedAt,
+                        BinaryOperator.<Instant>maxBy(Comparator.naturalOrder())))
+                .values()
+                .stream()
+                .sorted()
+                .toList();
+        return outnumberDeliveries(times, Duration.ofHours(1), problems)
+                || outnumberDeliveries(times, Duration.ofDays(1), problems);
+    }
+
+    private static boolean outnumberDeliveries(List<Instant> times, Duration period, ProblemRepository problems) {
+        int most = 0;
+        Instant end = Instant.EPOCH;
+        int first = 0;
+        for (int last = 0; last < times.size(); last++) {
+            while (times.get(first).plus(period).isBefore(times.get(last))) {
+                first++;
+            }
+            if (last - first + 1 >= most) {
+                most = last - first + 1;
+                end = times.get(last);
+            }
+        }
+        int latest = times.size() - first;
+        return outnumberDeliveries(most, end, period, problems)
+                || (latest < most && outnumberDeliveries(latest, times.getLast(), period, problems));
+    }
+
+    private static boolean outnumberDeliveries(int losses, Instant end, Duration period, ProblemRepository problems) {
+        return losses >= SEVERAL && problems.countDelivered(end.minus(period), end.plus(LOOK_AHEAD), losses) < losses;
+    }
+}

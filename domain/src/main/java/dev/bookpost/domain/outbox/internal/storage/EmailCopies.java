@@ -1,0 +1,27 @@
+package dev.bookpost.domain.outbox.internal.storage;
+
+import dev.bookpost.domain.outbox.EncodedEmail;
+import dev.bookpost.domain.outbox.LibraryStore;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The copies of one message that are to be stored, each for one recipient.
+ *
+ * @param subject as in {@link LibraryStore#addWithSubject}, or null to keep none
+ */
+@NullMarked
+public record EmailCopies(
+        List<EncodedEmail> emails, @Nullable String subject) {
+    /** Stores them with the simplest method that fits, and returns the id of the first. */
+    public UUID addTo(LibraryStore store, Connection connection) throws SQLException {
+        if (subject != null) {
+            return store.addWithSubject(connection, emails, subject);
+        }
+        return emails.size() == 1 ? store.add(connection, emails.getFirst()) : store.addCopies(connection, emails);
+    }
+}
