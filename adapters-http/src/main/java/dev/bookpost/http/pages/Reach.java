@@ -2,7 +2,6 @@ package dev.bookpost.http.pages;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.bookpost.application.internal.UseCaseFactory;
 import dev.bookpost.application.timetable.internal.Announcements;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
@@ -70,7 +69,7 @@ record Reach(UseCases useCases, Page page) {
             default -> "outage.stopped";
         };
         return Optional.ofNullable(key)
-                .or(() -> !page.consoleOnly() && factory().calls().isAnyDelayed(reader())
+                .or(() -> !page.consoleOnly() && useCases.factory().calls().isAnyDelayed(reader())
                         ? Optional.of("outage.delayed")
                         : Optional.empty())
                 .map(state -> page.text(state) + " " + page.text("outage.text"));
@@ -83,13 +82,13 @@ record Reach(UseCases useCases, Page page) {
                 filter.memberId(),
                 requireNonNullElse(filter.from(), page.now()),
                 filter.to());
-        return factory().calls().withoutWorkingAddress(reader(), upcoming, wanted);
+        return useCases.factory().calls().withoutWorkingAddress(reader(), upcoming, wanted);
     }
 
     CallList toCall(Filter filter) {
-        List<CallRepository.Call> open = factory().calls().open(reader(), filter, MAX_CALLS + 1);
+        List<CallRepository.Call> open = useCases.factory().calls().open(reader(), filter, MAX_CALLS + 1);
         Map<UUID, Resource> resources = new HashMap<>();
-        Map<UUID, Member> relatives = factory()
+        Map<UUID, Member> relatives = useCases.factory()
                 .calls()
                 .familyContacts(
                         reader(), open.stream().map(call -> call.member().id()).toList());
@@ -152,11 +151,7 @@ record Reach(UseCases useCases, Page page) {
 
     /** Returns what staff can email about a resource or, with null, about all of them. */
     Announcements.Offer newDetails(@Nullable UUID resourceId) {
-        return factory().announcements().offer(reader(), resourceId);
-    }
-
-    private UseCaseFactory factory() {
-        return useCases.factory();
+        return useCases.factory().announcements().offer(reader(), resourceId);
     }
 
     private Member reader() {
