@@ -10,6 +10,7 @@ import org.jspecify.annotations.NullMarked;
  * alerts, except about the database or themselves.
  */
 @NullMarked
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know the standard tag @hidden
 public interface AlertChannel {
 
     /**

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The storage behind the library: that of a running outbox, plus what an application does with its own emails. */
 @NullMarked
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know the standard tag @hidden
 public interface LibraryStore extends OutboxStore {
 
     /**
