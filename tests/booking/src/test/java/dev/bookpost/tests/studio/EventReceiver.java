@@ -18,11 +18,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A site's webhook on loopback. It records the requests whose signature the Standard Webhooks library accepts. */
-final class EventReceiver implements AutoCloseable {
+public final class EventReceiver implements AutoCloseable {
     static final byte[] KEY = "a key for tests, of 32 bytes ...".getBytes(UTF_8);
-    static final String SECRET = "whsec_" + Base64.getEncoder().encodeToString(KEY);
+    public static final String SECRET = "whsec_" + Base64.getEncoder().encodeToString(KEY);
 
-    final List<JsonNode> events = new CopyOnWriteArrayList<>();
+    public final List<JsonNode> events = new CopyOnWriteArrayList<>();
     volatile int status = 204;
 
     /** A request gets no answer until this is complete. */
@@ -32,12 +32,12 @@ final class EventReceiver implements AutoCloseable {
     private final JsonMapper json = new JsonMapper();
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 
-    EventReceiver() throws Exception {
+    public EventReceiver() throws Exception {
         server.createContext("/", this::receive);
         server.start();
     }
 
-    URI url() {
+    public URI url() {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/private-path");
     }
 

@@ -59,7 +59,7 @@ public abstract class ReleasedLibraryContract {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {4, 5, 6, 7})
+    @ValueSource(ints = {4, 5, 6, 7, 8})
     void emails_stored_by_a_released_library_are_intact_and_are_sent(int format) throws IOException, SQLException {
         JsonNode settings = fixture("format-" + format + "-library");
         List<JsonNode> emails = emails(format).valueStream().toList();
@@ -176,6 +176,55 @@ public abstract class ReleasedLibraryContract {
                                         "2 emails have bounced",
                                         "3 emails were skipped",
                                         "1 email was discarded"));
+    }
+
+    @Test
+    void the_alerts_continue_where_version_0_8_left_them() throws IOException, SQLException {
+        String tester = fixture("format-8-library").path("alertTestedBy").asText();
+        List<String> alerts = new CopyOnWriteArrayList<>();
+        MailOutboxBuilder builder = loadAndConfigure(8).alerts(alerts::add);
+        ReleasedTables.renewAndMakeReportDue(pool.getJdbcUrl());
+        ReleasedTables.allowAlert(pool.getJdbcUrl(), "report");
+
+        try (JdbcMailOutbox outbox = builder.build()) {
+            ConsoleClient console = new ConsoleClient(() -> OutboxConsole.builder(outbox));
+            assertThat(console.page("/"))
+                    .contains("Alerts are not being delivered", "Test alert requested by " + tester);
+            assertThat(having("unreported", emails(8).valueStream().toList()))
+                    .extracting(email -> status(outbox, email).bounce().status())
+                    .containsExactly("5.7.1", "5.7.1");
+
+            outbox.pause(); // so that the report has only the losses of 0.8
+            outbox.start();
+            Eventually.until(() -> !alerts.isEmpty());
+            Eventually.until(() -> !console.page("/").contains("Alerts are not being delivered"));
+        }
+
+        assertThat(alerts)
+                .singleElement()
+                .asString()
+                .matches("Since [^,]+ UTC, 2 emails have bounced \\([^()]*5\\.7\\.1[^()]*\\)\\.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void the_alert_that_version_0_8_posted_at_exit_is_repeated_only_after_an_hour(boolean hasHourPassed)
+            throws IOException, SQLException {
+        List<String> alerts = new CopyOnWriteArrayList<>();
+        MailOutboxBuilder builder = loadAndConfigure(8).alerts(alerts::add).retryDelay(Duration.ofHours(1));
+        ReleasedTables.renew(pool.getJdbcUrl());
+        if (hasHourPassed) {
+            ReleasedTables.allowAlert(pool.getJdbcUrl(), "left-at-exit");
+        }
+        provider.script = (stage, address) -> address.equals("busy@example.test") ? "451 4.2.0 mailbox is busy" : null;
+
+        try (JdbcMailOutbox outbox = builder.open()) {
+            Eventually.until(() -> outbox.findByReference("queued").getFirst().state() == MailState.SENT);
+        }
+
+        assertThat(alerts)
+                .filteredOn(alert -> alert.startsWith("The last sending process has exited."))
+                .hasSize(hasHourPassed ? 1 : 0);
     }
 
     private MailOutboxBuilder loadAndConfigure(int format) throws IOException, SQLException {

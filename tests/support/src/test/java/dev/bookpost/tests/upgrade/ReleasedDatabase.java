@@ -2,12 +2,16 @@ package dev.bookpost.tests.upgrade;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.bookpost.db.schema.Scripts;
 import dev.bookpost.tests.database.Sql;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /**
@@ -22,12 +26,14 @@ public enum ReleasedDatabase {
     FORMAT_5("format-5", "2026-12-28"),
     FORMAT_6("format-6", "2026-12-30"),
     FORMAT_7("format-7", "2026-12-31"),
+    FORMAT_8("format-8", "2027-01-01"),
     /** The {@code bookpost} schema of an application that uses the library of 0.3. */
     LIBRARY_3("library-3", "2026-12-25"),
     LIBRARY_4("format-4-library-postgresql", "2026-12-26"),
     LIBRARY_5("format-5-library-postgresql", "2026-12-28"),
     LIBRARY_6("format-6-library-postgresql", "2026-12-30"),
-    LIBRARY_7("format-7-library-postgresql", "2026-12-31");
+    LIBRARY_7("format-7-library-postgresql", "2026-12-31"),
+    LIBRARY_8("format-8-library-postgresql", "2027-01-01");
 
     private static final Pattern DATE = Pattern.compile("20\\d\\d-\\d\\d-\\d\\d(?=[ T]\\d\\d:|['\"])");
 
@@ -45,6 +51,10 @@ public enum ReleasedDatabase {
     public Sql load() {
         Sql database = Sql.emptyDatabase();
         database.execute(read(".sql"));
+        if (this == FORMAT_8) { // Its vouched request is held for only a day.
+            database.execute("update booking set hold_until = now() + interval '1 day'"
+                    + " where id in (select booking_id from booking_terms where address_vouched)");
+        }
         return database;
     }
 
@@ -57,7 +67,23 @@ public enum ReleasedDatabase {
 
     /** Returns that version's API responses, and the IDs of its queued emails and reminders. */
     JsonNode expectations() throws IOException {
-        return new JsonMapper().readTree(read(".json"));
+        JsonNode shifted = new JsonMapper().readTree(read(".json"));
+        List<JsonNode> bookings = shifted.findParents("freeCancelUntil");
+        List<JsonNode> originals = unshiftedExpectations().findParents("freeCancelUntil");
+        for (int i = 0; i < bookings.size(); i++) {
+            moveDeadlineWithStart((ObjectNode) bookings.get(i), originals.get(i));
+        }
+        return shifted;
+    }
+
+    /** The service computes the deadline from the start, so even a near deadline moves by whole weeks if its booking does. */
+    private static void moveDeadlineWithStart(ObjectNode booking, JsonNode original) {
+        Duration notice = Duration.between(time(original, "freeCancelUntil"), time(original, "start"));
+        booking.put("freeCancelUntil", time(booking, "start").minus(notice).toString());
+    }
+
+    private static Instant time(JsonNode booking, String field) {
+        return Instant.parse(booking.path(field).asText());
     }
 
     JsonNode unshiftedExpectations() throws IOException {

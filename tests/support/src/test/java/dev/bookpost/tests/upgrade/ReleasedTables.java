@@ -78,20 +78,36 @@ public final class ReleasedTables {
     }
 
     /**
-     * Shifts the times in format 7 as if it had just been written, on any database, so its dispatcher is still resting and no
-     * email is delayed yet. The last report is moved an hour back, which makes the next one due.
+     * Shifts the times in format 7 or 8 as if it had just been written, on any database. A dispatcher is then still resting, an
+     * alert at exit is silenced for an hour, and no email is delayed yet.
      */
+    static void renew(String url) {
+        if (url.startsWith("jdbc:postgresql:")) {
+            shiftPostgresTimesToNow(new Sql(url));
+        } else {
+            shiftTimes(new Sql(url), Duration.ZERO);
+        }
+    }
+
+    /** Also moves the last report an hour back, which makes the next one due. */
     static void renewAndMakeReportDue(String url) {
+        renew(url);
         Sql database = new Sql(url);
         if (url.startsWith("jdbc:postgresql:")) {
-            shiftPostgresTimesToNow(database);
             database.execute("update bookpost.outbox_alert set claimed_until = claimed_until - interval '1 hour'"
                     + " where kind = 'report:made-at'");
         } else {
-            shiftTimes(database, Duration.ZERO);
             database.execute("update bookpost_alert set reserved_until = reserved_until - " + TimeUnit.HOURS.toMicros(1)
                     + " where name = 'report:made-at'");
         }
+    }
+
+    /** Ends the time during which no process may post this alert, on any database. */
+    static void allowAlert(String url, String name) {
+        String update = url.startsWith("jdbc:postgresql:")
+                ? "update bookpost.outbox_alert set claimed_until = 'epoch' where kind = "
+                : "update bookpost_alert set reserved_until = 0 where name = ";
+        new Sql(url).execute(update + "'" + name + "'");
     }
 
     private static void shiftPostgresTimesToNow(Sql database) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.application.booking.internal.Untold;
+import dev.bookpost.bootstrap.Settings;
 import dev.bookpost.db.Migrations;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.studio.internal.CallRepository.Topic;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -136,15 +138,20 @@ class Format6UpgradeTest {
     }
 
     TestService start(Sql database) throws IOException {
+        return start(database, settings -> {});
+    }
+
+    TestService start(Sql database, Consumer<Settings> change) throws IOException {
         JsonNode expected = release().expectations();
         return new TestService(database.url(), 4, settings -> {
             settings.secretKey = expected.path("secretKey").asText();
             settings.historyRetention =
                     Duration.parse(expected.path("retention").asText());
+            change.accept(settings);
         });
     }
 
-    private static List<String> texts(JsonNode array) {
+    static List<String> texts(JsonNode array) {
         return array.valueStream().map(JsonNode::asText).toList();
     }
 }

@@ -21,7 +21,7 @@ import org.simplejavamail.api.email.Email;
 /** What version 0.7 added to the service's database. It migrated the database of 0.6, so the inherited tests apply too. */
 @Tag("slow")
 class Format7UpgradeTest extends Format6UpgradeTest {
-    private static final String PASSWORD = "correct-horse-9!";
+    static final String PASSWORD = "correct-horse-9!";
 
     @Override
     ReleasedDatabase release() {
@@ -105,7 +105,7 @@ class Format7UpgradeTest extends Format6UpgradeTest {
         }
     }
 
-    private static Email awaitEmail(TestService service, String id) {
+    static Email awaitEmail(TestService service, String id) {
         Supplier<Optional<Email>> received = () -> service.emails().stream()
                 .map(Inbox.CaughtMail::mail)
                 .filter(email -> email.getId().contains(id))

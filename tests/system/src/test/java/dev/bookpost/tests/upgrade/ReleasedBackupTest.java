@@ -29,7 +29,8 @@ class ReleasedBackupTest {
         "FORMAT_4, format-4-backup.gz",
         "FORMAT_5, format-5-backup.gz",
         "FORMAT_6, format-6-backup.gz",
-        "FORMAT_7, format-7-backup.gz"
+        "FORMAT_7, format-7-backup.gz",
+        "FORMAT_8, format-8-backup.gz"
     })
     void a_released_backup_restores_to_the_same_data_as_an_upgrade(ReleasedDatabase release, String file)
             throws IOException {
@@ -44,6 +45,7 @@ class ReleasedBackupTest {
                 from information_schema.columns join pg_tables on (schemaname, tablename) = (table_schema, table_name)
                 where table_schema = 'public'
                     and table_name !~ '^(flyway_.*|email_outbox|outbox_control|outbox_dispatcher|outbox_provider|member_token)$'
+                    and table_name not in ('api_token', 'studio_event', 'event_webhook')
                 group by table_name""");
         Cli.on(upgraded.url(), "migrate").succeeded();
 
@@ -57,6 +59,9 @@ class ReleasedBackupTest {
         for (String query : queries) {
             assertThat(restored.column(query)).as(query).containsExactlyInAnyOrderElementsOf(upgraded.column(query));
         }
+        if (release == ReleasedDatabase.FORMAT_8) {
+            assertTokensEndAndEventsContinue(restored, upgraded);
+        }
         String key = release.expectations().path("secretKey").asText();
         // The dates in the file are fixed. This email has no expiry, so it is sent in any year.
         try (TestService service = new TestService(restored.url(), 4, settings -> settings.secretKey = key)) {
@@ -65,5 +70,17 @@ class ReleasedBackupTest {
             assertThat(service.invite("new@example.test")).isEqualTo(201);
             assertThat(restored.column("select seq from email")).doesNotHaveDuplicates();
         }
+    }
+
+    private static void assertTokensEndAndEventsContinue(Sql restored, Sql upgraded) {
+        assertThat(restored.count("api_token")).isZero();
+
+        String events = "select studio_event from studio_event order by seq";
+        List<String> restoredEvents = restored.column(events);
+        assertThat(restoredEvents.subList(0, restoredEvents.size() - 1)).isEqualTo(upgraded.column(events));
+        assertThat(restoredEvents.getLast()).contains("STUDIO_UPDATED");
+
+        String cursor = "select (cursor_position, cursor_event_id) from event_webhook";
+        assertThat(restored.value(cursor)).isEqualTo(upgraded.value(cursor));
     }
 }

@@ -77,7 +77,8 @@ class UpgradeTest {
         "FORMAT_4, 28, 10, 0",
         "FORMAT_5, 39, 15, 2",
         "FORMAT_6, 42, 16, 2",
-        "FORMAT_7, 43, 17, 2"
+        "FORMAT_7, 43, 17, 2",
+        "FORMAT_8, 53, 18, 2"
     })
     void a_database_with_studio_features_opens_with_everything_intact(
             ReleasedDatabase release, int waiting, int reminders, int suppressedReminders) throws IOException {
@@ -132,6 +133,11 @@ class UpgradeTest {
     @Test
     void the_same_is_intact_when_version_0_7_wrote_it() throws IOException {
         assertAdditionsOfFormat5(ReleasedDatabase.FORMAT_7, 3);
+    }
+
+    @Test
+    void the_same_is_intact_when_version_0_8_wrote_it() throws IOException {
+        assertAdditionsOfFormat5(ReleasedDatabase.FORMAT_8, 3);
     }
 
     private static void assertAdditionsOfFormat5(ReleasedDatabase release, int membersToCall) throws IOException {
@@ -208,7 +214,7 @@ class UpgradeTest {
     }
 
     /** Objects may have gained fields. */
-    private static void assertContains(String place, JsonNode actual, JsonNode expected) {
+    static void assertContains(String place, JsonNode actual, JsonNode expected) {
         assertThat(actual.getNodeType()).as(place).isEqualTo(expected.getNodeType());
         if (expected.isObject()) {
             expected.forEachEntry((name, value) -> assertContains(place + " " + name, actual.path(name), value));
@@ -353,7 +359,7 @@ class UpgradeTest {
         return text.get().orElseThrow();
     }
 
-    private static String token(String text) {
+    static String token(String text) {
         return Pattern.compile("token=([\\w-]{43})")
                 .matcher(text)
                 .results()
