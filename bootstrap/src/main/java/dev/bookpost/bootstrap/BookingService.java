@@ -123,7 +123,7 @@ final class BookingService {
         PageFeatures features = new PageFeatures(
                 alerts,
                 settings.eventWebhook.url != null,
-                settings.tour == null ? null : settings.tour.create(useCases));
+                Optional.ofNullable(settings.tour).map(tour -> tour.create(useCases)));
         if (settings.outboxSchema != null) {
             extensions.add(new ConsoleOnly(settings.publicUrl));
             return running.add(new HttpServer(http, useCases, monitoring, inbox, extensions, features));

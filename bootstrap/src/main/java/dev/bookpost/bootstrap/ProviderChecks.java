@@ -3,7 +3,6 @@ package dev.bookpost.bootstrap;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.RelayCheck;
 import dev.bookpost.domain.outbox.Reply;
-import dev.bookpost.smtp.outbox.SmtpProvider;
 import dev.bookpost.smtp.outbox.SmtpRelayCheck;
 import dev.bookpost.wiring.outbox.internal.ProviderChoice;
 import dev.bookpost.wiring.outbox.internal.TestEmails;
@@ -27,14 +26,14 @@ final class ProviderChecks {
 
     private static RelayCheck.Result checkMailServer(
             Settings settings, ProviderChoice choice, EmailAddress recipient, Locale language) {
-        SmtpRelayCheck check =
+        RelayCheck check =
                 new SmtpRelayCheck(settings.relay(), settings.mailFrom, settings.outboxSendDeadline, choice.options());
         if (!settings.lacksMailServer) {
-            return check.run(recipient, SmtpProvider.of(check.relay()), language);
+            return check.run(recipient, language);
         }
         if (settings.embedded) {
             // The test inbox accepts the email, but the operator must not think that sending works.
-            check.run(recipient, SmtpProvider.of(check.relay()), language);
+            check.run(recipient, language);
         }
         String problem = settings.embedded ? Settings.NO_MAIL_SERVER : "BOOKPOST_SMTP_HOST is not set.";
         return new RelayCheck.Result(RelayCheck.Finding.NOT_CONFIGURED, new Reply(0, problem));

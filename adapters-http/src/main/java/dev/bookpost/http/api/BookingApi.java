@@ -89,8 +89,8 @@ public record BookingApi(UseCases useCases, Limits limits) {
             call.answerWith(call.request().find(Request.id(ctx)));
         });
         routes.post("/api/bookings/{id}/approve", ctx ->
-                call(ctx).answer(actor -> useCases.approvals().approveAndView(actor, Request.id(ctx), seen(ctx))));
-        routes.post("/api/bookings/{id}/reject", ctx -> call(ctx).answer(actor ->
+                call(ctx).runAndAnswer(actor -> useCases.approvals().approveAndView(actor, Request.id(ctx), seen(ctx))));
+        routes.post("/api/bookings/{id}/reject", ctx -> call(ctx).runAndAnswer(actor ->
                 useCases.approvals().rejectAndView(actor, Request.id(ctx), seen(ctx), reason(ctx))));
         routes.post("/api/bookings/{id}/cancel", this::cancel);
         routes.post("/api/bookings/{id}/reschedule", this::reschedule);
@@ -145,7 +145,7 @@ public record BookingApi(UseCases useCases, Limits limits) {
         BookingCall call = call(ctx);
         UUID id = Request.id(ctx);
         Explanation body = explanation(ctx);
-        call.answer(actor -> useCases.bookings().cancelAndView(actor, id, body.reason(), seen(ctx), body.memberAsked()));
+        call.runAndAnswer(actor -> useCases.bookings().cancelAndView(actor, id, body.reason(), seen(ctx), body.memberAsked()));
     }
 
     private void reschedule(Context ctx) {

@@ -55,7 +55,7 @@ record BookingCall(Context ctx, UseCases useCases, BookingRequest request) {
     }
 
     /** Runs a use case as the actor, and answers with the booking that it returns. */
-    void answer(Function<Member, BookingView> action) {
+    void runAndAnswer(Function<Member, BookingView> action) {
         answerWith(action.apply(actor()));
     }
 

@@ -33,7 +33,7 @@ record PassApi(UseCases useCases) {
         routes.post(
                 "/api/bookings/{id}/waive",
                 ctx -> BookingCall.of(ctx, useCases)
-                        .answer(actor -> useCases.attendance().waiveAndView(actor, Request.id(ctx))));
+                        .runAndAnswer(actor -> useCases.attendance().waiveAndView(actor, Request.id(ctx))));
     }
 
     private void list(Context ctx) {
@@ -66,7 +66,7 @@ record PassApi(UseCases useCases) {
     private void mark(Context ctx) {
         BookingCall call = BookingCall.of(ctx, useCases);
         Mark body = new Request(ctx).body(Mark.class);
-        call.answer(actor -> useCases.attendance().markAndView(actor, Request.id(ctx), body.attendance()));
+        call.runAndAnswer(actor -> useCases.attendance().markAndView(actor, Request.id(ctx), body.attendance()));
     }
 
     private Member caller(Context ctx) {

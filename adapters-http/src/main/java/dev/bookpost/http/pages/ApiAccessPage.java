@@ -3,7 +3,6 @@ package dev.bookpost.http.pages;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.bookpost.application.events.internal.WebhookMonitor;
-import dev.bookpost.application.token.internal.ApiTokens;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.member.Member;
@@ -52,7 +51,10 @@ record ApiAccessPage(Pages pages, Limits limits, boolean hasEventWebhook) {
         Member operator = pages.member(form.page());
         Optional<WebhookMonitor.Status> webhook =
                 hasEventWebhook ? pages.factory().webhookMonitor().status(operator) : Optional.empty();
-        pages.render(ctx, "apiaccess.jte", new View(form, tokens().list(operator), secret, webhook));
+        pages.render(
+                ctx,
+                "apiaccess.jte",
+                new View(form, pages.useCases().apiTokens().list(operator), secret, webhook));
     }
 
     private void submit(Context ctx) {
@@ -60,7 +62,7 @@ record ApiAccessPage(Pages pages, Limits limits, boolean hasEventWebhook) {
         Member operator = pages.member(form.page());
         try {
             if (form.has("revoke")) {
-                tokens().revoke(operator, form.id("revoke"));
+                pages.useCases().apiTokens().revoke(operator, form.id("revoke"));
                 pages.go(ctx, PATH + "?done=tokenRevoked");
             } else if (form.has("retry")) {
                 pages.factory().webhookMonitor().retryNow(operator);
@@ -81,17 +83,17 @@ record ApiAccessPage(Pages pages, Limits limits, boolean hasEventWebhook) {
                 null,
                 "fault.unreadable",
                 day -> Typed.day(day).atStartOfDay(zone).toInstant());
-        ApiToken token = tokens().draft(
+        ApiToken token = pages.useCases()
+                .apiTokens()
+                .draft(
                         operator,
                         UUID.nameUUIDFromBytes(form.key().getBytes(UTF_8)),
                         form.typed("name"),
                         form.typed("role"),
                         expiresAt);
         return limits.countIfRefused(
-                ctx, operator.email().value(), () -> tokens().issue(token, form.typed("password")));
-    }
-
-    private ApiTokens tokens() {
-        return pages.useCases().apiTokens();
+                ctx,
+                operator.email().value(),
+                () -> pages.useCases().apiTokens().issue(token, form.typed("password")));
     }
 }

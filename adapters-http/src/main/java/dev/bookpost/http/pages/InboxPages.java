@@ -44,12 +44,12 @@ public record InboxPages(Pages pages, Inbox inbox) {
             String source) {}
 
     public void addTo(RoutesConfig routes) {
-        addTo(routes, null);
+        addTo(routes, Optional.empty());
     }
 
     @Internal
-    public void addTo(RoutesConfig routes, Tour tour) {
-        new DemoPages(pages, inbox.secret(), tour).addTo(routes);
+    public void addTo(RoutesConfig routes, Optional<Tour> tour) {
+        new DemoPages(pages, inbox.secret(), tour.orElse(null)).addTo(routes);
         routes.get("/inbox", this::list);
         routes.post("/inbox", this::pretend);
         routes.get("/inbox/{number}", ctx -> pages.showMail(ctx, pages.page(ctx), there(mail(ctx).html())));

@@ -9,7 +9,7 @@ import java.util.Optional;
 public record MailListPages(Pages pages, Mails mails) {
 
     public void addTo(RoutesConfig routes) {
-        ServiceConsole.mount(pages, mails, Optional.empty(), false, routes, MailListPages::has);
+        ServiceConsole.mount(pages, mails, Optional.empty(), false, routes, MailListPages::has); // lists show no alerts or inbox
     }
 
     static boolean has(Console.Route route) {

@@ -109,7 +109,7 @@ public record JooqMemberRepository(DSLContext db) implements MemberRepository {
 
     @Internal
     @Override
-    public Optional<Member> findExisting(UUID id) {
+    public Optional<Member> findUnlessErased(UUID id) {
         return db.fetchOptional(MEMBER, MEMBER.ID.eq(id), MEMBER.NAME.ne("")).map(row -> toMember(row));
     }
 

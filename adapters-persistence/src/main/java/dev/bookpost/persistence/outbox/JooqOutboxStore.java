@@ -169,12 +169,12 @@ public final class JooqOutboxStore implements OperatorStore {
 
     @Override
     public UUID addCopies(Connection connection, List<EncodedEmail> copies) throws SQLException {
-        return addAll(connection, new EmailCopies(copies, null));
+        return addReturningFirstId(connection, new EmailCopies(copies, null));
     }
 
     @Override
     public UUID addWithSubject(Connection connection, List<EncodedEmail> copies, String subject) throws SQLException {
-        return addAll(connection, new EmailCopies(copies, subject));
+        return addReturningFirstId(connection, new EmailCopies(copies, subject));
     }
 
     @Internal
@@ -187,7 +187,7 @@ public final class JooqOutboxStore implements OperatorStore {
         return first;
     }
 
-    private UUID addAll(Connection connection, EmailCopies copies) throws SQLException {
+    private UUID addReturningFirstId(Connection connection, EmailCopies copies) throws SQLException {
         UUID first = add(connection, copies.emails().getFirst());
         addOthersAndSubject(connection, copies, first);
         return first;
@@ -201,8 +201,8 @@ public final class JooqOutboxStore implements OperatorStore {
                 ids.add(add(connection, copy));
             }
         }
-        if (copies.subject() != null) {
-            inserts.keepSubject(connection, ids, copies.subject());
+        if (copies.keptSubject() != null) {
+            inserts.keepSubject(connection, ids, copies.keptSubject());
         }
     }
 

@@ -41,7 +41,13 @@ public record SmtpRelayCheck(Relay relay, EmailAddress sender, Duration deadline
 
     @Override
     public Result run(EmailAddress recipient) {
-        return run(recipient, SmtpProvider.of(relay));
+        return run(recipient, Locale.ENGLISH);
+    }
+
+    @Internal
+    @Override
+    public Result run(EmailAddress recipient, Locale language) {
+        return run(recipient, SmtpProvider.of(relay), language);
     }
 
     /** Sends the test email with the headers that this provider needs. */

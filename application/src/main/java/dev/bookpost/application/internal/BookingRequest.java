@@ -61,7 +61,7 @@ public final class BookingRequest {
         return memberId.equals(caller.id())
                 ? Optional.of(this)
                 : transactions
-                        .call(tx -> tx.members().findExisting(memberId))
+                        .call(tx -> tx.members().findUnlessErased(memberId))
                         .map(found -> new BookingRequest(transactions, approvals, clock, caller, found));
     }
 

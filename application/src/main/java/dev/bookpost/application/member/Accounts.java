@@ -159,7 +159,7 @@ public record Accounts(
         if (reader.role() == Role.MEMBER && !reader.id().equals(id)) {
             throw Refusal.notFound();
         }
-        return transactions.call(tx -> tx.members().findExisting(id)).orElseThrow(Refusal::notFound);
+        return transactions.call(tx -> tx.members().findUnlessErased(id)).orElseThrow(Refusal::notFound);
     }
 
     /** @param query a whole address finds its owner only; null: all members */

@@ -36,7 +36,7 @@ public interface MemberRepository {
 
     /** Reads a member who has not been erased. It needs no lock, although the default takes one. */
     @Internal
-    default Optional<Member> findExisting(UUID id) {
+    default Optional<Member> findUnlessErased(UUID id) {
         return lock(id);
     }
 

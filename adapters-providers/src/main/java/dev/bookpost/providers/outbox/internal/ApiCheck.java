@@ -11,13 +11,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
-import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /** Sends a test email through a provider's API. The reply names the fix. */
 @NullMarked
-record ApiCheck(Supplier<ApiGateway> gateways) {
-    Result run(EmailAddress recipient, Locale language) {
+final class ApiCheck {
+    private ApiCheck() {}
+
+    static Result run(ApiGateway gateway, EmailAddress recipient, Locale language) {
         TestEmail text = TestEmail.in(language);
         String contents = """
                 {"message":{"subject":"%s","text":"%s\\r\\n"}}""".formatted(text.subject(), text.sentence());
@@ -35,10 +36,8 @@ record ApiCheck(Supplier<ApiGateway> gateways) {
                 Instant.EPOCH,
                 null,
                 List.of());
-        try (ApiGateway gateway = gateways.get()) {
-            SendOutcome outcome = gateway.send(mail);
-            return new Result(finding(outcome), outcome.reply());
-        }
+        SendOutcome outcome = gateway.send(mail);
+        return new Result(finding(outcome), outcome.reply());
     }
 
     private static Finding finding(SendOutcome outcome) {

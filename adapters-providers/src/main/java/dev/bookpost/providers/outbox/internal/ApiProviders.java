@@ -62,7 +62,9 @@ public final class ApiProviders {
     /** Sends a test email through the API of this URL. */
     public static RelayCheck.Result check(
             ProviderUrl url, ComposedEmails emails, Duration deadline, EmailAddress recipient, Locale language) {
-        return new ApiCheck(() -> gateway(url, emails, deadline, Duration.ZERO)).run(recipient, language);
+        try (ApiGateway gateway = gateway(url, emails, deadline, Duration.ZERO)) {
+            return ApiCheck.run(gateway, recipient, language);
+        }
     }
 
     /** Returns the parser for a URL of any scheme that has a {@code topicArn} or {@code webhookSecret}. */

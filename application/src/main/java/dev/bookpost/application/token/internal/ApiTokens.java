@@ -139,7 +139,7 @@ public record ApiTokens(Transactions transactions, Passwords passwords, Clock cl
     /** Refuses a token's change to this account if it belongs to staff. */
     public void refuseIfStaff(UUID memberId) {
         if (transactions
-                .call(tx -> tx.members().findExisting(memberId))
+                .call(tx -> tx.members().findUnlessErased(memberId))
                 .filter(member -> member.role() != Role.MEMBER)
                 .isPresent()) {
             throw sessionRequired();

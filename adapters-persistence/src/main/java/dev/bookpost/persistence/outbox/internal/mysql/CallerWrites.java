@@ -59,8 +59,8 @@ record CallerWrites(DSLContext db, @Nullable String subject) {
 
     /** Returns the id in the first copy's code or, if that copy is a duplicate, the id of its original. */
     UUID addCopies(TrackingCode firstCode, List<EncodedEmail> copies) {
-        if ((copies.size() == 1 && subject == null)
-                || copies.getFirst().message().dedupKey() == null) {
+        boolean isPlainAdd = copies.size() == 1 && subject == null; // which releases its key without a savepoint
+        if (isPlainAdd || copies.getFirst().message().dedupKey() == null) {
             return addEach(firstCode, copies);
         }
         db.execute("savepoint bookpost_copies");

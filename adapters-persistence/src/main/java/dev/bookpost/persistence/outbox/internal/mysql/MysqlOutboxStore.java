@@ -103,7 +103,8 @@ public final class MysqlOutboxStore implements OperatorStore {
     public AddedEmail addReturningCode(Connection connection, EmailCopies copies, @Nullable UUID sharedId)
             throws SQLException {
         TrackingCode code = CallerWrites.newCode(copies.emails().getFirst());
-        UUID id = write(connection, writes -> writes.keeping(copies.subject()).addCopies(code, copies.emails()));
+        UUID id =
+                write(connection, writes -> writes.keeping(copies.keptSubject()).addCopies(code, copies.emails()));
         return id.equals(code.emailId())
                 ? AddedEmail.inserted(code, sharedId)
                 : new AddedEmail(id, codeOfOriginal(connection, id, sharedId != null));

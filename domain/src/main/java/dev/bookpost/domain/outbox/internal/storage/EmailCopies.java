@@ -12,15 +12,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The copies of one message that are to be stored, each for one recipient.
  *
- * @param subject as in {@link LibraryStore#addWithSubject}, or null to keep none
+ * @param keptSubject as in {@link LibraryStore#addWithSubject}, or null to keep none
  */
 @NullMarked
 public record EmailCopies(
-        List<EncodedEmail> emails, @Nullable String subject) {
+        List<EncodedEmail> emails, @Nullable String keptSubject) {
     /** Stores them with the simplest method that fits, and returns the id of the first. */
     public UUID addTo(LibraryStore store, Connection connection) throws SQLException {
-        if (subject != null) {
-            return store.addWithSubject(connection, emails, subject);
+        if (keptSubject != null) {
+            return store.addWithSubject(connection, emails, keptSubject);
         }
         return emails.size() == 1 ? store.add(connection, emails.getFirst()) : store.addCopies(connection, emails);
     }
