@@ -60,6 +60,9 @@ public record Relay(String host, int port, Security security, String user, Strin
 
     /** Some relays repeat what they do not understand. */
     String withoutPassword(String answer) {
+        if (password == null || password.isEmpty()) {
+            return answer;
+        }
         return answer
                 .replace(base64(user + "\0" + user + "\0" + password), "***")
                 .replace(base64("user=" + user + "\1auth=Bearer " + password + "\1\1"), "***")

@@ -55,14 +55,20 @@ public final class MailServer {
         return of(host, port, Relay.Security.NONE);
     }
 
-    /** Returns a copy that authenticates with a password. By default there is no login. */
-    public MailServer login(String user, String password) {
-        return new MailServer(account(user, Objects.requireNonNull(password, "password")), options, ehloName);
+    /**
+     * Returns a copy that authenticates with a password. By default there is no login. A null or blank user also means no login to an
+     * SMTP server, so you can pass saved settings as they are. The password may be null only in that case.
+     */
+    public MailServer login(@Nullable String user, @Nullable String password) {
+        Relay account = user == null || user.isBlank()
+                ? account(user, "")
+                : account(user, Objects.requireNonNull(password, "password"));
+        return new MailServer(account, options, ehloName);
     }
 
     /** Returns a copy that authenticates with XOAUTH2, as Microsoft 365 and Google accept. */
     public MailServer oauth(String user, OAuthTokens tokens) {
-        return new MailServer(account(user, null), options.withOAuth(tokens), ehloName);
+        return new MailServer(account(Objects.requireNonNull(user, "user"), null), options.withOAuth(tokens), ehloName);
     }
 
     /** Returns a copy that trusts the certificates of this context instead of the JVM's. */
@@ -100,8 +106,13 @@ public final class MailServer {
         }
     }
 
-    private Relay account(String user, @Nullable String password) {
-        return new Relay(relay.host(), relay.port(), relay.security(), Objects.requireNonNull(user, "user"), password);
+    private Relay account(@Nullable String user, @Nullable String password) {
+        return new Relay(relay.host(), relay.port(), relay.security(), user, password);
+    }
+
+    /** Returns the server for sending. Unlike a mailbox, it can do without a login. */
+    Relay smtpRelay() {
+        return relay.user() == null || relay.user().isBlank() ? account(null, null) : relay;
     }
 
     Relay relay() {

@@ -75,7 +75,7 @@ final class ProviderOptions {
         return new ProviderChoice(
                 gateway,
                 url,
-                smtp == null ? null : smtp.relay(),
+                smtp == null ? null : smtp.smtpRelay(),
                 fallbackUrl,
                 optionsFor(smtp),
                 authority,
@@ -91,10 +91,11 @@ final class ProviderOptions {
         return new ServerSource(
                 () -> requireNonNull(source.current(), "MailServerSource.current() returned null")
                         .map(server -> {
-                            if (!server.relay().equals(previous.getAndSet(server.relay()))) {
-                                MailServer.warnAboutUnencryptedLogin(server.relay());
+                            if (!server.smtpRelay().equals(previous.getAndSet(server.smtpRelay()))) {
+                                MailServer.warnAboutUnencryptedLogin(server.smtpRelay());
                             }
-                            return new ServerSource.Server(server.relay(), merge(shared, server), server.ehloName());
+                            return new ServerSource.Server(
+                                    server.smtpRelay(), merge(shared, server), server.ehloName());
                         }),
                 clock);
     }

@@ -2,6 +2,7 @@ package dev.bookpost.tests.library;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bookpost.domain.outbox.MailState;
@@ -30,6 +31,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The library follows a mail server that changes while it runs. */
 @Tag("slow")
@@ -113,6 +116,42 @@ class MailServerSourceTest extends HostApplication {
             outbox.close();
         }
         assertThat(calls).hasValue(0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'',''", ",", "'',", ",''", "' ',left over"})
+    void an_empty_user_means_no_login(String user, String password) {
+        provider.answer("AUTH", "535 5.7.8 Wrong password");
+        MailServer server = MailServer.unencrypted("127.0.0.1", provider.port()).login(user, password);
+        saved = () -> Optional.of(server);
+
+        for (MailOutboxBuilder builder : List.of(following(), builder().smtp(server))) {
+            outbox = builder.build();
+            UUID id = commit(welcome(ANN));
+            outbox.sendDue();
+            assertThat(state(id)).isEqualTo(MailState.SENT);
+            outbox.close();
+        }
+    }
+
+    @Test
+    void a_bounce_mailbox_with_an_empty_user_does_not_stop_startup() {
+        MailServer mailbox =
+                MailServer.unencrypted("127.0.0.1", provider.port()).login("", "");
+
+        assertThatCode(() -> builder().bounceMailbox(mailbox)).doesNotThrowAnyException();
+    }
+
+    @Test
+    void the_reply_to_an_empty_password_stays_readable() {
+        provider.answer("AUTH", "535 5.7.8 Wrong password");
+        saved = () ->
+                Optional.of(MailServer.unencrypted("127.0.0.1", provider.port()).login("shop", ""));
+        outbox = following().open();
+        commit(welcome(ANN));
+
+        awaitError("Cannot sign in");
+        assertThat(outbox.stats().relay().lastError()).contains("Wrong password");
     }
 
     @Test
