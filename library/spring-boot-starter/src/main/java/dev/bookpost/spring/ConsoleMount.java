@@ -3,6 +3,7 @@ package dev.bookpost.spring;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.spring.internal.config.ConsoleProperties;
 import dev.bookpost.spring.internal.config.OutboxSetupException;
+import dev.bookpost.spring.internal.config.Switch;
 import dev.bookpost.spring.internal.web.ConsoleAccess;
 import dev.bookpost.spring.internal.web.ConsoleFilter;
 import org.jspecify.annotations.NullMarked;
@@ -10,7 +11,6 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -19,11 +19,9 @@ import org.springframework.util.ClassUtils;
 
 /** Serves the console, if it is enabled. Otherwise none of the console's classes are loaded. */
 @Configuration(proxyBeanMethods = false)
-@ConditionalOnProperty(name = ConsoleMount.PROPERTY, havingValue = "true")
+@ConditionalOnSwitch(Switch.CONSOLE)
 @NullMarked
 final class ConsoleMount {
-
-    static final String PROPERTY = "bookpost.outbox.console.enabled";
 
     private static final String FILTER = "bookpostConsoleFilter";
 
@@ -42,7 +40,8 @@ final class ConsoleMount {
             } else {
                 throw new OutboxSetupException(
                         "The console needs a servlet application.",
-                        "Add spring-boot-starter-web, or set " + PROPERTY + "=false for this process.");
+                        "Add spring-boot-starter-web, or set " + Switch.CONSOLE.property()
+                                + "=false for this process.");
             }
         };
     }

@@ -1,6 +1,9 @@
 package dev.bookpost.spring;
 
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.autoconfigure.AutoConfigurationImportFilter;
+import org.springframework.boot.autoconfigure.AutoConfigurationMetadata;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 
@@ -9,18 +12,32 @@ import org.springframework.context.ConfigurableApplicationContext;
  * must not refer to the others.
  */
 @NullMarked
-final class JavaVersion implements ApplicationContextInitializer<ConfigurableApplicationContext> {
+final class JavaVersion
+        implements ApplicationContextInitializer<ConfigurableApplicationContext>, AutoConfigurationImportFilter {
+    private static final int OLDEST = 21;
 
     @Override
     public void initialize(ConfigurableApplicationContext context) {
         int version = Runtime.version().feature();
-        if (version < 21
+        if (version < OLDEST
                 && context.getEnvironment()
                         .getProperty("bookpost.outbox.enabled", "true")
-                        .equalsIgnoreCase("true")) {
+                        .trim()
+                        .matches("(?i)true|yes|on|1")) {
             throw new IllegalStateException(
                     "The Bookpost starter needs Java 21 or newer, but this is Java " + version
                             + ". Run the application and its tests on Java 21. Its sources can stay at 17: see docs/using/library.md#a-project-on-java-17.");
         }
+    }
+
+    /** Lets an older Java start with the starter turned off. It could not load the condition that reads that switch. */
+    @Override
+    public boolean[] match(@Nullable String[] configurations, AutoConfigurationMetadata metadata) {
+        boolean[] matches = new boolean[configurations.length];
+        for (int i = 0; i < matches.length; i++) {
+            matches[i] = Runtime.version().feature() >= OLDEST
+                    || !"dev.bookpost.spring.MailOutboxAutoConfiguration".equals(configurations[i]);
+        }
+        return matches;
     }
 }

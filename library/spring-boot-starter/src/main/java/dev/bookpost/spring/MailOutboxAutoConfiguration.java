@@ -17,6 +17,7 @@ import dev.bookpost.spring.internal.config.OutboxProperties;
 import dev.bookpost.spring.internal.config.OutboxSetupException;
 import dev.bookpost.spring.internal.config.SendingProperties;
 import dev.bookpost.spring.internal.config.SpringMailProperties;
+import dev.bookpost.spring.internal.config.Switch;
 import dev.bookpost.spring.internal.schema.ApplicationMigrations;
 import dev.bookpost.spring.internal.schema.FlywayHistory;
 import dev.bookpost.spring.internal.sender.MailSenders;
@@ -43,7 +44,6 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -76,7 +76,7 @@ import org.springframework.transaction.TransactionExecutionListener;
             "org.springframework.boot.actuate.autoconfigure.mail.MailHealthContributorAutoConfiguration",
             "org.springframework.boot.mail.autoconfigure.MailHealthContributorAutoConfiguration"
         })
-@ConditionalOnProperty(name = "bookpost.outbox.enabled", havingValue = "true", matchIfMissing = true)
+@ConditionalOnSwitch(Switch.ENABLED)
 @Import({
     OutboxHealth.Boot3.class,
     OutboxHealth.Boot4.class,
@@ -185,7 +185,7 @@ public class MailOutboxAutoConfiguration {
 
     @Bean
     @ConditionalOnBean(JdbcMailOutbox.class)
-    @ConditionalOnProperty(name = "bookpost.outbox.dispatch", havingValue = "true", matchIfMissing = true)
+    @ConditionalOnSwitch(Switch.DISPATCH)
     OutboxLifecycle bookpostOutboxLifecycle(
             JdbcMailOutbox outbox, OutboxActivation activation, ApplicationContext context) {
         return new OutboxLifecycle(
@@ -209,7 +209,7 @@ public class MailOutboxAutoConfiguration {
     /** For an application without Spring Boot's mail support. Like any other sender, it is made to enqueue. */
     @Bean
     @ConditionalOnMissingBean
-    @ConditionalOnProperty(name = "bookpost.outbox.mail-sender", havingValue = "true")
+    @ConditionalOnSwitch(Switch.MAIL_SENDER)
     JavaMailSender bookpostMailSender(Environment environment) throws MessagingException {
         SpringMailProperties properties = SpringMailProperties.of(environment);
         JavaMailSenderImpl sender = properties.toSender();
@@ -245,7 +245,7 @@ public class MailOutboxAutoConfiguration {
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(ObservationRegistry.class)
-    @ConditionalOnProperty(name = "bookpost.outbox.tracing", havingValue = "true", matchIfMissing = true)
+    @ConditionalOnSwitch(Switch.TRACING)
     static class Tracing {
 
         @Bean

@@ -5,6 +5,7 @@ import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.MailServerSource;
 import dev.bookpost.spring.internal.config.OutboxSetupException;
 import dev.bookpost.spring.internal.config.PropertyCheck;
+import dev.bookpost.spring.internal.config.Switch;
 import dev.bookpost.spring.internal.transaction.DataSources;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +82,7 @@ final class OutboxActivation implements BeanFactoryPostProcessor, SmartInitializ
 
     /** Turning a feature off does not ask for the outbox. */
     private static boolean asksForOutbox(Map.Entry<String, String> property) {
-        return !property.getValue().equalsIgnoreCase("false")
+        return Switch.parse(property.getValue()).orElse(true)
                 || !FEATURES.contains(PropertyCheck.canonical(property.getKey()));
     }
 

@@ -6,6 +6,7 @@ import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.PostgresMailOutbox;
 import dev.bookpost.outbox.UnsupportedDatabaseException;
 import dev.bookpost.spring.internal.config.OutboxSetupException;
+import dev.bookpost.spring.internal.config.Switch;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +63,7 @@ final class OutboxFailureAnalyzer implements FailureAnalyzer, Ordered {
     }
 
     private FailureAnalysis explain(NoSuchBeanDefinitionException missing) {
-        if ("true".equalsIgnoreCase(environment.getProperty("bookpost.outbox.enabled", "true"))) {
+        if (Switch.ENABLED.isOn(environment)) {
             return new FailureAnalysis(
                     "A bean needs the outbox, but there is none. " + missing.getMessage(),
                     "The outbox needs a JDBC DataSource. If there are several, name one in bookpost.outbox.data-source.",

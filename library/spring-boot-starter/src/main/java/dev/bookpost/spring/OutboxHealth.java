@@ -1,14 +1,19 @@
 package dev.bookpost.spring;
 
 import dev.bookpost.spring.internal.actuator.HealthReport;
+import dev.bookpost.spring.internal.config.Switch;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Fallback;
+import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /** Declares the health indicators, whose types differ between Spring Boot 3 and 4. */
 @NullMarked
@@ -18,8 +23,16 @@ final class OutboxHealth {
      * Boot's {@code mail} indicator fails during a mail server outage, which no longer affects the application. Its
      * replacement is a fallback bean, so that a lookup by type finds the outbox's own.
      */
-    private static final String REPLACES_MAIL_INDICATOR =
-            "${bookpost.outbox.mail-sender:false} and ${management.health.mail.enabled:${management.health.defaults.enabled:true}}";
+    static final class ReplacesMailIndicator implements Condition {
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            Environment environment = context.getEnvironment();
+            return Switch.MAIL_SENDER.isOn(environment)
+                    && Switch.read(environment, "management.health.mail.enabled")
+                            .or(() -> Switch.read(environment, "management.health.defaults.enabled"))
+                            .orElse(true);
+        }
+    }
 
     private OutboxHealth() {}
 
@@ -30,7 +43,7 @@ final class OutboxHealth {
         @Bean
         @Fallback
         @ConditionalOnMissingBean(name = {"mailHealthIndicator", "mailHealthContributor"})
-        @ConditionalOnExpression(REPLACES_MAIL_INDICATOR)
+        @Conditional(ReplacesMailIndicator.class)
         org.springframework.boot.actuate.health.HealthIndicator mailHealthIndicator(ApplicationContext context) {
             return () -> org.springframework.boot.actuate.health.Health.up()
                     .withDetails(HealthReport.of(context).details())
@@ -56,7 +69,7 @@ final class OutboxHealth {
         @Bean
         @Fallback
         @ConditionalOnMissingBean(name = {"mailHealthIndicator", "mailHealthContributor"})
-        @ConditionalOnExpression(REPLACES_MAIL_INDICATOR)
+        @Conditional(ReplacesMailIndicator.class)
         org.springframework.boot.health.contributor.HealthIndicator mailHealthIndicator(ApplicationContext context) {
             return () -> org.springframework.boot.health.contributor.Health.up()
                     .withDetails(HealthReport.of(context).details())

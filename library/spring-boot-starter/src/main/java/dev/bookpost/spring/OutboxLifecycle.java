@@ -2,7 +2,7 @@ package dev.bookpost.spring;
 
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailServerSource;
-import dev.bookpost.spring.internal.config.AotSwitches;
+import dev.bookpost.spring.internal.config.Switch;
 import dev.bookpost.spring.internal.sender.MailServerSetup;
 import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
@@ -28,7 +28,7 @@ final class OutboxLifecycle implements SmartLifecycle, ApplicationListener<Appli
 
     OutboxLifecycle(JdbcMailOutbox outbox, Duration shutdownWait, boolean mustSend, ApplicationContext context) {
         this.context = context;
-        dispatches = AotSwitches.isOn(context.getEnvironment(), "dispatch");
+        dispatches = Switch.DISPATCH.isOn(context.getEnvironment());
         // Only a SpringApplication registers this bean, and publishes the event.
         awaitsApplication =
                 context.containsLocalBean("springApplicationArguments") && MailServerSetup.hasSource(context);

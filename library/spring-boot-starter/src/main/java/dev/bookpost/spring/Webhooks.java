@@ -2,10 +2,10 @@ package dev.bookpost.spring;
 
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.spring.internal.config.OutboxSetupException;
+import dev.bookpost.spring.internal.config.Switch;
 import dev.bookpost.spring.internal.web.WebhookFilter;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -14,13 +14,11 @@ import org.springframework.context.annotation.Configuration;
 @NullMarked
 final class Webhooks {
 
-    private static final String PROPERTY = "bookpost.outbox.webhooks";
-
     private Webhooks() {}
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
-    @ConditionalOnProperty(name = PROPERTY, havingValue = "true")
+    @ConditionalOnSwitch(Switch.WEBHOOKS)
     static class Servlet {
         /** Filters are created before other beans, so the outbox is looked up later. */
         @Bean
@@ -31,11 +29,11 @@ final class Webhooks {
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.REACTIVE)
-    @ConditionalOnProperty(name = PROPERTY, havingValue = "true")
+    @ConditionalOnSwitch(Switch.WEBHOOKS)
     static class Reactive {
         Reactive() {
             throw new OutboxSetupException(
-                    PROPERTY + " needs a servlet application.",
+                    Switch.WEBHOOKS.property() + " needs a servlet application.",
                     "Remove the property, and call JdbcMailOutbox.receiveWebhook from a handler of your own.");
         }
     }

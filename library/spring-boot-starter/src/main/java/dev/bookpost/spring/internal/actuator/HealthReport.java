@@ -4,7 +4,7 @@ import dev.bookpost.domain.outbox.CaptureMode;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.MailOutbox;
-import dev.bookpost.spring.internal.config.AotSwitches;
+import dev.bookpost.spring.internal.config.Switch;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -20,8 +20,7 @@ public record HealthReport(String status, Map<String, Object> details) {
         }
         HealthReport health = ofSending(
                 jdbc,
-                context.containsBean("bookpostOutboxLifecycle")
-                        && AotSwitches.isOn(context.getEnvironment(), "dispatch"));
+                context.containsBean("bookpostOutboxLifecycle") && Switch.DISPATCH.isOn(context.getEnvironment()));
         if (jdbc.captureMode() == CaptureMode.OFF) {
             return health;
         }

@@ -1,7 +1,6 @@
 package dev.bookpost.spring.internal.config;
 
 import java.util.List;
-import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.aot.generate.GeneratedMethod;
@@ -17,41 +16,36 @@ import org.springframework.core.env.Environment;
  */
 @NullMarked
 public final class AotSwitches implements BeanFactoryInitializationAotProcessor {
-    private static final String PREFIX = "bookpost.outbox.";
-    private static final List<String> ON_BY_DEFAULT = List.of("enabled", "dispatch", "tracing");
-    private static final List<String> OFF_BY_DEFAULT = List.of("webhooks", "console.enabled");
+    private static final List<Switch> BUILT_IN =
+            List.of(Switch.ENABLED, Switch.DISPATCH, Switch.TRACING, Switch.WEBHOOKS, Switch.CONSOLE);
 
     @Override
     public BeanFactoryInitializationAotContribution processAheadOfTime(ConfigurableListableBeanFactory beans) {
         Environment environment =
                 beans.getBean(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME, Environment.class);
-        List<String> names = isOn(environment, "enabled")
-                ? Stream.concat(ON_BY_DEFAULT.stream(), OFF_BY_DEFAULT.stream()).toList()
-                : List.of("enabled");
+        List<Switch> switches = Switch.ENABLED.isOn(environment) ? BUILT_IN : List.of(Switch.ENABLED);
         return (generation, code) -> {
             GeneratedMethod checks = code.getMethods().add("checkBookpostSwitches", method -> {
                 method.addModifiers(Modifier.PRIVATE).addParameter(Environment.class, "environment");
-                names.forEach(name -> method.addStatement(
-                        "$T.check(environment, $S, $L)", AotSwitches.class, name, isOn(environment, name)));
+                switches.forEach(each -> method.addStatement(
+                        "$T.check(environment, $T.$L, $L)",
+                        AotSwitches.class,
+                        Switch.class,
+                        each.name(),
+                        each.isOn(environment)));
             });
             code.addInitializer(checks.toMethodReference());
         };
     }
 
     /** Throws if the switch has changed since the build. Sending can still be turned off, because that needs no other beans. */
-    public static void check(Environment environment, String name, boolean wasOn) {
-        boolean isOn = isOn(environment, name);
-        if (isOn != wasOn && (isOn || !name.equals("dispatch"))) {
+    public static void check(Environment environment, Switch setting, boolean wasOn) {
+        boolean isOn = setting.isOn(environment);
+        if (isOn != wasOn && (isOn || setting != Switch.DISPATCH)) {
             throw new OutboxSetupException(
-                    PREFIX + name + " is " + isOn + ", but it was " + wasOn
+                    setting.property() + " is " + isOn + ", but it was " + wasOn
                             + " when Spring AOT processed the application.",
-                    "Build it with " + PREFIX + name + "=" + isOn + ", or run it without spring.aot.enabled.");
+                    "Build it with " + setting.property() + "=" + isOn + ", or run it without spring.aot.enabled.");
         }
-    }
-
-    /** Reads a switch below {@code bookpost.outbox} as the condition of a bean does. */
-    public static boolean isOn(Environment environment, String name) {
-        return Boolean.parseBoolean(
-                environment.getProperty(PREFIX + name, String.valueOf(ON_BY_DEFAULT.contains(name))));
     }
 }
