@@ -9,7 +9,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Connections for threads that already hold one of the application's. If all of them waited for a second one from the
@@ -22,11 +21,8 @@ final class SparePools implements AutoCloseable {
 
     private static final long IDLE_MILLIS = TimeUnit.SECONDS.toMillis(10);
 
-    /** A spare pool, and the pool whose settings it has copied, if any. */
-    private record Spare(HikariDataSource pool, @Nullable HikariDataSource original) {}
-
     private final int size;
-    private final Map<DataSource, Spare> spares = new ConcurrentHashMap<>();
+    private final Map<DataSource, HikariDataSource> spares = new ConcurrentHashMap<>();
 
     SparePools(int size) {
         this.size = size;
@@ -37,27 +33,20 @@ final class SparePools implements AutoCloseable {
     }
 
     Connection getConnection(DataSource dataSource) throws SQLException {
-        Spare spare = spareFor(dataSource);
-        HikariDataSource original = spare.original();
-        if (original != null) { // credentials can be rotated
-            spare.pool().setUsername(original.getUsername());
-            spare.pool().setPassword(original.getPassword());
-        }
-        return spare.pool().getConnection();
+        return spareFor(dataSource).getConnection();
     }
 
-    private Spare spareFor(DataSource dataSource) {
+    private HikariDataSource spareFor(DataSource dataSource) {
         return spares.computeIfAbsent(
                 dataSource,
                 unused -> Wrappers.unwrap(dataSource, HikariDataSource.class)
-                        .map(original -> new Spare(copyOf(original), original))
-                        .orElseGet(() -> new Spare(setAsideFrom(dataSource), null)));
+                        .map(this::copyOf)
+                        .orElseGet(() -> setAsideFrom(dataSource)));
     }
 
     /** Opens connections only while they are needed. */
     private HikariDataSource copyOf(HikariDataSource original) {
-        HikariDataSource pool = new HikariDataSource();
-        original.copyStateTo(pool);
+        HikariDataSource pool = PoolCopy.of(original);
         pool.setPoolName("bookpost-spare");
         pool.setMaximumPoolSize(size);
         pool.setMinimumIdle(0);
@@ -84,6 +73,6 @@ final class SparePools implements AutoCloseable {
 
     @Override
     public void close() {
-        spares.values().forEach(spare -> spare.pool().close());
+        spares.values().forEach(HikariDataSource::close);
     }
 }

@@ -1,0 +1,61 @@
+package dev.bookpost.spring.internal.transaction;
+
+import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.util.Credentials;
+import java.util.Properties;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.ClassUtils;
+
+/**
+ * A pool with the settings of another, which it asks how to connect. Copied credentials would not work: they can be rotated, and a
+ * subclass can supply them from a getter, as for a cloud's short-lived token.
+ */
+@NullMarked
+class PoolCopy extends HikariDataSource {
+    final HikariDataSource original;
+
+    private PoolCopy(HikariDataSource original) {
+        this.original = original;
+    }
+
+    static HikariDataSource of(HikariDataSource original) {
+        HikariDataSource copy = ClassUtils.hasMethod(HikariDataSource.class, "getCredentials")
+                ? new SinceHikari6(original)
+                : new PoolCopy(original);
+        original.copyStateTo(copy);
+        return copy;
+    }
+
+    @Override
+    public @Nullable String getJdbcUrl() {
+        return original.getJdbcUrl();
+    }
+
+    @Override
+    public Properties getDataSourceProperties() {
+        return original.getDataSourceProperties();
+    }
+
+    @Override
+    public @Nullable String getUsername() {
+        return original.getUsername();
+    }
+
+    @Override
+    public @Nullable String getPassword() {
+        return original.getPassword();
+    }
+
+    /** A separate class, because HikariCP 5 has no {@link Credentials}, and reflects on a pool's methods for its debug log. */
+    private static final class SinceHikari6 extends PoolCopy {
+        SinceHikari6(HikariDataSource original) {
+            super(original);
+        }
+
+        @Override
+        public Credentials getCredentials() {
+            return original.getCredentials();
+        }
+    }
+}
