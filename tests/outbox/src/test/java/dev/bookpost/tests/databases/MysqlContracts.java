@@ -248,6 +248,14 @@ abstract class MysqlContracts {
     }
 
     @Nested
+    class SpareConnections extends SpareConnectionsContract {
+        @Override
+        String createDatabase() {
+            return server().createDatabase();
+        }
+    }
+
+    @Nested
     class StarterSchema extends StarterSchemaContract {
         @Override
         String createDatabase() {

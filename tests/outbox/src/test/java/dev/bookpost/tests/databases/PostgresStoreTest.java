@@ -18,6 +18,14 @@ import org.junit.jupiter.api.Test;
 class PostgresStoreTest {
 
     @Nested
+    class SpareConnections extends SpareConnectionsContract {
+        @Override
+        String createDatabase() {
+            return Sql.emptyDatabase().url();
+        }
+    }
+
+    @Nested
     class StarterSchema extends StarterSchemaContract {
         @Override
         String createDatabase() {

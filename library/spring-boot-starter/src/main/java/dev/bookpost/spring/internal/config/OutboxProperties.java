@@ -46,8 +46,8 @@ import org.springframework.util.StringUtils;
  * @param dataSource Name of the DataSource bean that holds the outbox, if there are several.
  * @param expireAfter How long an email sent through JavaMailSender may wait, unless it has an X-Bookpost-Expires-In
  *     header. By default, it never expires.
- * @param spareConnections Maximum number of extra database connections for threads that already hold one. With 0, they
- *     use the application's pool.
+ * @param spareConnections Maximum number of extra database connections for threads that already hold one, or find the
+ *     pool full. With 0, they use the application's pool.
  * @param shutdownWait How long shutdown waits for due emails to be sent.
  */
 @ConfigurationProperties("bookpost.outbox")

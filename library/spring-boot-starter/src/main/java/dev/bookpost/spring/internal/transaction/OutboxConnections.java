@@ -99,9 +99,10 @@ public final class OutboxConnections implements AutoCloseable {
         DataSource target = routes && !sendsFromPrimaryOnly ? callersWritableTarget() : primary();
         // A JTA pool would enlist the spare, or refuse its use. The library leaves such a transaction by itself.
         boolean wouldEnlist = isInJta.getAsBoolean() && !new ThreadConnection(application).isManaged();
-        return spares != null && mayHoldConnection && !wouldEnlist
-                ? spares.getConnection(target)
-                : target.getConnection();
+        if (spares == null || wouldEnlist) {
+            return target.getConnection();
+        }
+        return mayHoldConnection ? spares.getConnection(target) : spares.getPooledOrSpare(target);
     }
 
     private DataSource callersWritableTarget() {
