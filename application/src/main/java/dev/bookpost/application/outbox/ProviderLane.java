@@ -59,10 +59,16 @@ final class ProviderLane implements Route {
         return unsettled;
     }
 
+    /** Whether this provider is being left alone for now. */
+    boolean hasPause() {
+        FailurePolicy.Status status = status();
+        return status.isInPause() || send.isPaused() || status.isHolding();
+    }
+
     /** Whether the gateway's settings have changed since the last call. */
     boolean takeNewSettings() {
         long previous = settingsRevision;
-        settingsRevision = gateway().settingsRevision();
+        settingsRevision = gateway().settingsRevision(hasPause());
         return settingsRevision != previous;
     }
 

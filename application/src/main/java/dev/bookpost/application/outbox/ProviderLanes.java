@@ -131,10 +131,7 @@ final class ProviderLanes {
 
     /** Whether any provider is being left alone for now. */
     boolean hasPause() {
-        return all.stream()
-                .anyMatch(lane -> lane.status().isInPause()
-                        || lane.send().isPaused()
-                        || lane.status().isHolding());
+        return all.stream().anyMatch(ProviderLane::hasPause);
     }
 
     /** Ends the pauses and holds of a provider whose settings have changed. */

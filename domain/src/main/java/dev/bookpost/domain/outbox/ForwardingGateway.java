@@ -77,7 +77,7 @@ public abstract class ForwardingGateway implements MailGateway {
 
     @Internal
     @Override
-    public long settingsRevision() {
-        return next.settingsRevision();
+    public long settingsRevision(boolean hasPause) {
+        return next.settingsRevision(hasPause);
     }
 }

@@ -17,7 +17,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
@@ -37,15 +36,6 @@ final class ChangingServerGateway implements MailGateway, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ChangingServerGateway.class);
     private static final SendReceipt NOT_STARTED = new SendReceipt(new SendOutcome.NotStarted());
 
-    /** How sending has gone. Unless it is {@code HEALTHY}, the source is watched. */
-    private enum State {
-        HEALTHY,
-        /** The last send failed. */
-        FAILING,
-        /** The last send worked, but other emails may still be held. */
-        RECOVERING
-    }
-
     private record Connected(Server server, SmtpMailGateway gateway) {}
 
     private final ServerLookup lookup;
@@ -54,11 +44,14 @@ final class ChangingServerGateway implements MailGateway, AutoCloseable {
     private final BooleanSupplier hasEmails;
     private final boolean mayCombine;
     private final AtomicLong revision = new AtomicLong();
-    private final AtomicReference<State> state = new AtomicReference<>(State.HEALTHY);
     private final Object asking = new Object();
     private volatile @Nullable Connected current;
     /** Whether an email has failed because the source gave no server. Any server then ends that pause. */
     private volatile boolean awaitsServer;
+
+    private volatile boolean lastSendFailed;
+    /** True from a failure until a query finds no emails. A send that works does not end it, as others may still be held. */
+    private volatile boolean mayHaveWaitingEmails;
 
     private volatile boolean closed;
     private CompletableFuture<Instant> lastWatch = CompletableFuture.completedFuture(Instant.EPOCH);
@@ -105,7 +98,7 @@ final class ChangingServerGateway implements MailGateway, AutoCloseable {
         List<SendReceipt> unsent = new ArrayList<>(Collections.nCopies(emails, NOT_STARTED));
         if (refresh() instanceof Unavailable(Reply reply)) {
             awaitsServer = true;
-            state.set(State.FAILING);
+            onFailure();
             unsent.set(0, new SendReceipt(new SendOutcome.Unreachable(reply)));
             return unsent;
         }
@@ -121,16 +114,21 @@ final class ChangingServerGateway implements MailGateway, AutoCloseable {
     private SendReceipt review(SendReceipt receipt, Server used) {
         SendOutcome outcome = receipt.outcome();
         if (outcome instanceof SendOutcome.Delivered) {
-            state.compareAndSet(State.FAILING, State.RECOVERING);
+            lastSendFailed = false;
         } else if (outcome instanceof SendOutcome.Unreachable || outcome instanceof SendOutcome.Rejected) {
             Connected now = current;
             boolean mayHaveArrived = outcome instanceof SendOutcome.Rejected rejected && rejected.uncertain();
             if (!mayHaveArrived && now != null && !now.server().hasSettingsOf(used)) {
                 return NOT_STARTED;
             }
-            state.set(State.FAILING);
+            onFailure();
         }
         return receipt;
+    }
+
+    private void onFailure() {
+        lastSendFailed = true;
+        mayHaveWaitingEmails = true;
     }
 
     /** Follows the source's answer, and returns it. The lock keeps an older answer from replacing a newer one. */
@@ -148,9 +146,7 @@ final class ChangingServerGateway implements MailGateway, AutoCloseable {
         Connected old = current;
         boolean hasChanged = old != null && !old.server().hasSettingsOf(server);
         // New TLS or OAuth objects may be the fix for a failure, but are no reason to close connections that work.
-        if (old == null
-                || hasChanged
-                || (state.get() == State.FAILING && !old.server().equals(server))) {
+        if (old == null || hasChanged || (lastSendFailed && !old.server().equals(server))) {
             Connected next = new Connected(server, connect.apply(server));
             current = next;
             if (closed) {
@@ -170,13 +166,15 @@ final class ChangingServerGateway implements MailGateway, AutoCloseable {
     }
 
     @Override
-    public synchronized long settingsRevision() {
-        if (state.get() != State.HEALTHY && lastWatch.isDone() && lookup.isStale(lastWatch.join())) {
+    public synchronized long settingsRevision(boolean hasPause) {
+        // An email that arrives during a pause causes no send, so only a query finds it.
+        if ((mayHaveWaitingEmails || hasPause) && lastWatch.isDone() && lookup.isStale(lastWatch.join())) {
             lastWatch = CompletableFuture.runAsync(
                             this::watch,
                             task -> ServerLookup.THREADS.newThread(task).start())
                     .handle((unused, failure) -> {
                         if (failure != null) {
+                            mayHaveWaitingEmails = true;
                             log.debug("Could not check whether the mail server has changed", failure);
                         }
                         return clock.instant();
@@ -186,10 +184,10 @@ final class ChangingServerGateway implements MailGateway, AutoCloseable {
     }
 
     private void watch() {
+        mayHaveWaitingEmails = false; // before the query, so that a failure during it is not forgotten
         if (!closed && hasEmails.getAsBoolean()) {
+            mayHaveWaitingEmails = true;
             refresh();
-        } else {
-            state.compareAndSet(State.RECOVERING, State.HEALTHY);
         }
     }
 
