@@ -5,6 +5,7 @@ import org.jspecify.annotations.NullMarked;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.context.annotation.ConditionContext;
+import org.springframework.core.SpringProperties;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /** Evaluates {@link ConditionalOnSwitch}. */
@@ -12,7 +13,11 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 final class OnSwitchCondition extends SpringBootCondition {
     @Override
     public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
-        Switch setting = metadata.getAnnotations().get(ConditionalOnSwitch.class).getEnum("value", Switch.class);
+        Switch setting =
+                metadata.getAnnotations().get(ConditionalOnSwitch.class).getEnum("value", Switch.class);
+        if (setting == Switch.DISPATCH && SpringProperties.getFlag("spring.aot.processing")) {
+            return ConditionOutcome.match("OutboxLifecycle reads " + setting.property() + " at run time");
+        }
         boolean isOn = setting.isOn(context.getEnvironment());
         return new ConditionOutcome(isOn, setting.property() + " is " + isOn);
     }

@@ -19,7 +19,7 @@ final class OutboxLifecycle implements SmartLifecycle, ApplicationListener<Appli
     private final JdbcMailOutbox outbox;
     private final Duration shutdownWait;
     private final boolean mustSend;
-    /** With Spring AOT, this bean exists even if {@code dispatch} is turned off at run time. */
+    /** With Spring AOT, this bean exists even if {@code dispatch} is turned off. */
     private final boolean dispatches;
 
     private final ApplicationContext context;

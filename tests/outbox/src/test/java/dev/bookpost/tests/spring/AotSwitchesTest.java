@@ -15,8 +15,6 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.SpringApplicationAotProcessor;
 
 /** Spring AOT evaluates conditions when the application is built, but its properties can differ when it runs. */
@@ -60,22 +58,30 @@ class AotSwitchesTest {
     }
 
     @Test
-    void dispatch_can_be_turned_off_and_other_changes_are_refused_by_name() throws Exception {
+    void a_change_that_is_safe_to_ignore_is_named_in_a_warning() throws Exception {
         build("dispatch=true");
 
-        assertThat(run("dispatch=true").expect(0)).contains("sends=true");
+        assertThat(run("dispatch=yes").expect(0)).contains("sends=true").doesNotContain("Build it with");
         assertThat(run("dispatch=false").expect(0)).contains("sends=false");
-        for (String property : List.of("enabled=false", "tracing=false", "webhooks=true", "console.enabled=true")) {
-            assertThat(run(property).expect(1)).contains("Build it with bookpost.outbox." + property);
+        for (String property : List.of("tracing=false", "webhooks=true", "console.enabled=true")) {
+            assertThat(run(property).expect(0)).contains("sends=true", "Build it with bookpost.outbox." + property);
         }
+        assertThat(run("enabled=false").expect(1)).contains("Build it with bookpost.outbox.enabled=false");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"enabled", "dispatch"})
-    void what_the_build_left_out_cannot_be_turned_on(String name) throws Exception {
-        build(name + "=false");
+    @Test
+    void dispatch_can_be_turned_on_after_the_build() throws Exception {
+        build("dispatch=false");
 
-        assertThat(run(name + "=false").expect(0)).contains("sends=false");
-        assertThat(run(name + "=true").expect(1)).contains("Build it with bookpost.outbox." + name + "=true");
+        assertThat(run("dispatch=false").expect(0)).contains("sends=false");
+        assertThat(run("dispatch=true").expect(0)).contains("sends=true");
+    }
+
+    @Test
+    void a_starter_that_the_build_left_out_cannot_be_turned_on() throws Exception {
+        build("enabled=false");
+
+        assertThat(run("enabled=false").expect(0)).contains("sends=false");
+        assertThat(run("enabled=true").expect(1)).contains("Build it with bookpost.outbox.enabled=true");
     }
 }
