@@ -1,13 +1,10 @@
 package dev.bookpost.outbox;
 
-import dev.bookpost.domain.outbox.internal.storage.Envelope;
-import dev.bookpost.smtp.outbox.internal.Payloads;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -16,9 +13,9 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Keeps a burst of virtual threads from deadlocking the JVM while the first enqueue initialises its classes.
  *
- * <p>A virtual thread that waits for a class to be initialised keeps its carrier. On Java 25, the initialiser may in turn wait
- * for a jar's lock behind another virtual thread, which then has no carrier to run on. So the first virtual thread goes alone,
- * after a platform thread has initialised the slowest class, and the others wait without a carrier.
+ * <p>{@link Preloading} describes the deadlock, but cannot load what only a real statement needs, such as the JDBC driver's
+ * classes. The dispatcher's first poll may be initialising those. So the first virtual thread goes alone, and the others wait
+ * without a carrier.
  */
 @NullMarked
 final class FirstEnqueue {
@@ -41,26 +38,23 @@ final class FirstEnqueue {
             return work.run();
         }
         if (hasBegun.getAndSet(true)) {
-            await(ended);
+            awaitFirst();
             return work.run();
         }
         try {
-            await(CompletableFuture.runAsync(
-                    () -> Payloads.write(Envelope.EMPTY),
-                    Thread.ofPlatform().daemon().name("outbox-startup")::start));
             return work.run();
         } finally {
             ended.complete(true);
         }
     }
 
-    private void await(Future<?> step) {
+    private void awaitFirst() {
         try {
-            step.get(longestWait.toMillis(), TimeUnit.MILLISECONDS);
+            ended.get(longestWait.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
-            // Waiting is only a precaution. If a class cannot be loaded, the enqueue itself reports that.
+            // Waiting is only a precaution.
         }
     }
 }

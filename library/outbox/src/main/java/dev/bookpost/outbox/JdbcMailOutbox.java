@@ -138,9 +138,6 @@ public abstract class JdbcMailOutbox implements MailOutbox {
             OutboxAdapters adapters = MissingDependencies.explaining(
                     () -> wiring.open(providers, options, observer, recordBounce, running));
             running.add(runtime).start(adapters);
-            if (wiring.sending().composesEmails()) {
-                MailLibraryCheck.start();
-            }
             LoggerFactory.getLogger(JdbcMailOutbox.class)
                     .info(
                             "Emails are queued in the database, and {}",

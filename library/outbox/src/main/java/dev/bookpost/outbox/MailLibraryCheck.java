@@ -1,6 +1,7 @@
 package dev.bookpost.outbox;
 
 import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.internal.runtime.ContextLoader;
 import dev.bookpost.domain.outbox.internal.runtime.IncompatibleLibraryError;
 import dev.bookpost.smtp.outbox.MessageComposer;
 import dev.bookpost.smtp.outbox.MessageWriter;
@@ -9,12 +10,16 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.ServiceConfigurationError;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Composes sample emails at startup, to warn before the first real one if the application's mail libraries do not fit. */
+/**
+ * Encodes and composes sample emails at startup. That loads their classes before the application's threads need them (see {@link
+ * Preloading}), and warns if the application's mail libraries do not fit.
+ */
 @NullMarked
 final class MailLibraryCheck {
 
@@ -22,21 +27,30 @@ final class MailLibraryCheck {
 
     private MailLibraryCheck() {}
 
-    /** It loads many classes, so the start does not wait for it. */
-    static void start() {
-        Thread.ofPlatform().daemon().name("outbox-startup").start(MailLibraryCheck::run);
-    }
-
-    private static void run() {
+    /** Composes the samples only if the outbox composes its emails. A failure does not stop the start. */
+    static void run(boolean composesEmails) {
         try {
-            MessageWriter writer = MessageWriter.withDates(new MessageComposer(null, null), null, SmtpOptions.DEFAULT);
-            writer.write(stored(sample()), bytes -> bytes.length);
-            writer.write(stored(sample().text("Text")), bytes -> bytes.length); // two bodies take another path
-        } catch (IOException e) {
-            log.debug("Could not compose a sample email", e); // the writer has logged the cause
+            List<Mail> samples =
+                    List.of(stored(sample()), stored(sample().text("Text"))); // two bodies take another path
+            if (composesEmails) {
+                ContextLoader.run(() -> compose(samples));
+            }
+        } catch (RuntimeException | ServiceConfigurationError e) {
+            log.warn("Could not compose a sample email", e);
         } catch (LinkageError e) {
             LinkageError explained = e instanceof IncompatibleLibraryError ? e : new IncompatibleLibraryError(e);
             log.warn("{}", explained.getMessage(), explained.getCause());
+        }
+    }
+
+    private static void compose(List<Mail> samples) {
+        MessageWriter writer = MessageWriter.withDates(new MessageComposer(null, null), null, SmtpOptions.DEFAULT);
+        try {
+            for (Mail sample : samples) {
+                writer.write(sample, bytes -> bytes.length);
+            }
+        } catch (IOException e) {
+            log.debug("Could not compose a sample email", e); // the writer has logged the cause
         }
     }
 

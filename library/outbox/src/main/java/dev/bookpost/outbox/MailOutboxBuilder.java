@@ -533,28 +533,35 @@ public final class MailOutboxBuilder {
         Sending sending = new Sending(
                 providers.choose(InstantSource.system()), from, fromName, fallbackFrom, Map.copyOf(spellings));
         sending.warnAboutUnencryptedLogins();
-        return new PostgresMailOutbox(
-                checked,
-                store == null
-                        ? OutboxStoreException.translating(this::openDatabase)
-                        : OptionChecks.ownStore(store, checked),
-                new LibraryWiring(
-                        sending,
-                        kafka,
-                        bounceMailbox == null
-                                ? null
-                                : new LibraryWiring.BounceMailbox(
-                                        bounceMailbox.relay(), bounceFolder, providers.optionsFor(bounceMailbox)),
-                        onComplaint,
-                        metrics,
-                        alerts,
-                        tracing,
-                        List.copyOf(listeners),
-                        cipher,
-                        InstantSource.system()));
+        try (Preloading preloading = new Preloading()) {
+            LibraryStore opened = store == null
+                    ? OutboxStoreException.translating(() -> openDatabase(preloading))
+                    : OptionChecks.ownStore(store, checked);
+            PostgresMailOutbox outbox = new PostgresMailOutbox(checked, opened, wiring(sending));
+            MailLibraryCheck.run(sending.composesEmails());
+            return outbox;
+        }
     }
 
-    private LibraryStore openDatabase() {
-        return new OutboxDatabase(Objects.requireNonNull(dataSource), schema).open(migrate, migrationDataSource);
+    private LibraryWiring wiring(Sending sending) {
+        return new LibraryWiring(
+                sending,
+                kafka,
+                bounceMailbox == null
+                        ? null
+                        : new LibraryWiring.BounceMailbox(
+                                bounceMailbox.relay(), bounceFolder, providers.optionsFor(bounceMailbox)),
+                onComplaint,
+                metrics,
+                alerts,
+                tracing,
+                List.copyOf(listeners),
+                cipher,
+                InstantSource.system());
+    }
+
+    private LibraryStore openDatabase(Preloading preloading) {
+        return new OutboxDatabase(Objects.requireNonNull(dataSource), schema)
+                .open(migrate, migrationDataSource, preloading);
     }
 }

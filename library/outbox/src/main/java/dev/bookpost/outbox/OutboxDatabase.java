@@ -70,7 +70,7 @@ record OutboxDatabase(DataSource dataSource, String schema) {
         return new FlywayException("Could not connect to the outbox's database: " + cause.getMessage(), cause);
     }
 
-    LibraryStore open(boolean migrate, @Nullable DataSource privileged) {
+    LibraryStore open(boolean migrate, @Nullable DataSource privileged, Preloading preloading) {
         Detected database;
         try {
             database = detect();
@@ -80,11 +80,19 @@ record OutboxDatabase(DataSource dataSource, String schema) {
             }
             LoggerFactory.getLogger(OutboxDatabase.class)
                     .warn("Starting without checking the database: {}", e.getMessage());
+            // Every store needs much the same classes of jOOQ, and creating one does not connect.
+            preloading.start(() -> store(new Detected(DatabaseKind.POSTGRESQL, null)));
             return DeferredPort.store(
                     connection -> store(connection == null ? detect() : detectForCaller(connection)),
                     () -> {}, // starting must not wait for the database
                     this::ping);
         }
+        if (database.kind() != DatabaseKind.POSTGRESQL) {
+            migrations(dataSource, database); // checks the names, which must not wait for the first call
+        }
+        // Loading jOOQ is the longest step of a start, so the other steps use plain JDBC and run meanwhile.
+        // If the loading fails, the first call fails with the cause.
+        preloading.start(() -> store(database));
         return outsideTransaction(() -> open(database, migrate, privileged));
     }
 
@@ -94,12 +102,6 @@ record OutboxDatabase(DataSource dataSource, String schema) {
         } else if (database.kind() == DatabaseKind.POSTGRESQL) {
             Migrator.warnAboutOtherRoles(dataSource, schema);
         }
-        if (database.kind() != DatabaseKind.POSTGRESQL) {
-            migrations(dataSource, database); // checks the names, which must not wait for the first call
-        }
-        // Loading jOOQ takes longer than the rest of a start, so the checks that can stop a start use plain JDBC.
-        // The first call waits for the loading, and fails with the cause if that fails.
-        Thread.ofPlatform().daemon().name("outbox-startup").start(() -> store(database));
         return DeferredPort.store(connection -> store(database), () -> requireWritable(database), this::ping);
     }
 
