@@ -9,7 +9,11 @@ build_repository() {
 }
 
 package_library() {
-  build_repository "$work/dist/repository"
+  local repository=$work/dist/repository
+  build_repository "$repository"
+  # Applications commit this folder. Many ignore *.jar, and converted line endings would not match the checksums.
+  echo '!*.jar' >"$repository/.gitignore"
+  echo '* -text' >"$repository/.gitattributes"
 }
 
 # sign FILE SIGNATURE
