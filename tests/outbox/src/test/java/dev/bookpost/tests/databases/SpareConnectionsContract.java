@@ -145,7 +145,7 @@ abstract class SpareConnectionsContract {
             held.add(pool.getConnection());
         }
         Thread request = Thread.ofPlatform().start(this::send);
-        Eventually.until(() -> request.getState() == Thread.State.TIMED_WAITING);
+        Eventually.until(() -> request.getState() == Thread.State.WAITING && logins.get() > 0);
 
         for (Connection connection : held) {
             connection.close();

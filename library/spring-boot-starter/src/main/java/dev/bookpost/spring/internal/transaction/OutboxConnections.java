@@ -102,7 +102,7 @@ public final class OutboxConnections implements AutoCloseable {
         if (spares == null || wouldEnlist) {
             return target.getConnection();
         }
-        return mayHoldConnection ? spares.getConnection(target) : spares.getPooledOrSpare(target);
+        return mayHoldConnection ? spares.getSpare(target) : spares.getPooledOrSpare(target);
     }
 
     private DataSource callersWritableTarget() {

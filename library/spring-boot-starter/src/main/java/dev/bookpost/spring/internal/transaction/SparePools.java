@@ -6,16 +6,12 @@ import com.zaxxer.hikari.HikariPoolMXBean;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.springframework.util.ClassUtils;
 
 /**
  * Connections for threads that may already hold one of the application's. If all of them waited for a second one from the
@@ -24,14 +20,10 @@ import org.slf4j.LoggerFactory;
 @NullMarked
 final class SparePools implements AutoCloseable {
 
-    private static final Logger log = LoggerFactory.getLogger("dev.bookpost.spring.OutboxConnections");
     private static final long IDLE_MILLIS = TimeUnit.SECONDS.toMillis(10);
-    private static final long RECHECK_MILLIS = 20;
-    private static final ThreadFactory BORROWERS = Thread.ofPlatform()
-            .daemon()
-            .name("outbox-spare")
-            .inheritInheritableThreadLocals(false)
-            .factory();
+
+    /** Each race takes up to two threads, so a burst of virtual threads takes turns. */
+    private final Semaphore races = new Semaphore(32, true);
 
     private final int size;
     private final Map<DataSource, HikariDataSource> spares = new ConcurrentHashMap<>();
@@ -44,21 +36,38 @@ final class SparePools implements AutoCloseable {
         spareFor(dataSource);
     }
 
-    Connection getConnection(DataSource dataSource) throws SQLException {
+    Connection getSpare(DataSource dataSource) throws SQLException {
         return spareFor(dataSource).getConnection();
     }
 
     /**
-     * Borrows from the application's pool, unless that is full. The thread may hold a connection that Spring does not know of.
+     * Borrows from the application's pool, or from a spare while that is full. The thread may hold a connection that Spring does not know of.
      *
      * <p>The pool can fill up just after the check. That is no deadlock: the thread that took the last connection finds the pool
      * full, finishes with a spare, and returns its own.
      */
     Connection getPooledOrSpare(DataSource dataSource) throws SQLException {
-        Optional<HikariDataSource> full =
-                Wrappers.unwrap(dataSource, HikariDataSource.class).filter(SparePools::isFull);
-        Connection spare = full.isPresent() ? awaitSpare(spareFor(dataSource), full.get()) : null;
-        return spare == null ? dataSource.getConnection() : spare;
+        if (!(dataSource instanceof HikariDataSource pool) || !isFull(pool) || preparesConnections(pool)) {
+            return dataSource.getConnection();
+        }
+        try {
+            if (!races.tryAcquire(pool.getConnectionTimeout(), TimeUnit.MILLISECONDS)) {
+                return pool.getConnection();
+            }
+            try {
+                return ConnectionRace.run(pool, spareFor(pool));
+            } finally {
+                races.release();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new SQLException("Interrupted while waiting for a connection", e);
+        }
+    }
+
+    /** Like a wrapper, such a subclass may set a role or a tenant's schema, which a spare would lack. */
+    private static boolean preparesConnections(HikariDataSource pool) {
+        return ClassUtils.getMethod(pool.getClass(), "getConnection").getDeclaringClass() != HikariDataSource.class;
     }
 
     /** A connection that another thread is waiting for counts as taken. With none in use, as in an outage, a spare cannot help. */
@@ -69,38 +78,6 @@ final class SparePools implements AutoCloseable {
         }
         int inUse = started.getActiveConnections();
         return inUse > 0 && inUse + started.getThreadsAwaitingConnection() >= pool.getMaximumPoolSize();
-    }
-
-    /**
-     * Waits for a spare only while the pool stays full, because a database at its connection limit would never grant one. Another
-     * thread borrows it, as HikariCP has no timeout for a single call.
-     */
-    private static @Nullable Connection awaitSpare(DataSource spare, HikariDataSource pool) {
-        CompletableFuture<Optional<Connection>> result = new CompletableFuture<>();
-        Thread borrower = BORROWERS.newThread(() -> borrow(spare, result));
-        borrower.start();
-        try {
-            while (borrower.isAlive() && isFull(pool)) {
-                borrower.join(RECHECK_MILLIS);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // the application's pool reports it
-        }
-        if (result.complete(Optional.empty())) {
-            borrower.interrupt();
-        }
-        return result.join().orElse(null);
-    }
-
-    private static void borrow(DataSource spare, CompletableFuture<Optional<Connection>> result) {
-        try {
-            Connection connection = spare.getConnection();
-            if (!result.complete(Optional.of(connection))) {
-                connection.close();
-            }
-        } catch (SQLException | RuntimeException e) {
-            log.debug("No spare connection was borrowed, so the application's pool is used", e);
-        }
     }
 
     private HikariDataSource spareFor(DataSource dataSource) {

@@ -1,0 +1,105 @@
+package dev.bookpost.spring.internal.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.tests.Eventually;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+
+/** While the application's pool is full, a spare connection must never make things worse than waiting for the pool. */
+class SparePoolsTest {
+    @AutoClose
+    private final HikariDataSource pool = new HikariDataSource();
+
+    @AutoClose
+    private final SparePools spares = new SparePools(1);
+
+    @AutoClose
+    private Connection held;
+
+    @BeforeEach
+    void fillThePool() throws SQLException {
+        pool.setJdbcUrl("jdbc:h2:mem:" + UUID.randomUUID());
+        pool.setMaximumPoolSize(1);
+        pool.setConnectionTimeout(Eventually.LONGEST.plusSeconds(10).toMillis());
+        held = pool.getConnection();
+    }
+
+    @Test
+    void a_wrapper_that_prepares_connections_is_not_bypassed() throws Exception {
+        FutureTask<String> schema = readSchema(new DelegatingDataSource(pool) {
+            @Override
+            public Connection getConnection() throws SQLException {
+                Connection connection = super.getConnection();
+                connection.setSchema("INFORMATION_SCHEMA");
+                return connection;
+            }
+        });
+        Eventually.until(() -> schema.isDone() || waitingForPool() == 1);
+
+        held.close();
+
+        assertThat(schema.get()).isEqualTo("INFORMATION_SCHEMA");
+    }
+
+    @Test
+    void a_call_that_gets_no_spare_keeps_its_place_in_the_pools_queue() throws Exception {
+        Connection onlySpare = spares.getSpare(pool);
+        try (onlySpare) {
+            FutureTask<String> schema = readSchema(pool);
+            Eventually.until(() -> waitingForPool() == 1);
+
+            held.close();
+
+            assertThat(schema.get()).isEqualTo("PUBLIC");
+        }
+    }
+
+    @Test
+    void a_call_that_gets_neither_fails_with_the_pools_own_error() throws SQLException {
+        Connection onlySpare = spares.getSpare(pool);
+        pool.setConnectionTimeout(250);
+        try (onlySpare) {
+            assertThatThrownBy(() -> spares.getPooledOrSpare(pool))
+                    .isInstanceOf(SQLTransientConnectionException.class)
+                    .hasMessageStartingWith(pool.getPoolName());
+        }
+    }
+
+    @Test
+    void a_burst_is_served_by_the_spare_and_leaves_nothing_waiting() throws Exception {
+        List<FutureTask<String>> calls =
+                Stream.generate(() -> readSchema(pool)).limit(100).toList();
+
+        for (FutureTask<String> call : calls) {
+            assertThat(call.get()).isEqualTo("PUBLIC");
+        }
+        Eventually.until(() -> waitingForPool() == 0);
+    }
+
+    private int waitingForPool() {
+        return pool.getHikariPoolMXBean().getThreadsAwaitingConnection();
+    }
+
+    private FutureTask<String> readSchema(DataSource dataSource) {
+        FutureTask<String> task = new FutureTask<>(() -> {
+            try (Connection connection = spares.getPooledOrSpare(dataSource)) {
+                return connection.getSchema();
+            }
+        });
+        Thread.ofPlatform().daemon().start(task);
+        return task;
+    }
+}
