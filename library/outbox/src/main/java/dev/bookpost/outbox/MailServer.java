@@ -61,7 +61,7 @@ public final class MailServer {
      */
     public MailServer login(@Nullable String user, @Nullable String password) {
         Relay account = user == null || user.isBlank()
-                ? account(user, "")
+                ? account(user, Objects.requireNonNullElse(password, ""))
                 : account(user, Objects.requireNonNull(password, "password"));
         return new MailServer(account, options, ehloName);
     }
@@ -112,7 +112,9 @@ public final class MailServer {
 
     /** Returns the server for sending. Unlike a mailbox, it can do without a login. */
     Relay smtpRelay() {
-        return relay.user() == null || relay.user().isBlank() ? account(null, null) : relay;
+        return relay.password() != null && (relay.user() == null || relay.user().isBlank())
+                ? account(null, null)
+                : relay;
     }
 
     Relay relay() {
