@@ -14,12 +14,12 @@ import org.springframework.context.ConfigurableApplicationContext;
 @NullMarked
 final class JavaVersion
         implements ApplicationContextInitializer<ConfigurableApplicationContext>, AutoConfigurationImportFilter {
-    private static final int OLDEST = 21;
+    private static final int MINIMUM_VERSION = 21;
 
     @Override
     public void initialize(ConfigurableApplicationContext context) {
         int version = Runtime.version().feature();
-        if (version < OLDEST
+        if (version < MINIMUM_VERSION
                 && context.getEnvironment()
                         .getProperty("bookpost.outbox.enabled", "true")
                         .trim()
@@ -35,7 +35,7 @@ final class JavaVersion
     public boolean[] match(@Nullable String[] configurations, AutoConfigurationMetadata metadata) {
         boolean[] matches = new boolean[configurations.length];
         for (int i = 0; i < matches.length; i++) {
-            matches[i] = Runtime.version().feature() >= OLDEST
+            matches[i] = Runtime.version().feature() >= MINIMUM_VERSION
                     || !"dev.bookpost.spring.MailOutboxAutoConfiguration".equals(configurations[i]);
         }
         return matches;

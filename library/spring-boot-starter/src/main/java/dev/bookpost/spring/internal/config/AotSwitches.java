@@ -17,14 +17,14 @@ import org.springframework.core.env.Environment;
  */
 @NullMarked
 public final class AotSwitches implements BeanFactoryInitializationAotProcessor {
-    private static final List<Switch> BUILT_IN =
+    private static final List<Switch> FIXED_AT_BUILD_TIME =
             List.of(Switch.ENABLED, Switch.TRACING, Switch.WEBHOOKS, Switch.CONSOLE);
 
     @Override
     public BeanFactoryInitializationAotContribution processAheadOfTime(ConfigurableListableBeanFactory beans) {
         Environment environment =
                 beans.getBean(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME, Environment.class);
-        List<Switch> switches = Switch.ENABLED.isOn(environment) ? BUILT_IN : List.of(Switch.ENABLED);
+        List<Switch> switches = Switch.ENABLED.isOn(environment) ? FIXED_AT_BUILD_TIME : List.of(Switch.ENABLED);
         return (generation, code) -> {
             GeneratedMethod checks = code.getMethods().add("checkBookpostSwitches", method -> {
                 method.addModifiers(Modifier.PRIVATE).addParameter(Environment.class, "environment");

@@ -12,6 +12,7 @@ import dev.bookpost.tests.providers.Emails;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** After a failure, the source is watched only for as long as new settings could help an email. */
 class ChangingServerGatewayTest {
+    private final Set<Thread> earlierThreads = Thread.getAllStackTraces().keySet();
     private final MockProvider provider = new MockProvider();
     private final AtomicInteger queries = new AtomicInteger();
     private final AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
@@ -58,7 +60,8 @@ class ChangingServerGatewayTest {
             now.updateAndGet(time -> time.plus(ServerLookup.REUSE_FOR));
             revision = gateway.settingsRevision(isPaused);
             Eventually.until(() -> Thread.getAllStackTraces().keySet().stream()
-                    .noneMatch(thread -> thread.getName().equals("outbox-server-source")));
+                    .noneMatch(thread ->
+                            thread.getName().equals("outbox-server-source") && !earlierThreads.contains(thread)));
         }
         return revision;
     }
