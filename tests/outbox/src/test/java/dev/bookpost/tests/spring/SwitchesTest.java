@@ -103,6 +103,7 @@ class SwitchesTest {
             try (LogRecorder log = new LogRecorder("dev.bookpost")) {
                 assertThat(beansWith(Map.of(PREFIX + name, value))).doesNotContainAnyElementsOf(BEANS.get(name));
                 assertThat(log.messages()).singleElement().asString().contains(PREFIX + name);
+                assertThat(log.messages().getFirst().contains("sends directly")).isEqualTo(name.equals("enabled"));
             }
         }
     }

@@ -43,8 +43,11 @@ public enum Switch {
         // The binder leaves a missing variable in place, which must not turn the starter off.
         Optional<Boolean> value = parse(environment.resolveRequiredPlaceholders(text));
         if (value.isEmpty()) {
+            String effect = property.equals(ENABLED.property)
+                    ? " The starter is off, so JavaMailSender sends directly, even if a transaction rolls back."
+                    : "";
             LoggerFactory.getLogger("dev.bookpost.spring.PropertyCheck")
-                    .warn("{} is \"{}\", which is treated as false. Set it to true or false", property, text);
+                    .warn("{} is \"{}\", which does not turn it on.{} Set it to true or false", property, text, effect);
         }
         return Optional.of(value.orElse(false));
     }
