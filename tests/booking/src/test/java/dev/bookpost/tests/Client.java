@@ -32,6 +32,11 @@ public record Client(String url, String token) {
             return json.path(field).asText(null);
         }
 
+        /** Returns an empty string if the header is missing. */
+        public String header(String name) {
+            return response.headers().firstValue(name).orElse("");
+        }
+
         public Answer expect(int expected) {
             if (status != expected) {
                 throw new AssertionError("Not " + expected + " but " + status + " " + json);

@@ -48,12 +48,12 @@ class ConcurrentRequestsTest {
         List<Answer> answers =
                 requests.stream().map(request -> request.join().expect(201)).toList();
         assertThat(answers)
-                .extracting(answer -> header(answer, "Idempotency-Replayed"))
+                .extracting(answer -> answer.header("Idempotency-Replayed"))
                 .containsExactlyInAnyOrder("", "true");
         assertThat(answers)
-                .extracting(answer -> header(answer, "Location"))
+                .extracting(answer -> answer.header("Location"))
                 .containsOnly("bookings/" + answers.getFirst().text("id"));
-        assertThat(answers).extracting(answer -> header(answer, "ETag")).containsOnly("\"0\"");
+        assertThat(answers).extracting(answer -> answer.header("ETag")).containsOnly("\"0\"");
     }
 
     @Test
@@ -99,9 +99,5 @@ class ConcurrentRequestsTest {
         return !STUDIO.column(
                         "select 1 from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'")
                 .isEmpty();
-    }
-
-    private static String header(Answer answer, String name) {
-        return answer.response().headers().firstValue(name).orElse("");
     }
 }

@@ -33,9 +33,9 @@ class LegacyApiTest {
         assertThat(operator.get(path).text("name")).isEqualTo("Kim");
         member.client().get(path).expect(200);
         STUDIO.member("Other").client().get(path).expect(404);
-        assertThat(header(STUDIO.visitor.get(path).expect(401), "WWW-Authenticate"))
+        assertThat(STUDIO.visitor.get(path).expect(401).header("WWW-Authenticate"))
                 .startsWith("Bearer ");
-        assertThat(header(operator.post(path, "").expect(405), "Allow")).contains("GET", "DELETE");
+        assertThat(operator.post(path, "").expect(405).header("Allow")).contains("GET", "DELETE");
     }
 
     @Test
@@ -66,14 +66,14 @@ class LegacyApiTest {
                         "/api/bookings",
                         request(STUDIO.resource("'capacity': 1"), 33, 34).replace("{", "{'title': 'Planning', "));
         assertThat(List.of(booked.text("title"), booked.text("unit"))).containsExactly("Planning", "1");
-        String path = "/api/" + header(booked, "Location");
-        String tag = header(booked, "ETag");
+        String path = "/api/" + booked.header("Location");
+        String tag = booked.header("ETag");
         Client.send(operator.request(path).header("If-None-Match", tag)).expect(200);
         Answer moved =
                 post(path + "/reschedule", "If-Match", tag, times(35, 36)).expect(200);
         assertThat(post(path + "/cancel", "If-Match", tag, "{}").expect(412).problem())
                 .isEqualTo("precondition-failed");
-        post(path + "/cancel", "If-Match", header(moved, "ETag"), "{}").expect(200);
+        post(path + "/cancel", "If-Match", moved.header("ETag"), "{}").expect(200);
     }
 
     @Test
@@ -81,13 +81,14 @@ class LegacyApiTest {
         String id = post("/api/resources", "Idempotency-Key", "a", "{'name': 'Hall'}")
                 .expect(201)
                 .text("id");
-        assertThat(header(post("/api/resources", "Idempotency-Key", "a", "{'name': 'Hall'}"), "Location"))
+        assertThat(post("/api/resources", "Idempotency-Key", "a", "{'name': 'Hall'}")
+                        .header("Location"))
                 .isEqualTo("resources/" + id);
         post("/api/resources", "Idempotency-Key", "a", "{'name': 'Other'}").expect(409);
         String booking = request(UUID.fromString(id), 33, 34);
-        assertThat(header(post("/api/bookings", "Idempotency-Key", "b", booking), "Idempotency-Replayed"))
+        assertThat(post("/api/bookings", "Idempotency-Key", "b", booking).header("Idempotency-Replayed"))
                 .isEmpty();
-        assertThat(header(post("/api/bookings", "Idempotency-Key", "b", booking), "Idempotency-Replayed"))
+        assertThat(post("/api/bookings", "Idempotency-Key", "b", booking).header("Idempotency-Replayed"))
                 .isEqualTo("true");
     }
 
@@ -148,14 +149,15 @@ class LegacyApiTest {
                             .header("Access-Control-Request-Method", "GET")
                             .method("OPTIONS", BodyPublishers.noBody()))
                     .expect(200);
-            assertThat(header(preflight, "Access-Control-Allow-Headers")).contains("Authorization");
-            assertThat(header(Client.send(visitor.request("/api/studio").header("Origin", origin)), allowed))
+            assertThat(preflight.header("Access-Control-Allow-Headers")).contains("Authorization");
+            assertThat(Client.send(visitor.request("/api/studio").header("Origin", origin))
+                            .header(allowed))
                     .isEqualTo(origin);
-            assertThat(header(
-                            Client.send(visitor.request("/api/studio").header("Origin", "https://other.example")),
-                            allowed))
+            assertThat(Client.send(visitor.request("/api/studio").header("Origin", "https://other.example"))
+                            .header(allowed))
                     .isEmpty();
-            assertThat(header(Client.send(visitor.request("/").header("Origin", origin)), allowed))
+            assertThat(Client.send(visitor.request("/").header("Origin", origin))
+                            .header(allowed))
                     .isEmpty();
             visitor.get("/metrics").expect(200);
         }
@@ -164,10 +166,6 @@ class LegacyApiTest {
     private Answer post(String path, String header, String value, String json) {
         return Client.send(
                 operator.request(path).header(header, value).POST(BodyPublishers.ofString(json.replace('\'', '"'))));
-    }
-
-    private static String header(Answer answer, String name) {
-        return answer.response().headers().firstValue(name).orElse("");
     }
 
     @Test

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.tests.architecture.ProductionClasses;
+import dev.bookpost.tests.install.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 
 /** Members that are marked {@link Internal} stay out of an application's sight. */
 class InternalMembersTest {
-    private static final Path ROOT = Path.of("../..");
 
     @Test
     void the_types_that_applications_use_declare_none() {
@@ -32,7 +31,7 @@ class InternalMembersTest {
     @Test
     void the_published_javadoc_hides_them() throws IOException {
         List<String> published = Pattern.compile("dev/bookpost/[\\w/]+\\.java")
-                .matcher(Files.readString(ROOT.resolve("library/outbox/pom.xml")))
+                .matcher(Files.readString(Shell.PROJECT.resolve("library/outbox/pom.xml")))
                 .results()
                 .map(MatchResult::group)
                 .toList();
@@ -46,7 +45,7 @@ class InternalMembersTest {
 
     private static String sourceOf(String file) throws IOException {
         return Files.readString(Stream.of("library/outbox", "domain", "adapters-smtp", "adapters-kafka")
-                .map(module -> ROOT.resolve(module + "/src/main/java/" + file))
+                .map(module -> Shell.PROJECT.resolve(module + "/src/main/java/" + file))
                 .filter(Files::exists)
                 .findFirst()
                 .orElseThrow());
