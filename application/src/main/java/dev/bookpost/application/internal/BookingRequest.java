@@ -93,7 +93,7 @@ public final class BookingRequest {
                         .isPresent();
     }
 
-    /** Returns the account that sent the request, whoever it acts as. */
+    /** Returns the id of the account that sent the request. If staff act for a member, this is the staff account's id. */
     public UUID callerId() {
         return caller.id();
     }

@@ -59,7 +59,7 @@ final class ProviderLane implements Route {
         return unsettled;
     }
 
-    /** Whether this provider is being left alone for now. */
+    /** Whether this provider is paused, or some of its emails are held. */
     boolean hasPause() {
         FailurePolicy.Status status = status();
         return status.isInPause() || send.isPaused() || status.isHolding();

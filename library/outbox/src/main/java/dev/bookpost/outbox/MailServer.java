@@ -112,9 +112,9 @@ public final class MailServer {
 
     /** Returns the server for sending. Unlike a mailbox, it can do without a login. */
     Relay smtpRelay() {
-        return relay.password() != null && (relay.user() == null || relay.user().isBlank())
-                ? account(null, null)
-                : relay;
+        boolean hasNoUser = relay.user() == null || relay.user().isBlank();
+        boolean isPasswordLogin = relay.password() != null; // an OAuth login keeps its user
+        return hasNoUser && isPasswordLogin ? account(null, null) : relay;
     }
 
     Relay relay() {

@@ -91,11 +91,11 @@ final class ProviderOptions {
         return new ServerSource(
                 () -> requireNonNull(source.current(), "MailServerSource.current() returned null")
                         .map(server -> {
-                            if (!server.smtpRelay().equals(previous.getAndSet(server.smtpRelay()))) {
-                                MailServer.warnAboutUnencryptedLogin(server.smtpRelay());
+                            Relay relay = server.smtpRelay();
+                            if (!relay.equals(previous.getAndSet(relay))) {
+                                MailServer.warnAboutUnencryptedLogin(relay);
                             }
-                            return new ServerSource.Server(
-                                    server.smtpRelay(), merge(shared, server), server.ehloName());
+                            return new ServerSource.Server(relay, merge(shared, server), server.ehloName());
                         }),
                 clock);
     }
