@@ -17,8 +17,8 @@
           <input type="hidden" name="${field.getKey()}" value="${value}">
         @endfor
       @endfor
-      @if(check.willBeDone() > 0 && visit.mayChange())
-        <button class="${check.discards() ? "danger" : "go"}">${words.text(key + ".button", check.willBeDone())}</button>
+      @if(check.button().isPresent() && visit.mayChange())
+        <button class="${check.discards() ? "danger" : "go"}">${check.button().get()}</button>
       @endif
       <a class="btn" href="${check.back()}">${words.text("check.back")}</a>
     </form>

@@ -25,7 +25,7 @@
           <button class="go" name="do" value="requeue">${words.text("mail.requeue")}</button>
         @endif
       @endif
-      @if(mail.state() != MailState.SENDING)
+      @if(shown.offersDiscard())
         <button class="danger" name="do" value="discard">${words.text("mail.discard")}</button>
       @endif
     </form>

@@ -5,8 +5,8 @@
 <div class="stack loose">
   @template.outbox.nav(visit = visit, current = "/suppressions")
   <div class="stack tight"><h1>${words.text("console.suppressions.title")}</h1><p class="soft">${words.text("console.suppressions.text")}</p></div>
-  @if(list.hasJustLifted())
-    <p class="panel ok" role="status">${words.text("console.suppressions.lifted")}</p>
+  @if(list.done() != null)
+    <p class="panel ok" role="status">${list.done()}</p>
   @endif
   @if(list.addresses().items().isEmpty())
     <div class="empty"><p class="soft">${words.text("console.suppressions.none")}</p></div>
@@ -15,6 +15,10 @@
       <form class="add" method="post">@template.outbox.hidden(visit = visit)
         <div class="field"><label for="address">${words.text("console.address")}</label><input id="address" name="address" type="email" maxlength="254" required></div>
         <button>${words.text("console.suppressions.lift")}</button>
+      </form>
+      <form class="add" method="get">
+        <div class="field"><label for="since">${words.text("unblock.since")}</label><input id="since" name="since" type="datetime-local" required></div>
+        <button>${words.text("unblock.all")}</button>
       </form>
     @endif
     <form method="post">@template.outbox.hidden(visit = visit)

@@ -30,6 +30,7 @@ import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.outbox.internal.rules.RecipientPatterns;
 import dev.bookpost.domain.outbox.internal.rules.RequeueRule;
 import dev.bookpost.domain.studio.internal.CallRepository.Change;
@@ -217,6 +218,16 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
     public int discard(Collection<UUID> ids, UUID act, String operator) {
         Condition isInNoHands = EMAIL_OUTBOX.LEASE.isNull().or(EMAIL_OUTBOX.NEXT_ATTEMPT_AT.lt(currentInstant()));
         return discard(JooqOutboxRepository.isOneOf(ids).and(isInNoHands), act, operator);
+    }
+
+    @Override
+    @Internal
+    public List<UUID> withEndedLease() {
+        return db.select(EMAIL_OUTBOX.ID)
+                .from(EMAIL_OUTBOX)
+                .where(EMAIL_OUTBOX.LEASE.isNotNull(), EMAIL_OUTBOX.NEXT_ATTEMPT_AT.lt(currentInstant()))
+                .limit(MOST_COUNTED)
+                .fetch(EMAIL_OUTBOX.ID);
     }
 
     @Override
@@ -482,6 +493,24 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
     @Override
     public boolean liftSuppression(EmailAddress address) {
         return db.deleteFrom(EMAIL_SUPPRESSION).where(EMAIL_SUPPRESSION.RECIPIENT.eq(address.value())).execute() == 1;
+    }
+
+    @Override
+    @Internal
+    public int liftRefusals(Collection<UUID> ids) {
+        return new Suppressions(db).liftRefusals(ids);
+    }
+
+    @Override
+    @Internal
+    public List<String> unblockableAddresses(Instant since, Instant upTo, String afterAddress, int limit) {
+        return new Suppressions(db).unblockable(since, upTo, afterAddress, limit);
+    }
+
+    @Override
+    @Internal
+    public void liftSuppressions(List<String> addresses) {
+        new Suppressions(db).lift(addresses);
     }
 
     @Override

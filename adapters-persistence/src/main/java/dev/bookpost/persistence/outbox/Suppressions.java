@@ -1,12 +1,21 @@
 package dev.bookpost.persistence.outbox;
 
+import static dev.bookpost.persistence.generated.tables.Email.EMAIL;
+import static dev.bookpost.persistence.generated.tables.EmailBounce.EMAIL_BOUNCE;
+import static dev.bookpost.persistence.generated.tables.EmailDelivery.EMAIL_DELIVERY;
+import static dev.bookpost.persistence.generated.tables.EmailOutbox.EMAIL_OUTBOX;
 import static dev.bookpost.persistence.generated.tables.EmailSuppression.EMAIL_SUPPRESSION;
 
+import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
 import java.util.UUID;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +59,32 @@ record Suppressions(DSLContext db) {
 
     void liftRefusal(String recipient) {
         db.deleteFrom(EMAIL_SUPPRESSION).where(isRefusalOf(recipient)).execute();
+    }
+
+    int liftRefusals(Collection<UUID> emailIds) {
+        return db.deleteFrom(EMAIL_SUPPRESSION)
+                .where(EMAIL_SUPPRESSION.RECIPIENT.in(DSL.select(EMAIL_OUTBOX.RECIPIENT).from(EMAIL_OUTBOX).where(JooqOutboxRepository.isOneOf(emailIds))))
+                .and(EMAIL_SUPPRESSION.ONLY_REFUSED.isTrue())
+                .execute();
+    }
+
+    void lift(List<String> addresses) {
+        db.deleteFrom(EMAIL_SUPPRESSION).where(EMAIL_SUPPRESSION.RECIPIENT.in(addresses)).execute();
+    }
+
+    List<String> unblockable(Instant since, Instant upTo, String afterAddress, int limit) {
+        Condition hasBounced = DSL.exists(DSL.selectOne().from(EMAIL_BOUNCE).where(EMAIL_BOUNCE.EMAIL_ID.eq(EMAIL_SUPPRESSION.EMAIL_ID)));
+        Condition wasNotSent = DSL.exists(DSL.selectOne().from(EMAIL_DELIVERY).where(EMAIL_DELIVERY.EMAIL_ID.eq(EMAIL_SUPPRESSION.EMAIL_ID), EMAIL_DELIVERY.FAILURE.isNotNull()));
+        Condition hasComplained = DSL.exists(DSL.selectOne().from(EMAIL).join(EMAIL_BOUNCE).on(EMAIL_BOUNCE.EMAIL_ID.eq(EMAIL.ID))
+                .where(EMAIL.RECIPIENT.eq(EMAIL_SUPPRESSION.RECIPIENT), EMAIL_BOUNCE.TYPE.eq(BounceType.COMPLAINT.name())));
+        return db.select(EMAIL_SUPPRESSION.RECIPIENT)
+                .from(EMAIL_SUPPRESSION)
+                .where(EMAIL_SUPPRESSION.RECIPIENT.gt(afterAddress), EMAIL_SUPPRESSION.SUPPRESSED_AT.between(since, upTo))
+                .and(EMAIL_SUPPRESSION.ONLY_REFUSED.isTrue().or(hasBounced.andNot(wasNotSent)))
+                .andNot(hasComplained)
+                .orderBy(EMAIL_SUPPRESSION.RECIPIENT)
+                .limit(limit)
+                .fetch(EMAIL_SUPPRESSION.RECIPIENT);
     }
 
     private static Condition isRefusalOf(String recipient) {

@@ -1,6 +1,7 @@
 package dev.bookpost.domain.outbox;
 
 import dev.bookpost.domain.Page;
+import dev.bookpost.domain.outbox.internal.Internal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -92,6 +93,12 @@ public interface MailDesk {
 
     /** @return how many there were that no process had in hand */
     int discard(Collection<UUID> ids, UUID act, EmailAddress operator);
+
+    /** Returns up to {@link #MOST_COUNTED} emails that are still {@code SENDING} after their lease has ended. */
+    @Internal
+    default List<UUID> withEndedLease() {
+        return List.of();
+    }
 
     /** @return how many of them were still dead */
     int discardDead(Collection<UUID> ids, UUID act, EmailAddress operator);
@@ -249,6 +256,27 @@ public interface MailDesk {
     Page<Suppression> suppressions(Page.Request page);
 
     boolean liftSuppression(EmailAddress address);
+
+    /** Unblocks the recipients of these dead emails, unless a bounce or a provider suppressed them. Returns how many. */
+    @Internal
+    default int liftRefusals(Collection<UUID> ids) {
+        return 0;
+    }
+
+    /**
+     * Returns the addresses that a refusal or a stored bounce suppressed in this period, in alphabetical order. It leaves out
+     * those that have complained, and those on a provider's list, because a complaint may have put them there.
+     */
+    @Internal
+    default List<String> unblockableAddresses(Instant since, Instant upTo, String afterAddress, int limit) {
+        return List.of();
+    }
+
+    /** Unblocks these addresses. */
+    @Internal
+    default void liftSuppressions(List<String> addresses) {
+        addresses.forEach(address -> liftSuppression(new EmailAddress(address)));
+    }
 
     /**
      * Deletes the unfinished emails to the address, its suppression and its bounces, and removes it from the history and

@@ -5,7 +5,9 @@ import static java.util.Objects.requireNonNullElse;
 import dev.bookpost.application.outbox.internal.operations.DeadBatches;
 import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.operations.Operations.Tab;
+import dev.bookpost.application.outbox.internal.operations.QueuedEmails;
 import dev.bookpost.application.outbox.internal.operations.StaleCountException;
+import dev.bookpost.application.outbox.internal.operations.SubjectFilter;
 import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.BulkResult;
 import dev.bookpost.domain.outbox.EmailQuery;
@@ -62,7 +64,7 @@ public record BulkPage(
         if (isAboutQueue(visit)) {
             EmailQuery counted = operations.upToNow(selected);
             fields.put("upTo", List.of(String.valueOf(counted.upToSeq())));
-            plan = operations.planDiscardQueued(counted);
+            plan = new QueuedEmails(operations, counted, subject(visit)).plan();
             fields.put("matched", List.of(String.valueOf(plan.result().matched())));
         } else {
             Instant now = operations.now();
@@ -101,7 +103,7 @@ public record BulkPage(
             if (upTo == null || matched == null) {
                 throw ConsoleError.invalid("fault.unreadable", upTo == null ? "upTo" : "matched");
             }
-            return operations.discardConfirmed(selected.between(0, upTo), matched);
+            return new QueuedEmails(operations, selected.between(0, upTo), subject(visit)).discardConfirmed(matched);
         }
         DeadBatches dead = dead(visit, selected, Search.time(visit, "before"));
         return isDiscard(visit)
@@ -113,7 +115,11 @@ public record BulkPage(
         return new DeadBatches(
                 new DeadFilter(query.filter(), query.ids(), query.reason(), deadBefore),
                 query.before(),
-                isPicked(visit));
+                isPicked(visit), subject(visit), query.upToSeq());
+    }
+
+    private static @Nullable SubjectFilter subject(Visit visit) {
+        return isPicked(visit) ? null : SubjectSearch.filterOf(visit);
     }
 
     private static boolean isPicked(Visit visit) {
@@ -121,7 +127,7 @@ public record BulkPage(
     }
 
     private static boolean isBySubject(Visit visit) {
-        return !isPicked(visit) && !SubjectSearch.textOf(visit).isEmpty();
+        return subject(visit) != null;
     }
 
     private static boolean isDiscard(Visit visit) {
@@ -142,7 +148,8 @@ public record BulkPage(
             refuseMisspellings(visit);
         }
         SearchText text = recipients.isEmpty() ? SearchText.of(visit).exact(visit) : SearchText.to(recipients);
-        return SubjectSearch.narrow(visit, Search.query(visit, text));
+        EmailQuery query = Search.query(visit, text);
+        return isBySubject(visit) ? query.between(0, Search.newestInWindow(visit, query)) : query;
     }
 
     /** Refuses an unknown field, because ignoring a filter would discard more than was meant. */
@@ -211,7 +218,7 @@ public record BulkPage(
             lines.add(visit.text("check.exact"));
         }
         if (isBySubject(visit)) {
-            lines.add(visit.text("check.subject", SubjectSearch.textOf(visit), SubjectSearch.WINDOW));
+            lines.add(visit.text("check.subject", SubjectSearch.textOf(visit)));
         }
         lines.addAll(effects());
         plan.result().skipped().forEach((why, emails) -> lines.add(visit.text("objection." + why + ".many", emails)));
@@ -222,14 +229,26 @@ public record BulkPage(
         List<String> lines = new ArrayList<>();
         if (willBeDone() > 0) {
             lines.add(visit.text(key() + ".will", willBeDone()));
-            if (!discards && visit.parameters().first("reason").equals(Reason.NO_SUCH_ADDRESS.name())) {
-                lines.add(visit.text("check.requeue.lifts"));
-            }
             if (isAboutQueue(visit)) {
                 lines.add(visit.text("check.discard.queued"));
             }
         }
+        if (unblocks()) {
+            lines.add(visit.text("check.requeue.lifts"));
+        }
         return lines;
+    }
+
+    private boolean unblocks() {
+        return !discards && plan.result().matched() > 0 && visit.parameters().first("reason").equals(Reason.NO_SUCH_ADDRESS.name());
+    }
+
+    /** Returns the label of the button that confirms, unless the action would change nothing. */
+    public Optional<String> button() {
+        if (willBeDone() > 0) {
+            return Optional.of(visit.text(key() + ".button", willBeDone()));
+        }
+        return unblocks() ? Optional.of(visit.text("check.requeue.unblock")) : Optional.empty();
     }
 
     /** Returns why one of the first emails will be skipped. */

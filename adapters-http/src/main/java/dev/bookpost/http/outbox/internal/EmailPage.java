@@ -85,6 +85,11 @@ public record EmailPage(
         return new ConsoleResponse(404, note.headers(), note.body());
     }
 
+    /** Whether the email can be discarded, as it can after its sender has crashed. */
+    public boolean offersDiscard() {
+        return visit.operations().canDiscard(email.mail());
+    }
+
     /** Returns the attempts since the operator's action, or the earlier ones, newest first. */
     public List<Attempt> attempts(boolean sinceAct) {
         return email.mail().log().reversed().stream()

@@ -136,7 +136,7 @@ public record ListPage(
         return searched.afterSeq() > 0 || !visit.parameters().first("window").isEmpty();
     }
 
-    /** Whether the visitor has searched by subject. Actions and the export then cover only the part that was searched. */
+    /** Whether the visitor has searched by subject. The export then covers only the part that was searched. */
     public boolean isBySubject() {
         return !SubjectSearch.textOf(visit).isEmpty();
     }
@@ -193,7 +193,7 @@ public record ListPage(
 
     /** Returns the label of the button for all results, with their number if that is known. */
     public String labelForAll(String action) {
-        return isPartial() && !isBySubject()
+        return isPartial()
                 ? visit.text("console." + action + ".all")
                 : visit.text("console." + action + ".these", visit.words().number(counts.getOrDefault(tab, 0)));
     }

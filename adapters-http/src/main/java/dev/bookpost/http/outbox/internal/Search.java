@@ -81,8 +81,7 @@ public record Search(Map<String, String> fields) {
 
     /** Limits a query to so many consecutive emails: the newest, or those that the field {@code window} chooses. */
     static EmailQuery window(Visit visit, EmailQuery query, int size) {
-        Long chosen = visit.parameters().parse("window", "fault.unreadable", Long::valueOf);
-        long newest = chosen == null ? visit.operations().upToNow(query).upToSeq() : Math.max(0, chosen);
+        long newest = newestInWindow(visit, query);
         long after = Math.max(0, newest - size);
         // Retention has usually deleted the lowest numbers.
         boolean hasOlder = after > 0
@@ -91,6 +90,12 @@ public record Search(Map<String, String> fields) {
                         .items()
                         .isEmpty();
         return query.between(hasOlder ? after : EmailQuery.BEFORE_OLDEST, newest);
+    }
+
+    /** Returns the highest sequence number of the part that the visitor is viewing. */
+    static long newestInWindow(Visit visit, EmailQuery query) {
+        Long chosen = visit.parameters().parse("window", "fault.unreadable", Long::valueOf);
+        return chosen == null ? visit.operations().upToNow(query).upToSeq() : Math.max(0, chosen);
     }
 
     /** Reads a date or a time in the console's zone, or a time with an offset. */

@@ -1,18 +1,18 @@
 package dev.bookpost.http.outbox.internal;
 
+import dev.bookpost.application.outbox.internal.operations.SubjectFilter;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.TrackedMail;
-import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the emails whose kept subject contains a text. The database cannot compare encrypted subjects, so this reads those of
- * a limited range of emails. The list, its bulk actions and its export all use the same range.
+ * a limited range of emails. The list and its export use the same range. A bulk action continues with all older emails.
  */
 @NullMarked
 final class SubjectSearch {
@@ -27,10 +27,15 @@ final class SubjectSearch {
         return visit.parameters().first("subject");
     }
 
+    /** Returns null if the visitor is not searching by subject. */
+    static @Nullable SubjectFilter filterOf(Visit visit) {
+        return textOf(visit).isEmpty() ? null : new SubjectFilter(textOf(visit), visit.host().preview());
+    }
+
     /** Limits a query to the ids of the emails with that subject. Without a text, it returns the query unchanged. */
     static EmailQuery narrow(Visit visit, EmailQuery query) {
-        String wanted = fold(textOf(visit));
-        if (wanted.isEmpty()) {
+        SubjectFilter subject = filterOf(visit);
+        if (subject == null) {
             return query;
         }
         EmailQuery range = Search.window(visit, query, WINDOW);
@@ -38,18 +43,9 @@ final class SubjectSearch {
         String cursor = null;
         do {
             Page<TrackedMail> batch = visit.operations().search(range, new Page.Request(cursor, BATCH));
-            visit.subjectsOf(batch.items()).forEach((id, subject) -> {
-                if (fold(subject).contains(wanted)) {
-                    ids.add(id);
-                }
-            });
+            subject.apply(visit.operations(), batch.items()).forEach(email -> ids.add(email.id()));
             cursor = batch.next();
         } while (cursor != null);
         return range.among(ids);
-    }
-
-    /** Text that was copied on macOS can have accents and Korean syllables in separate parts. */
-    private static String fold(String text) {
-        return Normalizer.normalize(text, Normalizer.Form.NFKC).toUpperCase(Locale.ROOT);
     }
 }

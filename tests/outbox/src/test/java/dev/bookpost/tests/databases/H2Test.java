@@ -64,6 +64,14 @@ class H2Test {
     }
 
     @Nested
+    class Incidents extends IncidentContract {
+        @Override
+        String createDatabase() {
+            return inMemory("");
+        }
+    }
+
+    @Nested
     class Losses extends LossContract {
         @Override
         String createDatabase() {

@@ -64,6 +64,14 @@ abstract class MysqlContracts {
     }
 
     @Nested
+    class Incidents extends IncidentContract {
+        @Override
+        String createDatabase() {
+            return server().createDatabase();
+        }
+    }
+
+    @Nested
     class Losses extends LossContract {
         @Override
         String createDatabase() {

@@ -71,6 +71,14 @@ class PostgresStoreTest {
     }
 
     @Nested
+    class Incidents extends IncidentContract {
+        @Override
+        String createDatabase() {
+            return TestDatabase.createEmpty("incident_contract");
+        }
+    }
+
+    @Nested
     class Losses extends LossContract {
         @Override
         String createDatabase() {

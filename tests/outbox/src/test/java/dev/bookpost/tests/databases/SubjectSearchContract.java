@@ -122,7 +122,7 @@ abstract class SubjectSearchContract extends FloodContract {
     }
 
     @Test
-    void a_discard_returns_to_its_search_which_leads_to_the_older_emails() {
+    void a_discard_takes_the_older_emails_too_and_returns_to_its_search() {
         keepSubjects();
         UUID old = commit(welcome(ANN).subject(WRONG));
         UUID good = commit(welcome(ANN).subject(RESET));
@@ -135,11 +135,11 @@ abstract class SubjectSearchContract extends FloodContract {
                 .get("Location");
         String page = console.page(next.substring(1));
 
-        assertThat(page).contains("1 email was discarded", "No matching emails in this part", "Search older emails");
+        assertThat(page).contains("2 emails were discarded", "No matching emails in this part", "Search older emails");
         String older = page.replaceFirst("(?s).*href=\"([^\"]*)\">Search older emails.*", "$1");
         assertThat(console.page("/mails" + older.replace("&amp;", "&")))
-                .contains(old.toString())
-                .doesNotContain(good.toString());
+                .doesNotContain(old.toString(), good.toString());
+        assertThat(Stream.of(old, good).map(id -> status(id).state())).containsExactly(MailState.DISCARDED, MailState.PENDING);
     }
 
     @Test

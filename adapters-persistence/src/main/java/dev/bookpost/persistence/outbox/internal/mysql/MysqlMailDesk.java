@@ -105,6 +105,11 @@ record MysqlMailDesk(DSLContext db) implements MailDesk {
     }
 
     @Override
+    public List<UUID> withEndedLease() {
+        return db.select(EMAIL.ID).from(Lane.index(db)).where(Lane.SENDING.hasEmail(), Lane.IS_DUE).limit(MOST_COUNTED).fetch(EMAIL.ID);
+    }
+
+    @Override
     public int discardDead(Collection<UUID> ids, UUID act, String operator) {
         return discard(ids, Lane.DEAD.hasEmail(), act, operator);
     }
@@ -258,6 +263,21 @@ record MysqlMailDesk(DSLContext db) implements MailDesk {
                         .where(SUPPRESSION.RECIPIENT.eq(address.value()))
                         .execute()
                 > 0;
+    }
+
+    @Override
+    public int liftRefusals(Collection<UUID> ids) {
+        return new Suppressions(db).liftRefusals(ids);
+    }
+
+    @Override
+    public List<String> unblockableAddresses(Instant since, Instant upTo, String afterAddress, int limit) {
+        return new Suppressions(db).unblockable(since, upTo, afterAddress, limit);
+    }
+
+    @Override
+    public void liftSuppressions(List<String> addresses) {
+        new Suppressions(db).lift(addresses);
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.bookpost.domain.outbox.DeskTransactions;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
 import dev.bookpost.domain.outbox.MailDesk.DeadMail;
+import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.internal.rules.RecipientLimit;
 import dev.bookpost.domain.outbox.internal.rules.RequeueRule;
 import java.time.Instant;
@@ -15,7 +16,9 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.NullMarked;
@@ -27,12 +30,30 @@ import org.jspecify.annotations.Nullable;
  *
  * @param enqueuedBefore null for any time
  * @param isPicked whether an operator chose each email. Ids alone do not show that, because a command's limit sets them too
+ * @param subject null for any
+ * @param upToSeq leaves out emails with a higher sequence number
  */
 @NullMarked
-public record DeadBatches(DeadFilter filter, @Nullable Instant enqueuedBefore, boolean isPicked) {
+public record DeadBatches(DeadFilter filter, @Nullable Instant enqueuedBefore, boolean isPicked, @Nullable SubjectFilter subject, long upToSeq) {
     /** Selects emails by their conditions. */
     public DeadBatches(DeadFilter filter, @Nullable Instant enqueuedBefore) {
-        this(filter, enqueuedBefore, false);
+        this(filter, enqueuedBefore, false, null, Long.MAX_VALUE);
+    }
+
+    /**
+     * Unblocks the recipients of the emails that a resend for {@code NO_SUCH_ADDRESS} will skip, and returns how many. For example,
+     * Ann's password reset has expired, but her next one must be sent. Resending unblocks the other recipients.
+     */
+    int liftRefusalsOfSkipped(DeskTransactions transactions, int limit) {
+        if (filter.reason() != Reason.NO_SUCH_ADDRESS) {
+            return 0;
+        }
+        AtomicInteger lifted = new AtomicInteger();
+        forEachBatch(transactions, limit, true, batch -> {
+            batch.values().removeIf(ActionResult.DONE::equals);
+            lifted.addAndGet(transactions.manage(desk -> desk.liftRefusals(batch.keySet())));
+        });
+        return lifted.get();
     }
 
     /** Applies an action, which returns how many emails it changed, to those that are not skipped. */
@@ -63,11 +84,14 @@ public record DeadBatches(DeadFilter filter, @Nullable Instant enqueuedBefore, b
         long lastSeq = 0;
         while (matched < limit) {
             long after = lastSeq;
-            int size = Math.min(Operations.BATCH, limit - matched);
+            int size = subject != null ? Operations.BATCH : Math.min(Operations.BATCH, limit - matched);
             List<DeadMail> batch = transactions.manage(desk -> desk.findDead(filter, after, size));
-            Map<UUID, ActionResult> results = transactions.manage(desk -> judge(desk, batch, requeues));
-            work.accept(results);
+            SequencedMap<UUID, ActionResult> results = transactions.manage(desk -> judge(desk, batch, requeues));
+            while (results.size() > limit - matched) {
+                results.pollLastEntry();
+            }
             matched += results.size();
+            work.accept(results);
             if (batch.size() < size) {
                 break;
             }
@@ -76,9 +100,9 @@ public record DeadBatches(DeadFilter filter, @Nullable Instant enqueuedBefore, b
         return matched;
     }
 
-    private Map<UUID, ActionResult> judge(MailDesk desk, List<DeadMail> batch, boolean requeues) {
-        Map<UUID, ActionResult> results = new LinkedHashMap<>();
-        batch.forEach(mail -> results.put(
+    private SequencedMap<UUID, ActionResult> judge(MailDesk desk, List<DeadMail> batch, boolean requeues) {
+        SequencedMap<UUID, ActionResult> results = new LinkedHashMap<>();
+        batch.stream().filter(mail -> mail.seq() <= upToSeq).forEach(mail -> results.put(
                 mail.id(),
                 mail.objection()
                         .filter(any -> requeues)
@@ -94,6 +118,9 @@ public record DeadBatches(DeadFilter filter, @Nullable Instant enqueuedBefore, b
             MailDesk.Filter tooLate = new MailDesk.Filter(null, null, null, enqueuedBefore);
             desk.findDead(new DeadFilter(tooLate, ids, null, null), 0, Operations.BATCH)
                     .forEach(mail -> results.remove(mail.id()));
+        }
+        if (subject != null) {
+            results.keySet().retainAll(subject.matching(desk, ids));
         }
         return results;
     }

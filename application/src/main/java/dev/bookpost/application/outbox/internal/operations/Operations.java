@@ -55,8 +55,7 @@ import org.jspecify.annotations.Nullable;
 public record Operations(DeskTransactions transactions, Operator operator, Consumer<UUID> onDiscard) {
 
     static final int BATCH = 500;
-    private static final int MOST_SHOWN = 20;
-    private static final Set<MailState> QUEUED = Set.of(MailState.PENDING, MailState.PUBLISHED);
+    static final int MOST_SHOWN = 20;
 
     public Operations(DeskTransactions transactions, Operator operator) {
         this(transactions, operator, id -> {});
@@ -291,6 +290,7 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
     /** The changes that a store does not log by itself. No entry names an address. */
     public enum OtherChange {
         LIFTED,
+        BULK_LIFTED,
         TESTED,
         ALERT_TESTED,
         CLEARED,
@@ -334,6 +334,13 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
         return change(desk -> RequeueRule.requeue(desk, id, liftsSuppression, operator.name()));
     }
 
+    /** Whether {@link #discard} would take the email now. */
+    public boolean canDiscard(TrackedMail email) {
+        return email.state() == MailState.SENDING
+                ? transactions.manage(MailDesk::withEndedLease).contains(email.id())
+                : email.finishedAt() == null;
+    }
+
     /** Ends an email without sending it, unless it is in flight or finished. */
     public ActionResult discard(UUID id) {
         ActionResult result = change(
@@ -372,6 +379,9 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
     /** Retries at most {@code limit} of the selected emails, oldest first. */
     public BulkResult requeueAll(DeadBatches selection, boolean dryRun, int limit) {
         operator.requireMayChange();
+        if (!dryRun && selection.liftRefusalsOfSkipped(transactions, limit) > 0) {
+            log(OtherChange.BULK_LIFTED);
+        }
         UUID act = UUID.randomUUID();
         return selection.inBatches(
                 transactions,
@@ -430,56 +440,19 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
         return query.between(query.afterSeq(), Math.min(newest, query.upToSeq()));
     }
 
-    /** Counts what {@link #discardQueued} would do. */
-    public Plan planDiscardQueued(EmailQuery query) {
-        int emails = count(query.in(QUEUED), Integer.MAX_VALUE);
-        return new Plan(
-                new BulkResult(emails, emails, Map.of()),
-                search(query.in(QUEUED), new Page.Request(null, MOST_SHOWN)).items(),
-                Map.of());
-    }
-
-    /**
-     * Discards the matching emails that are waiting, and leaves those that are dead or in flight. It works from the newest to
-     * the oldest in short transactions, so it ends even while a bug keeps enqueueing.
-     */
+    /** Discards the matching {@link QueuedEmails}, and leaves those that are dead or in flight. */
     public BulkResult discardQueued(EmailQuery query, boolean dryRun) {
         operator.requireMayChange();
-        return dryRun ? planDiscardQueued(query).result() : discardAtMost(query, Integer.MAX_VALUE);
+        QueuedEmails queued = new QueuedEmails(this, query, null);
+        return dryRun ? queued.plan().result() : queued.discardAtMost(Integer.MAX_VALUE);
     }
 
-    /**
-     * Discards queued emails, but never more than an operator has confirmed. {@link #upToNow} alone cannot ensure that: an
-     * email with a lower sequence number joins the queue when its transaction commits late, or when it is resent.
-     *
-     * @throws StaleCountException if more than {@code confirmed} emails match now
-     */
+    /** Discards queued emails as {@link QueuedEmails#discardConfirmed} does. */
     public BulkResult discardConfirmed(EmailQuery counted, int confirmed) {
-        operator.requireMayChange();
-        if (count(counted.in(QUEUED), Integer.MAX_VALUE) > confirmed) {
-            throw new StaleCountException();
-        }
-        return confirmed == 0 ? new BulkResult(0, 0, Map.of()) : discardAtMost(counted, confirmed);
+        return new QueuedEmails(this, counted, null).discardConfirmed(confirmed);
     }
 
-    private BulkResult discardAtMost(EmailQuery query, int limit) {
-        UUID act = UUID.randomUUID();
-        int matched = 0;
-        int done = 0;
-        String cursor = null;
-        do {
-            Page<UUID> batch = search(query.in(QUEUED), new Page.Request(cursor, Math.min(BATCH, limit - matched)))
-                    .map(TrackedMail::id);
-            matched += batch.items().size();
-            done += change(desk -> desk.discard(batch.items(), act, operator.name()));
-            batch.items().forEach(onDiscard);
-            cursor = batch.next();
-        } while (cursor != null && matched < limit);
-        return new BulkResult(
-                matched, done, done == matched ? Map.of() : Map.of(ActionResult.WRONG_STATE, matched - done));
-    }
-
-    private <R> R change(Function<MailDesk, R> work) {
+    <R> R change(Function<MailDesk, R> work) {
         operator.requireMayChange();
         return transactions.manage(work);
     }

@@ -1,0 +1,23 @@
+package dev.bookpost.http.outbox.internal;
+
+import dev.bookpost.application.outbox.internal.operations.BulkUnblock;
+import java.time.Instant;
+import org.jspecify.annotations.NullMarked;
+
+/** Counts the addresses that were suppressed since a time, and unblocks them when the visitor confirms. */
+@NullMarked
+public record UnblockPage(Visit visit, Instant since, Instant upTo, int addresses) {
+    static ConsoleResponse ask(Visit visit, Instant since) {
+        Instant now = visit.operations().now();
+        int addresses = new BulkUnblock(visit.operations(), since, now).count();
+        return visit.page("unblock", visit.text("unblock.question", addresses), new UnblockPage(visit, since, now, addresses));
+    }
+
+    static ConsoleResponse act(Visit visit, Instant since) {
+        Instant upTo = Search.time(visit, "upTo");
+        if (upTo == null) {
+            throw ConsoleError.invalid("fault.unreadable", "upTo");
+        }
+        return visit.redirect("/suppressions?unblocked=" + new BulkUnblock(visit.operations(), since, upTo).apply());
+    }
+}

@@ -1,0 +1,101 @@
+package dev.bookpost.application.outbox.internal.operations;
+
+import dev.bookpost.domain.Page;
+import dev.bookpost.domain.outbox.ActionResult;
+import dev.bookpost.domain.outbox.BulkResult;
+import dev.bookpost.domain.outbox.EmailQuery;
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.TrackedMail;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The queued emails of a bulk discard: those that are waiting, and those whose lease has ended because their process crashed.
+ * They are read from the newest to the oldest in short transactions, so a discard ends even while a bug keeps enqueueing.
+ *
+ * @param subject null for any
+ */
+@NullMarked
+public record QueuedEmails(Operations operations, EmailQuery query, @Nullable SubjectFilter subject) {
+    /** Counts what a discard would do. */
+    public Operations.Plan plan() {
+        int emails = count();
+        List<TrackedMail> first = new ArrayList<>();
+        forEachBatch(Math.min(emails, Operations.MOST_SHOWN), first::addAll);
+        return new Operations.Plan(new BulkResult(emails, emails, Map.of()), first, Map.of());
+    }
+
+    /**
+     * Discards the emails, but never more than an operator has confirmed. {@link Operations#upToNow} alone cannot ensure that: an
+     * email with a lower sequence number joins the queue when its transaction commits late, or when it is resent.
+     *
+     * @throws StaleCountException if more than {@code confirmed} emails match now
+     */
+    public BulkResult discardConfirmed(int confirmed) {
+        operations.operator().requireMayChange();
+        if (count() > confirmed) {
+            throw new StaleCountException();
+        }
+        return discardAtMost(confirmed);
+    }
+
+    BulkResult discardAtMost(int limit) {
+        UUID act = UUID.randomUUID();
+        AtomicInteger done = new AtomicInteger();
+        int matched = forEachBatch(limit, batch -> done.addAndGet(discard(batch, act)));
+        int skipped = matched - done.get();
+        return new BulkResult(matched, done.get(), skipped == 0 ? Map.of() : Map.of(ActionResult.WRONG_STATE, skipped));
+    }
+
+    private int discard(List<TrackedMail> batch, UUID act) {
+        List<UUID> ids = batch.stream().map(TrackedMail::id).toList();
+        int discarded = operations.change(desk -> desk.discard(ids, act, operations.operator().name()));
+        ids.forEach(operations.onDiscard());
+        return discarded;
+    }
+
+    private int count() {
+        return subject == null
+                ? queries().stream().mapToInt(part -> operations.count(part, Integer.MAX_VALUE)).sum()
+                : forEachBatch(Integer.MAX_VALUE, batch -> {});
+    }
+
+    /** Passes on at most {@code limit} emails, and returns how many there were. */
+    private int forEachBatch(int limit, Consumer<List<TrackedMail>> work) {
+        int size = subject == null ? Math.min(limit, Operations.BATCH) : Operations.BATCH;
+        int matched = 0;
+        for (EmailQuery part : queries()) {
+            String cursor = null;
+            boolean hasMore = true;
+            while (hasMore && matched < limit) {
+                Page<TrackedMail> page = operations.search(part, new Page.Request(cursor, size));
+                List<TrackedMail> matches = subject == null ? page.items() : subject.apply(operations, page.items());
+                List<TrackedMail> batch = matches.subList(0, Math.min(matches.size(), limit - matched));
+                work.accept(batch);
+                matched += batch.size();
+                cursor = page.next();
+                hasMore = cursor != null;
+            }
+        }
+        return matched;
+    }
+
+    /** Returns a query for the emails whose lease has ended, if there are any, and one for the waiting emails. */
+    private List<EmailQuery> queries() {
+        EmailQuery waiting = query.in(Set.of(MailState.PENDING, MailState.PUBLISHED));
+        Set<UUID> abandoned = new HashSet<>(operations.transactions().manage(MailDesk::withEndedLease));
+        if (query.ids() != null) {
+            abandoned.retainAll(query.ids());
+        }
+        return abandoned.isEmpty() ? List.of(waiting) : List.of(query.in(Set.of(MailState.SENDING)).among(abandoned), waiting);
+    }
+}

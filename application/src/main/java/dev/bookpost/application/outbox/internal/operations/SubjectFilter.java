@@ -1,0 +1,42 @@
+package dev.bookpost.application.outbox.internal.operations;
+
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.MailPreview;
+import dev.bookpost.domain.outbox.TrackedMail;
+import java.text.Normalizer;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Matches the emails whose kept subject contains a text, in any letter case. The database cannot compare encrypted subjects, so
+ * callers apply this to one batch at a time.
+ */
+@NullMarked
+public record SubjectFilter(String text, MailPreview preview) {
+    /** Returns those of the emails that match. */
+    Set<UUID> matching(MailDesk desk, Collection<UUID> ids) {
+        String wanted = fold(text);
+        return desk.subjects(ids).entrySet().stream()
+                .filter(stored -> preview.readKeptSubject(stored.getValue()).filter(subject -> fold(subject).contains(wanted)).isPresent())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns those of the emails that match, in the same order. */
+    public List<TrackedMail> apply(Operations operations, List<TrackedMail> emails) {
+        List<UUID> ids = emails.stream().map(TrackedMail::id).toList();
+        Set<UUID> matches = operations.transactions().manage(desk -> matching(desk, ids));
+        return emails.stream().filter(email -> matches.contains(email.id())).toList();
+    }
+
+    /** Text that was copied on macOS can have accents and Korean syllables in separate parts. */
+    private static String fold(String text) {
+        return Normalizer.normalize(text, Normalizer.Form.NFKC).toUpperCase(Locale.ROOT);
+    }
+}
