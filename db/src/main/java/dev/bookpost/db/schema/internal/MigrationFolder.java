@@ -20,9 +20,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public enum MigrationFolder {
-    POSTGRESQL("db/outbox", 15),
-    MYSQL("db/mysql/outbox", 8),
-    H2("db/h2/outbox", 8);
+    POSTGRESQL("db/outbox", 16),
+    MYSQL("db/mysql/outbox", 9),
+    H2("db/h2/outbox", 9);
 
     /** The types of the rows that record how the history itself was created. */
     private static final Set<String> MARKERS = Set.of("BASELINE", "TABLE");

@@ -45,6 +45,9 @@ public final class PrefixedMigrations {
             "tally",
             "provider");
 
+    /** Only keeping contents and resending need these, so a user without a grant on them can still send. */
+    private static final List<String> OPTIONAL_TABLES = List.of("kept", "copy");
+
     private final DataSource database;
     private final boolean isH2;
     private final String name;
@@ -90,7 +93,7 @@ public final class PrefixedMigrations {
         return quote + name.replace(quote, quote + quote) + quote + "." + prefix + table;
     }
 
-    /** Returns the qualified names of the tables that the outbox reads and writes. */
+    /** Returns the qualified names of the tables that sending needs. */
     public List<String> qualifiedTables() {
         return TABLES.stream().map(this::qualified).toList();
     }
@@ -113,7 +116,8 @@ public final class PrefixedMigrations {
 
     /** Returns the names of the outbox's tables, including the history of its migrations. */
     public static List<String> tableNames(String prefix) {
-        return Stream.concat(TABLES.stream(), Stream.of("flyway"))
+        return Stream.of(TABLES, OPTIONAL_TABLES, List.of("flyway"))
+                .flatMap(List::stream)
                 .map(table -> prefix + table)
                 .toList();
     }
