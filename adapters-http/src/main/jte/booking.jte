@@ -102,6 +102,9 @@
               <p class="soft small">@if(entry.failure() != null)${page.text("look.REFUSED")}@elseif(mail.bounce() != null)${page.text("bounce." + mail.bounce().type())}.@elseif(entry.deliveredAt() != null)${page.text("look.DELIVERED", times.recent(entry.deliveredAt(), page.now()))}@else${page.text("look." + look, when)}@endif@if(own && look == Look.REFUSED) <a id="correct-${mail.id().toString()}" href="${base}/account#part-email">${page.text("booking.correct")}</a>@endif</p></li>
           @endfor
         </ul>
+        @if(page.runsDesk() && member.hasEmail())
+          <form method="post" action="${base}/bookings/${id}/resend"><button class="small-btn">${page.text("booking.resend")}</button></form>
+        @endif
       </section>
       <section class="stack"><h2>${page.text("booking.about")}</h2>
         <dl class="facts">

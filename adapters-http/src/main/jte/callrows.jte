@@ -15,11 +15,14 @@
         <p><strong>@if(member.phone().isEmpty() && relative == null)${page.text("calls.noPhone")}@else@template.phone(number = member.phone(), id = "phone-" + id)@endif</strong> <span class="soft small">${call.why()}</span></p>
       </div>
       @if(page.runsDesk())
-        <form method="post" action="${page.base()}/studio/calls">
+        <form class="line" method="post" action="${page.base()}/studio/calls">
           <input type="hidden" name="member" value="${id}">
           <input type="hidden" name="entries" value="${call.ids()}">
           <input type="hidden" name="back" value="${back}">
           <button class="small-btn" id="told-${id}" aria-label="${page.text("calls.done")}: ${page.name(member)}">${page.text("calls.done")}</button>
+          @if(call.offersResend())
+            <button class="small-btn" id="resend-${id}" name="resend" value="1" aria-label="${page.text("calls.resend")}: ${page.name(member)}">${page.text("calls.resend")}</button>
+          @endif
         </form>
       @endif
       <div class="news">@for(var line : call.news())<p class="small">${line}</p>@endfor</div>

@@ -1,5 +1,6 @@
 @import dev.bookpost.domain.outbox.MailState
 @import dev.bookpost.domain.outbox.Reason
+@import dev.bookpost.domain.outbox.internal.resend.ResendRefusal
 @import dev.bookpost.http.outbox.internal.EmailPage
 @param EmailPage shown
 !{var visit = shown.visit();}
@@ -18,7 +19,7 @@
     <p>${words.text("mail.to", name == null || name.isEmpty() ? mail.recipient() : name + ", " + mail.recipient())}</p></div>
   @if(visit.mayChange() && isUnfinished)
     <form class="line" method="post">@template.outbox.hidden(visit = visit)@template.outbox.searchfields(visit = visit)
-      @if(mail.state() == MailState.DEAD)
+      @if(mail.state() == MailState.DEAD && !shown.resend().related().blocksRequeue())
         @if(mail.reason() == Reason.NO_SUCH_ADDRESS)
           <button class="go" name="do" value="lift">${words.text("mail.lift")}</button>
         @else
@@ -30,7 +31,8 @@
       @endif
     </form>
   @endif
-  @if(mail.reason() == Reason.SUPPRESSED)
+  @template.outbox.copies(shown = shown)
+  @if(mail.reason() == Reason.SUPPRESSED || shown.resend().refusal() == ResendRefusal.SUPPRESSED)
     <p><a href="${visit.link("/suppressions")}">${words.text("console.suppressions.open")}</a></p>
   @endif
   <div class="pair">
@@ -78,12 +80,12 @@
     <section class="stack"><h2>${words.text("mail.preview")}</h2>
       @if(shown.hidesContents())
         <p class="soft">${words.text("mail.hidden")}</p>
-      @elseif(isUnfinished)
+      @elseif(isUnfinished || shown.resend().whyNoContents() == null)
         <iframe class="mail" src="${visit.link("/mails")}/${mail.id().toString()}/preview" title="${words.text("mail.preview")}" sandbox="allow-popups allow-popups-to-escape-sandbox"></iframe>
       @elseif(shown.email().wasCaptured())
         <p><a href="${visit.link("/inbox")}/${mail.id().toString()}">${words.text("mail.captured")}</a></p>
       @else
-        <p class="soft">${words.text("mail.gone")}</p>
+        <p class="soft">${words.text(EmailPage.keyOfMissingContents(shown.resend().whyNoContents()))}</p>
       @endif
     </section>
   </div>

@@ -77,6 +77,12 @@
           <span class="soft small">${words.text(list.isExact() ? "console.first" : "console.inexact")}</span>
         </div>
       @endif
+      @if(list.tab() == Tab.UNDELIVERED && visit.mayChange())
+        <div class="line">
+          @if(list.isExact())<a class="btn" href="${visit.link("/resend")}${search.with("window", "").queryString()}">${words.text("console.requeue.all")}</a>@endif
+          <span class="soft small">${words.text(list.isExact() ? "console.first" : "console.inexact")}</span>
+        </div>
+      @endif
       <table>
         <thead><tr>@if(acts)<th scope="col"><span class="hide">${words.text("console.choose")}</span></th>@endif<th scope="col">${words.text("console.mail")}</th><th scope="col">${words.text("console.state")}</th><th scope="col" class="num opt">${words.text("console.tries")}</th><th scope="col" class="num opt">${words.text("console.last")}</th><th scope="col" class="num">${words.text("console.queued")}</th></tr></thead>
         <tbody>

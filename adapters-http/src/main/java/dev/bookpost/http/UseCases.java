@@ -6,6 +6,7 @@ import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.booking.Branding;
 import dev.bookpost.application.booking.Resources;
 import dev.bookpost.application.desk.Mails;
+import dev.bookpost.application.desk.internal.StudioResends;
 import dev.bookpost.application.directory.Exports;
 import dev.bookpost.application.directory.MemberDirectory;
 import dev.bookpost.application.directory.MemberImport;
@@ -88,6 +89,11 @@ public record UseCases(
     @Internal
     public ApiTokens apiTokens() {
         return UseCaseFactory.apiTokens(members);
+    }
+
+    @Internal
+    public StudioResends resends() {
+        return factory().resends(mails.preview());
     }
 
     @Internal

@@ -507,6 +507,19 @@ paths:
         '200': { $ref: '#/components/responses/Mail' }
         '409': { $ref: '#/components/responses/Conflict' }
         default: { $ref: '#/components/responses/Refused' }
+  /api/outbox/{id}/resend:
+    post:
+      operationId: resendEmail
+      tags: [Outbox]
+      summary: Queue a copy of a dead email, or of a finished one whose contents are kept (operators)
+      description: >-
+        Returns the copy. Each call queues one. A booking email goes to its member's current address, and is refused if the booking
+        has changed since. The `detail` of a 409 says why there is no copy.
+      parameters: [{ $ref: '#/components/parameters/Id' }]
+      responses:
+        '201': { $ref: '#/components/responses/Mail' }
+        '409': { $ref: '#/components/responses/Conflict' }
+        default: { $ref: '#/components/responses/Refused' }
   /api/outbox/{id}/discard:
     post:
       operationId: discardEmail

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.bookpost.application.desk.internal.StudioResends;
 import dev.bookpost.application.outbox.RecordBounceUseCase;
 import dev.bookpost.application.outbox.internal.OutboxAdapters;
 import dev.bookpost.application.outbox.internal.OutboxRuntime;
@@ -87,7 +88,7 @@ public final class Bookpost implements AutoCloseable {
         BookpostComposer composer = composer(settings, logo::get);
         OutboxStore storage = store == null ? new JooqOutboxStore(pool, database.schema()) : store;
         OutboxWiring wiring = new OutboxWiring(settings, gateway, running);
-        OutboxRuntime outbox = new OutboxRuntime(wiring.options(), storage, clock);
+        OutboxRuntime outbox = new OutboxRuntime(wiring.options(), storage, clock, StudioResends.KEPT_KINDS);
         ProviderWiring providers = wiring.providers(composer, storage);
         MicrometerMetrics metrics = new MicrometerMetrics(registry, outbox, storage.bounces(), clock);
         RecordBounceUseCase bounces = BounceCommands.useCase(database, storage.bounces(), clock);

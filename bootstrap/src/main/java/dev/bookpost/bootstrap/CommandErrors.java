@@ -112,7 +112,7 @@ final class CommandErrors {
         }
         Texts texts = new Texts(Locale.ENGLISH);
         return refusal.faults().isEmpty()
-                ? List.of(texts.get("refusal." + refusal.code().text()))
+                ? List.of(texts.fault(refusal.detail()))
                 : refusal.faults().values().stream().map(texts::get).toList();
     }
 }

@@ -48,6 +48,12 @@ public final class DeliverySettings {
             description = "Addresses and *@domains that have no limit per recipient and cause no flood alert.")
     public List<String> outboxUnlimitedRecipients = List.of();
 
+    @Option(
+            names = "--keep-contents",
+            description =
+                    "How long a sent email can be read and resent. By default, only members' booking emails are kept, for seven days. Zero keeps nothing.")
+    public @Nullable Duration keepContents;
+
     @Option(names = "--smtp-ca", description = "PEM file with the certificates to trust for SMTP and IMAP.")
     public @Nullable Path smtpCa;
 

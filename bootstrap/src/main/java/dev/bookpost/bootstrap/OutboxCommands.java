@@ -7,6 +7,7 @@ import dev.bookpost.application.desk.Deliveries;
 import dev.bookpost.application.desk.Mails;
 import dev.bookpost.application.desk.Mails.Requeued;
 import dev.bookpost.application.desk.internal.StaffOperations;
+import dev.bookpost.application.desk.internal.StudioResends;
 import dev.bookpost.bootstrap.legacy.LegacyValues;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.Refusal;
@@ -25,6 +26,8 @@ import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.http.Json;
 import dev.bookpost.http.api.EmailJson;
 import dev.bookpost.http.api.internal.StatsJson;
+import dev.bookpost.persistence.outbox.AesPayloadCipher;
+import dev.bookpost.wiring.outbox.internal.EmailPreviews;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -149,6 +152,12 @@ final class OutboxCommands {
         System.out.printf("%,d of %,d dead emails %s requeued.%n", done, found.matched(), meant ? "were" : "would be");
     }
 
+    @Command(description = "Queue a copy of a dead email, or of a finished one whose contents are kept.")
+    void resend(@Parameters(paramLabel = "ID") UUID id) throws IOException {
+        MailPreview preview = EmailPreviews.withoutComposer(new AesPayloadCipher(serviceSettings().secretKey));
+        print(call(mails -> new StudioResends(mails.transactions(), preview).resend(SHELL, id)));
+    }
+
     @Command(description = "Discard one email, or all dead emails that match the filters. History keeps a record.")
     void discard(@Mixin EmailSelection chosen) throws IOException {
         DeadFilter filter = filter(chosen);
@@ -211,10 +220,15 @@ final class OutboxCommands {
         System.out.println(address.value() + " is no longer suppressed.");
     }
 
-    /** Composing needs the service's settings, which come from the environment or the settings file. */
-    private MailPreview preview() {
+    /** Composing and decrypting need the service's settings, which come from the environment or the settings file. */
+    private Settings serviceSettings() {
         Settings service = new Settings();
         Main.parser(service, command.defaultValueProvider()).parseArgs();
+        return service;
+    }
+
+    private MailPreview preview() {
+        Settings service = serviceSettings();
         if (settings.embedded || settings.dbUrl == null) {
             service.applyEmbeddedDefaults();
         }

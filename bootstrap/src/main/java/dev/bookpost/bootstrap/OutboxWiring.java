@@ -79,6 +79,7 @@ final class OutboxWiring {
                 .unlimitedRecipients(delivery.outboxUnlimitedRecipients)
                 .retention(settings.historyRetention)
                 .bouncePoll(delivery.bouncePoll);
+        Optional.ofNullable(delivery.keepContents).ifPresent(options::keepContents);
         Optional.ofNullable(delivery.outboxRetryFor).ifPresent(options::retryFor);
         Optional.ofNullable(delivery.smtpMaxPerSecond).ifPresent(options::maxPerSecond);
         Optional.ofNullable(settings.legacy.kafkaRepublishAfter).ifPresent(options::checkPublicationAfter);

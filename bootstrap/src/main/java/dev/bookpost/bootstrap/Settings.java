@@ -291,7 +291,7 @@ public final class Settings extends DatabaseSettings {
                 case Integer number when !isPort && number < 1 -> " must be 1 or more.";
                 case String host when option.longestName().endsWith("-host") && host.matches(".*[\\h/\"'“‘].*") ->
                     " must be a host name or an IP address.";
-                case Duration time when time.isZero() && option.longestName().matches("--history-retention|.*-reply-timeout") -> "";
+                case Duration time when time.isZero() && option.longestName().matches("--history-retention|--keep-contents|.*-reply-timeout") -> "";
                 case Duration time when time.toMillis() <= 0 || time.toDays() > 3_650 ->
                     " must be greater than zero and at most ten years.";
                 case null, default -> "";

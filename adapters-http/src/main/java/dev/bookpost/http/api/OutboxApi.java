@@ -64,6 +64,7 @@ public record OutboxApi(UseCases useCases) {
         routes.get("/api/outbox/{id}/preview", this::preview);
         routes.post("/api/outbox/{id}/requeue", ctx ->
                 ctx.json(toJson(useCases.mails().requeue(member(ctx), Request.id(ctx), false))));
+        routes.post("/api/outbox/{id}/resend", this::resend);
         routes.post("/api/outbox/{id}/discard", ctx ->
                 ctx.json(toJson(useCases.mails().discard(member(ctx), Request.id(ctx)))));
         routes.get("/api/suppressions", ctx ->
@@ -100,6 +101,13 @@ public record OutboxApi(UseCases useCases) {
                 "sandbox; default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'self'");
         ctx.contentType(part == Part.HTML ? "text/html; charset=utf-8" : "text/plain; charset=utf-8")
                 .result(part == Part.HTML ? ConsoleResponse.withoutConnections(shown) : shown);
+    }
+
+    /** A body is refused, because a caller who names an address must not think that the copy went there. */
+    private void resend(Context ctx) {
+        Member operator = member(ctx);
+        new Faults().unless(ctx.body().matches("[\\s{}]*"), "body", "resend.noBody").refuse();
+        ctx.status(201).json(toJson(useCases.resends().resend(operator, Request.id(ctx))));
     }
 
     private void requeueAll(Context ctx) {

@@ -48,6 +48,11 @@ public record BookingPages(Pages pages) {
                 cancel(ctx, member, id)));
         routes.post("/bookings", this::leaveWaitlist);
         routes.post("/bookings/{id}", this::acceptOrMark);
+        routes.post("/bookings/{id}/resend", ctx -> {
+            pages.useCases().resends().resendLatest(pages.member(pages.page(ctx)), ResourcePages.id(ctx));
+            pages.go(ctx, "/bookings/" + ResourcePages.id(ctx) + "?done=copied");
+        });
+        routes.get("/bookings/{id}/resend", ctx -> pages.go(ctx, "/bookings/" + ResourcePages.id(ctx)));
         routes.post("/bookings/{id}/decide", this::decide);
         routes.get("/bookings/{id}/decide", ctx -> pages.go(ctx, "/bookings/" + ctx.pathParam("id")));
     }

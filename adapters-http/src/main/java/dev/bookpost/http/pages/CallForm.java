@@ -5,11 +5,12 @@ import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.member.Member;
 import io.javalin.config.RoutesConfig;
 import java.util.List;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** Ticks off a call, and returns to the page that listed it. */
+/** Ticks off a call or sends its emails again, and returns to the page that listed it. */
 @NullMarked
 record CallForm(Pages pages) {
     private static final Pattern STAFF_PAGE = Pattern.compile("/(studio|bookings)/[\\w/?&=:.+-]*");
@@ -19,19 +20,18 @@ record CallForm(Pages pages) {
             Form form = Form.of(pages.page(ctx), ctx);
             Member actor = pages.member(form.page());
             Access.toRunDesk(actor);
-            pages.factory()
-                    .calls()
-                    .close(
-                            actor,
-                            form.id("member"),
-                            Faults.readOne(
-                                    "entries",
-                                    form.typed("entries"),
-                                    List.of(),
-                                    "fault.unreadable",
-                                    ids -> Stream.of(ids.split(","))
-                                            .map(Long::valueOf)
-                                            .toList()));
+            UUID memberId = form.id("member");
+            List<Long> entries = Faults.readOne(
+                    "entries",
+                    form.typed("entries"),
+                    List.of(),
+                    "fault.unreadable",
+                    ids -> Stream.of(ids.split(",")).map(Long::valueOf).toList());
+            if (form.has("resend")) {
+                pages.useCases().resends().resendCall(actor, memberId, entries);
+            } else {
+                pages.factory().calls().close(actor, memberId, entries);
+            }
             pages.go(ctx, STAFF_PAGE.matcher(form.typed("back")).matches() ? form.typed("back") : "/studio/day");
         });
     }

@@ -33,7 +33,13 @@ record Reach(UseCases useCases, Page page) {
     private static final int MAX_CALLS = 100;
 
     /** A member to call, why no email told them, what to tell them, and the ids of those entries, separated by commas. */
-    record Call(Member member, @Nullable Member relative, String why, List<String> news, String ids) {}
+    record Call(
+            Member member,
+            @Nullable Member relative,
+            String why,
+            List<String> news,
+            String ids,
+            boolean offersResend) {}
 
     /** The first calls to make. */
     record CallList(List<Call> shown, boolean hasMore) {}
@@ -100,7 +106,8 @@ record Reach(UseCases useCases, Page page) {
                                 relatives.get(call.member().id()),
                                 why(call),
                                 news(call.changes(), resources),
-                                call.ids().stream().map(String::valueOf).collect(Collectors.joining(","))))
+                                call.ids().stream().map(String::valueOf).collect(Collectors.joining(",")),
+                                call.member().hasEmail() && call.emails().contains(CallRepository.EmailState.FAILED)))
                         .toList(),
                 open.size() > MAX_CALLS);
     }

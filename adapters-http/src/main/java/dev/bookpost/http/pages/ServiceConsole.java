@@ -3,6 +3,7 @@ package dev.bookpost.http.pages;
 import dev.bookpost.application.desk.Mails;
 import dev.bookpost.application.outbox.internal.alerts.AlertChannelCheck;
 import dev.bookpost.application.outbox.internal.operations.Operations;
+import dev.bookpost.application.outbox.internal.resend.ResendEmailsUseCase;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.booking.BookingMails;
 import dev.bookpost.domain.member.Member;
@@ -139,6 +140,11 @@ record ServiceConsole(
     @Override
     public MailPreview preview() {
         return mails.preview();
+    }
+
+    @Override
+    public ResendEmailsUseCase resends(Operations operations) {
+        return pages.factory().resends(preview()).as(operations.operator());
     }
 
     /** The studio's logo is the one image that a preview may fetch. */

@@ -84,6 +84,11 @@ final class AddressErasure {
         KeyRanges.forEach(transactions, EMAIL_OUTBOX.SEQ, this::eraseFromQueue);
         KeyRanges.forEach(transactions, EMAIL_DEDUP.KEY, this::deleteKeys); // while the history has the recipient
         KeyRanges.forEach(transactions, EMAIL_HISTORY.SEQ, this::eraseFromHistory);
+        transactions.run(
+                db -> { // an operator may have queued a copy after the first step
+                    eraseFromQueue(db, EMAIL_OUTBOX.RECIPIENT.eq(address));
+                    eraseFromHistory(db, EMAIL_HISTORY.RECIPIENT.eq(address));
+                });
         KeyRanges.forEach(transactions, EMAIL_SUPPRESSION.RECIPIENT, this::eraseFromSuppressions);
         transactions.run(this::eraseFromSmallTables);
     }
@@ -112,6 +117,7 @@ final class AddressErasure {
         db.deleteFrom(EMAIL_BOUNCE)
                 .where(EMAIL_BOUNCE.EMAIL_ID.eq(any(finished)))
                 .execute();
+        new JooqResendRepository(db).erase(List.of(finished));
     }
 
     private void eraseFromSmallTables(DSLContext db) {

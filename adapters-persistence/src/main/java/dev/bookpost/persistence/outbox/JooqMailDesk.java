@@ -31,6 +31,7 @@ import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.Internal;
+import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
 import dev.bookpost.domain.outbox.internal.rules.RecipientPatterns;
 import dev.bookpost.domain.outbox.internal.rules.RequeueRule;
 import dev.bookpost.domain.studio.internal.CallRepository.Change;
@@ -418,6 +419,12 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
     @Override
     public Optional<ProblemRepository> problems() {
         return Optional.of(new JooqProblems(db));
+    }
+
+    @Internal
+    @Override
+    public Optional<ResendRepository> resends() {
+        return Optional.of(new JooqResendRepository(db));
     }
 
     @Override

@@ -13,6 +13,7 @@ import dev.bookpost.domain.outbox.Outbox;
 import dev.bookpost.domain.outbox.PayloadCipher;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.persistence.Json;
 import dev.bookpost.persistence.generated.tables.records.EmailRecord;
 import dev.bookpost.persistence.outbox.internal.StoredJson;
@@ -20,6 +21,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jooq.Condition;
@@ -53,6 +55,12 @@ public record JooqOutbox(DSLContext db, AtomicBoolean newMail, PayloadCipher cip
         return new Mail(
                 mail.reference(), mail.kind(), mail.reference(), mail.recipient().value(), mail.locale(),
                 Json.write(mail.contents()).data(), Instant.EPOCH, null, false, Instant.EPOCH, null, List.of());
+    }
+
+    @Internal
+    @Override
+    public <T> Optional<T> parse(Mail mail, Class<T> type) {
+        return StoredJson.read(mail.contents(), type);
     }
 
     @Override
@@ -90,12 +98,14 @@ public record JooqOutbox(DSLContext db, AtomicBoolean newMail, PayloadCipher cip
                 .or(EMAIL_CAPTURE.EMAIL_ID.in(
                         db.select(EMAIL_HISTORY.ID).from(EMAIL_HISTORY).where(EMAIL_HISTORY.REFERENCE.eq(any(ids)))))
                 .execute();
-        db.update(EMAIL_HISTORY)
+        List<UUID> finished = db.update(EMAIL_HISTORY)
                 .set(EMAIL_HISTORY.RECIPIENT, "")
                 .setNull(EMAIL_HISTORY.SUBJECT)
                 .set(EMAIL_HISTORY.LOG, JSONB.valueOf("[]")) // replies repeat the address
                 .where(EMAIL_HISTORY.REFERENCE.eq(any(ids)))
-                .execute();
+                .returningResult(EMAIL_HISTORY.ID)
+                .fetch(EMAIL_HISTORY.ID);
+        new JooqResendRepository(db).erase(finished);
     }
 
     @Override

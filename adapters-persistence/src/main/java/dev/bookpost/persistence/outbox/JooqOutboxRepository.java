@@ -15,6 +15,8 @@ import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RecipientTally;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.WaitRepository;
+import dev.bookpost.domain.outbox.internal.Internal;
+import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
 import dev.bookpost.persistence.generated.tables.EmailOutbox;
 import dev.bookpost.persistence.jdbc.SqlTemplate;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
@@ -153,6 +155,12 @@ public record JooqOutboxRepository(DSLContext db, ClaimCursor cursor, Set<String
     @Override
     public Optional<RecipientTally> tally() {
         return Optional.of(JooqOutboxStore.tally(db));
+    }
+
+    @Internal
+    @Override
+    public Optional<ResendRepository> resends() {
+        return Optional.of(new JooqResendRepository(db));
     }
 
     @Override

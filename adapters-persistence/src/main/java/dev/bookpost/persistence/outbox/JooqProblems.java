@@ -26,6 +26,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
@@ -181,7 +182,7 @@ record JooqProblems(DSLContext db) implements ProblemRepository {
                         earlier.EMAIL_ID.eq(bounce.EMAIL_ID),
                         earlier.TYPE.ne(BounceType.COMPLAINT.name()),
                         earlier.RECEIVED_AT.lt(bounce.RECEIVED_AT)));
-        return db.select(
+        Function<Condition, List<UndeliveredEmail>> query = isWanted -> db.select(
                         bounce.EMAIL_ID,
                         DSL.field(DSL.select(EMAIL.RECIPIENT).from(EMAIL).where(isItsEmail)),
                         bounce.TYPE.convertFrom(BounceType::valueOf),
@@ -192,10 +193,11 @@ record JooqProblems(DSLContext db) implements ProblemRepository {
                         DSL.field(DSL.select(EMAIL.FINISHED_AT).from(EMAIL).where(isItsEmail)),
                         bounce.RECEIVED_AT)
                 .from(latest)
-                .where(bounce.TYPE.ne(BounceType.COMPLAINT.name()), earlierBounces.eq(0))
+                .where(bounce.TYPE.ne(BounceType.COMPLAINT.name()), earlierBounces.eq(0), isWanted)
                 .orderBy(bounce.RECEIVED_AT.desc())
                 .limit(MailDesk.MOST_COUNTED)
                 .fetch(Records.mapping(UndeliveredEmail::bounced));
+        return new JooqResendRepository(db).withoutResent(bounce.EMAIL_ID, query);
     }
 
     /** The index has the state but not the reason, so this first finds the times at which any email was discarded. */
@@ -209,14 +211,14 @@ record JooqProblems(DSLContext db) implements ProblemRepository {
                 .orderBy(at.desc())
                 .limit(MailDesk.MOST_COUNTED)
                 .fetch(at);
-        return times.isEmpty()
-                ? List.of()
-                : db.select(EMAIL_HISTORY.ID, EMAIL_HISTORY.RECIPIENT, EMAIL_HISTORY.FINISHED_AT)
-                        .from(EMAIL_HISTORY)
-                        .where(EMAIL_HISTORY.FINISHED_AT.in(times), EMAIL_HISTORY.REASON.eq(Reason.SUPPRESSED.name()))
-                        .orderBy(EMAIL_HISTORY.FINISHED_AT.desc())
-                        .limit(MailDesk.MOST_COUNTED)
-                        .fetch(Records.mapping(UndeliveredEmail::suppressed));
+        Function<Condition, List<UndeliveredEmail>> query = isWanted -> db.select(
+                        EMAIL_HISTORY.ID, EMAIL_HISTORY.RECIPIENT, EMAIL_HISTORY.FINISHED_AT)
+                .from(EMAIL_HISTORY)
+                .where(EMAIL_HISTORY.FINISHED_AT.in(times), EMAIL_HISTORY.REASON.eq(Reason.SUPPRESSED.name()), isWanted)
+                .orderBy(EMAIL_HISTORY.FINISHED_AT.desc())
+                .limit(MailDesk.MOST_COUNTED)
+                .fetch(Records.mapping(UndeliveredEmail::suppressed));
+        return times.isEmpty() ? List.of() : new JooqResendRepository(db).withoutResent(EMAIL_HISTORY.ID, query);
     }
 
     @Override

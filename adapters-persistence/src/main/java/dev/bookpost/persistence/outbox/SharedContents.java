@@ -24,7 +24,7 @@ final class SharedContents {
 
     private SharedContents() {}
 
-    private static <T> Field<T> ofEmail(Field<T> column) {
+    static <T> Field<T> ofEmail(Field<T> column) {
         return DSL.field(DSL.select(column).from(EMAIL_CONTENT).where(EMAIL_CONTENT.ID.eq(EMAIL_OUTBOX.CONTENT_ID)));
     }
 

@@ -177,6 +177,26 @@ record JooqCallRepository(DSLContext db) implements CallRepository {
     }
 
     @Override
+    public List<UUID> failedEmails(UUID memberId, List<Long> ids) {
+        return db.select(MEMBER_CALL.EMAIL_ID)
+                .from(MEMBER_CALL)
+                .where(MEMBER_CALL.MEMBER_ID.eq(memberId), MEMBER_CALL.ID.in(ids), MEMBER_CALL.EMAIL_ID.isNotNull())
+                .and(FAILED)
+                .groupBy(MEMBER_CALL.EMAIL_ID)
+                .orderBy(DSL.min(MEMBER_CALL.ID))
+                .fetch(MEMBER_CALL.EMAIL_ID);
+    }
+
+    @Override
+    public void followCopy(UUID memberId, Collection<UUID> emailIds, UUID copyId) {
+        db.update(MEMBER_CALL)
+                .set(MEMBER_CALL.EMAIL_ID, copyId)
+                .set(MEMBER_CALL.FAILED, false)
+                .where(MEMBER_CALL.MEMBER_ID.eq(memberId), MEMBER_CALL.EMAIL_ID.in(emailIds))
+                .execute();
+    }
+
+    @Override
     public void cleanUp(Instant endedBefore) {
         db.deleteFrom(MEMBER_CALL).where(MEMBER_CALL.ENDS_AT.lt(endedBefore)).execute();
         db.update(MEMBER_CALL)

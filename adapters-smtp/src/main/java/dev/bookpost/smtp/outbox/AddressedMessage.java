@@ -37,6 +37,7 @@ record AddressedMessage(
                 address,
                 envelope.keepsMessageId(),
                 envelope.retriesRefused(),
+                envelope.sensitive(),
                 envelope.sharedId(),
                 envelope.trace());
         return new AddressedMessage(message, recipient, changed, combined);

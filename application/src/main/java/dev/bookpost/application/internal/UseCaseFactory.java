@@ -5,6 +5,7 @@ import dev.bookpost.application.booking.Approvals;
 import dev.bookpost.application.demo.internal.FailureCleanup;
 import dev.bookpost.application.desk.Deliveries;
 import dev.bookpost.application.desk.internal.StaffOperations;
+import dev.bookpost.application.desk.internal.StudioResends;
 import dev.bookpost.application.directory.Exports;
 import dev.bookpost.application.directory.MemberDirectory;
 import dev.bookpost.application.directory.MemberImport;
@@ -33,6 +34,7 @@ import dev.bookpost.application.token.internal.ApiTokens;
 import dev.bookpost.application.waitlist.Waitlists;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.outbox.MailPreview;
 import java.time.Clock;
 import org.jspecify.annotations.NullMarked;
 
@@ -178,5 +180,9 @@ public final class UseCaseFactory {
 
     public StaffOperations staffOperations() {
         return new StaffOperations(transactions);
+    }
+
+    public StudioResends resends(MailPreview preview) {
+        return new StudioResends(transactions, preview);
     }
 }

@@ -183,6 +183,7 @@ public final class ClaimEmailsUseCase {
                         transactions.screen(outbox, locked).stream()
                                 .map(mail -> decide(outbox, mail, lease, limits))
                                 .toList());
+                transactions.beforeSave(outbox, decided);
                 HeldEmails.save(outbox, decided, providers.marks());
                 return decided;
             });

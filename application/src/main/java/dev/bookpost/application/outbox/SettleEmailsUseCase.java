@@ -128,7 +128,9 @@ public final class SettleEmailsUseCase {
                 leased.forEach(result -> result.claim()
                         .waitMark()
                         .ifPresent(mark -> marks.put(result.mail().id(), mark)));
-                HeldEmails.save(outbox, leased.stream().map(SendResult::mail).toList(), marks);
+                List<Mail> emails = leased.stream().map(SendResult::mail).toList();
+                transactions.beforeSave(outbox, emails);
+                HeldEmails.save(outbox, emails, marks);
                 saveDeliveries(outbox, leased);
                 return stored;
             });

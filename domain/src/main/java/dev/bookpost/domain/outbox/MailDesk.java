@@ -2,6 +2,7 @@ package dev.bookpost.domain.outbox;
 
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.outbox.internal.Internal;
+import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -293,4 +294,14 @@ public interface MailDesk {
      * @return about how many; at the limit there may be more
      */
     int forget(Instant before, int limit);
+
+    /**
+     * Returns the kept contents and copies in this transaction, if the store has them.
+     *
+     * @hidden
+     */
+    @Internal
+    default Optional<ResendRepository> resends() {
+        return Optional.empty();
+    }
 }

@@ -1,5 +1,6 @@
 package dev.bookpost.domain.outbox;
 
+import dev.bookpost.domain.outbox.internal.Internal;
 import java.util.Map;
 import java.util.Optional;
 
@@ -28,5 +29,11 @@ public interface MailPreview {
     /** Returns those of From, To, Cc and Reply-To that a captured email has, decoded, if this preview can. */
     default Map<String, String> addressHeadersOf(CapturedMessage message) {
         return Map.of();
+    }
+
+    /** Whether this process has the key that the email's contents need, if they need one. */
+    @Internal
+    default boolean canDecrypt(Mail mail) {
+        return true;
     }
 }

@@ -1,7 +1,9 @@
 package dev.bookpost.domain.outbox;
 
+import dev.bookpost.domain.outbox.internal.Internal;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 /** The outbox as business code sees it, inside its own transaction: a mail exists if and only if that commits. */
@@ -42,4 +44,10 @@ public interface Outbox {
 
     /** Removes what is not sent yet, and the address from all that is finished. */
     void erase(Collection<UUID> references);
+
+    /** Reverses {@link #draft}. It returns nothing if the contents have another shape, or if this outbox cannot read them. */
+    @Internal
+    default <T> Optional<T> parse(Mail mail, Class<T> type) {
+        return Optional.empty();
+    }
 }

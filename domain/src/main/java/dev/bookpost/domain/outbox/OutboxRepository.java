@@ -1,5 +1,7 @@
 package dev.bookpost.domain.outbox;
 
+import dev.bookpost.domain.outbox.internal.Internal;
+import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -107,6 +109,16 @@ public interface OutboxRepository {
 
     /** Returns the marks of waiting emails in this transaction, if the store keeps any. */
     default Optional<WaitRepository> waits() {
+        return Optional.empty();
+    }
+
+    /**
+     * Returns the kept contents and copies in this transaction, if the store has them.
+     *
+     * @hidden
+     */
+    @Internal
+    default Optional<ResendRepository> resends() {
         return Optional.empty();
     }
 }

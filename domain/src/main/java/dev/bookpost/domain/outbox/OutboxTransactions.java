@@ -1,5 +1,6 @@
 package dev.bookpost.domain.outbox;
 
+import dev.bookpost.domain.outbox.internal.Internal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -31,4 +32,8 @@ public interface OutboxTransactions {
     default boolean renewReport(UUID dispatcher, Instant retryAt, Duration extraLifetime) {
         return false;
     }
+
+    /** Is given locked emails in their new state, just before they are saved. The runtime overrides it, to keep contents. */
+    @Internal
+    default void beforeSave(OutboxRepository outbox, List<Mail> emails) {}
 }

@@ -30,6 +30,7 @@ record CompleteMessage(
         @Nullable String from,
         @Nullable String envelopeFrom,
         boolean hasOwnId,
+        boolean isSensitive,
         String base64,
         MimeMessage original) {
 
@@ -41,12 +42,13 @@ record CompleteMessage(
         List<Mailbox> senders = mailboxes("from", message.getFrom());
         boolean hasOwnId = MessageIds.saveChanges(message);
         ByteArrayOutputStream bytes = new LimitedBuffer();
-        message.writeTo(bytes, new String[] {"Bcc", "Resent-Bcc", "Content-Length"});
+        message.writeTo(bytes, new String[] {"Bcc", "Resent-Bcc", "Content-Length", SensitiveHeader.NAME});
         return new CompleteMessage(
                 recipients,
                 senders.isEmpty() ? null : senders.getFirst().address().value(),
                 message instanceof SMTPMessage smtp ? smtp.getEnvelopeFrom() : null,
                 hasOwnId,
+                SensitiveHeader.isSet(message.getHeader(SensitiveHeader.NAME, ",")),
                 Base64.getEncoder().encodeToString(bytes.toByteArray()),
                 message);
     }

@@ -25,7 +25,9 @@ record EmailWriter(LibraryStore store, EmailEncoder encoder, LibraryWiring wirin
         List<EncodedEmail> encoded =
                 submissions.stream().map(each -> encoder.encode(each, trace)).toList();
         EncodedEmail first = encoded.getFirst();
-        EmailCopies copies = new EmailCopies(encoded, keepsSubjects ? subjectOf(first) : null);
+        boolean keepsSubject =
+                keepsSubjects && !submissions.getFirst().envelope().sensitive();
+        EmailCopies copies = new EmailCopies(encoded, keepsSubject ? subjectOf(first) : null);
         Optional<MimeMessage> original = email.messageAwaitingId();
         if (original.isEmpty()) {
             return copies.addTo(store, connection);

@@ -65,7 +65,7 @@ import org.slf4j.LoggerFactory;
  * {@link #start}, {@link #drain} and {@link #receiveWebhook}. An invalid address, cursor or limit causes an {@link
  * IllegalArgumentException}.
  *
- * <p>With {@linkplain MailOutbox#builderFor a store of your own}, filtered searches, bulk actions and
+ * <p>With {@linkplain MailOutbox#builderFor a store of your own}, filtered searches, bulk actions, resending and
  * {@link #suppressions} throw {@link UnsupportedOperationException} unless it implements {@link OperatorStore}.
  */
 @NullMarked
@@ -229,6 +229,19 @@ public abstract class JdbcMailOutbox implements MailOutbox {
     /** Retries a dead email as {@link #requeue} does, and returns {@link ActionResult#DONE} or why it was refused. */
     public ActionResult tryRequeue(UUID id) {
         return own().tryRequeue(id);
+    }
+
+    /**
+     * Queues a copy of a dead email, or of a finished one whose contents are {@linkplain MailOutboxBuilder#keepContents kept}. Each
+     * call queues one, even if the email's group has a later email. A dead original is discarded.
+     */
+    public ResendResult resend(UUID id) {
+        return own().resend(id);
+    }
+
+    /** Like {@link #resend(UUID)}, but to another address, whose owner can then use any link or code in the email. */
+    public ResendResult resend(UUID id, String address) {
+        return own().resend(id, address);
     }
 
     /** Ends an email as {@link #discard} does, and returns {@link ActionResult#DONE} or why it was refused. */

@@ -403,6 +403,16 @@ public final class MailOutboxBuilder {
     }
 
     /**
+     * Sets how long a sent email can be read in the console and {@linkplain JdbcMailOutbox#resend resent}, up to the {@link #retention}.
+     * By default, or with zero, contents are deleted at once. Use the same value in every process that sends, and mark emails with
+     * codes or reset links as {@linkplain OutgoingEmail#sensitive sensitive}.
+     */
+    public MailOutboxBuilder keepContents(Duration period) {
+        options.keepContents(period);
+        return this;
+    }
+
+    /**
      * Reads bounces and complaints from this IMAP account, without changing any message. The server needs
      * {@link MailServer#login} or {@link MailServer#oauth}.
      */

@@ -3,14 +3,18 @@ package dev.bookpost.outbox;
 import dev.bookpost.application.outbox.internal.operations.DeadBatches;
 import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.operations.Operator;
+import dev.bookpost.application.outbox.internal.resend.ResendEmailsUseCase;
 import dev.bookpost.domain.outbox.ActionResult;
 import dev.bookpost.domain.outbox.BulkResult;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.EmailQuery;
 import dev.bookpost.domain.outbox.LibraryStore;
 import dev.bookpost.domain.outbox.MailDesk.DeadFilter;
+import dev.bookpost.domain.outbox.MailPreview;
 import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.internal.resend.ResendRefusedException;
+import dev.bookpost.wiring.outbox.internal.EmailPreviews;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
@@ -45,6 +49,29 @@ public final class OutboxActions {
     public ActionResult tryDiscard(UUID id) {
         return wakingUp(
                 hasDesk() ? operate(operations -> operations.discard(id)) : resultWithoutDesk(id, outbox.discard(id)));
+    }
+
+    /** Queues a copy of an email, as {@link JdbcMailOutbox#resend(UUID)} does. */
+    public ResendResult resend(UUID id) {
+        return sendCopy(id, null);
+    }
+
+    /** Queues a copy for another address, as {@link JdbcMailOutbox#resend(UUID, String)} does. */
+    public ResendResult resend(UUID id, String address) {
+        return sendCopy(id, EmailLimits.address("address", address));
+    }
+
+    private ResendResult sendCopy(UUID id, @Nullable EmailAddress address) {
+        MailPreview preview = EmailPreviews.withoutComposer(outbox.wiring().key());
+        return wakingUp(operate(operations -> {
+            try {
+                return new ResendResult(
+                        ResendResult.Outcome.QUEUED,
+                        ResendEmailsUseCase.of(operations, preview).sendCopy(id, address));
+            } catch (ResendRefusedException e) {
+                return ResendResult.refused(e.reason());
+            }
+        }));
     }
 
     /** A store that is no {@link OperatorStore} does not say why it refused. */

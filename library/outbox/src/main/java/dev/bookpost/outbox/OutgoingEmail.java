@@ -59,6 +59,7 @@ public final class OutgoingEmail {
     private @Nullable Instant expiresAt;
     private boolean bulk;
     private boolean retriesRefused;
+    private boolean sensitive;
 
     private OutgoingEmail(Mailbox recipient) {
         this.recipient = recipient;
@@ -105,6 +106,7 @@ public final class OutgoingEmail {
         OutgoingEmail copy = new OutgoingEmail(recipient);
         copy.complete = complete;
         copy.completeKey = key;
+        copy.sensitive = complete.isSensitive();
         copy.from = complete.from();
         Optional.ofNullable(complete.envelopeFrom())
                 .filter(address -> !address.isEmpty())
@@ -207,7 +209,12 @@ public final class OutgoingEmail {
     public OutgoingEmail header(String name, String value) {
         requireEditable();
         require(headers.size() < EmailLimits.MAX_HEADERS, "An email can have at most 50 custom headers");
-        headers.add(EmailLimits.header(name, value));
+        MessageContent.Header header = EmailLimits.header(name, value);
+        if (name.equalsIgnoreCase(SensitiveHeader.NAME)) {
+            sensitive |= SensitiveHeader.isSet(value);
+        } else {
+            headers.add(header);
+        }
         return this;
     }
 
@@ -302,6 +309,15 @@ public final class OutgoingEmail {
         return this;
     }
 
+    /**
+     * Marks an email that holds a secret, such as a code or a reset link. Neither its {@linkplain MailOutboxBuilder#keepContents contents} nor
+     * its {@linkplain MailOutboxBuilder#keepSubjects subject} is kept. The header {@code X-Bookpost-Sensitive: true} does the same, and is not sent.
+     */
+    public OutgoingEmail sensitive() {
+        sensitive = true;
+        return this;
+    }
+
     private void requireEditable() {
         require(complete == null, "The content of a complete message cannot be changed");
     }
@@ -369,6 +385,7 @@ public final class OutgoingEmail {
                         envelopeFrom,
                         complete != null && complete.hasOwnId(),
                         retriesRefused,
+                        sensitive,
                         contentKey,
                         Map.of()),
                 contentKey);

@@ -74,6 +74,7 @@ class SameOptionsInAllHostsTest {
             outbox-max-per-recipient   maxPerRecipient     max-per-recipient            100
             outbox-unlimited-recipients unlimitedRecipients unlimited-recipients        *@shop.example
             history-retention          retention           retention                    7d
+            keep-contents              keepContents        keep-contents                2d
             secret-key                 secretKey           secret-key
             alert-webhook-url          alertWebhook        alert-webhook-url
             bounce-imap-host           bounceMailbox       bounce-mailbox.host

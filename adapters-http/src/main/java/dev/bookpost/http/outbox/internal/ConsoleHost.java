@@ -1,6 +1,8 @@
 package dev.bookpost.http.outbox.internal;
 
 import dev.bookpost.application.outbox.internal.alerts.AlertChannelCheck;
+import dev.bookpost.application.outbox.internal.operations.Operations;
+import dev.bookpost.application.outbox.internal.resend.ResendEmailsUseCase;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.MailDesk.Filter;
 import dev.bookpost.domain.outbox.MailPreview;
@@ -29,6 +31,11 @@ public interface ConsoleHost {
 
     /** Returns what composes emails for previews and reads captured ones. */
     MailPreview preview();
+
+    /** Returns what resends emails for the operator of these operations. */
+    default ResendEmailsUseCase resends(Operations operations) {
+        return ResendEmailsUseCase.of(operations, preview());
+    }
 
     /** Returns the HTML of a queued email, in a response that lets nothing in it run. */
     default ConsoleResponse previewResponse(String html) {

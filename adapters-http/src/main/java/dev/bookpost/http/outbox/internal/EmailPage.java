@@ -2,14 +2,19 @@ package dev.bookpost.http.outbox.internal;
 
 import dev.bookpost.application.outbox.internal.operations.EmailStatus;
 import dev.bookpost.application.outbox.internal.operations.Operations;
+import dev.bookpost.application.outbox.internal.resend.ResendInfo;
 import dev.bookpost.domain.outbox.Attempt;
+import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.MailPreview;
 import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.replies.Captures;
+import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
 import dev.bookpost.domain.outbox.internal.rules.RecipientLimit;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +32,8 @@ public record EmailPage(
         @Nullable String name,
         @Nullable String subject,
         MailDesk.@Nullable Change latestAct,
-        boolean hidesContents) {
+        boolean hidesContents,
+        ResendInfo resend) {
 
     /** How one attempt is shown: a CSS class, an icon, and the end of its text's key. */
     public record Step(String tone, String icon, String key) {}
@@ -36,6 +42,7 @@ public record EmailPage(
         Operations operations = visit.operations();
         UUID id = visit.parameters().id();
         TrackedMail mail = operations.find(id).orElseThrow(ConsoleError::notFound);
+        ResendInfo resend = visit.resending(resends -> resends.info(id));
         return visit.page(
                 "email",
                 visit.words().title(mail.kind()),
@@ -45,23 +52,30 @@ public record EmailPage(
                         visit.host().names(List.of(mail)).get(mail.recipient()),
                         subjectOf(visit, mail),
                         operations.latestAct(id).map(MailDesk.Change::of).orElse(null),
-                        operations.hidesContents(id)));
+                        resend.hidesContents() || operations.hidesContents(id),
+                        resend));
     }
 
     private static @Nullable String subjectOf(Visit visit, TrackedMail mail) {
         String kept = visit.subjectsOf(List.of(mail)).get(mail.id());
         return kept != null || !visit.mayReadContents()
                 ? kept
-                : visit.operations()
-                        .contents(mail.id())
+                : contentsOf(visit, mail.id())
                         .filter(MessageContent::isPayloadOf)
                         .flatMap(visit.host().preview()::subjectOf)
                         .orElse(null);
     }
 
+    private static Optional<Mail> contentsOf(Visit visit, UUID id) {
+        return visit.operations().contents(id).or(() -> visit.resending(resends -> resends.contents(id)));
+    }
+
     static ConsoleResponse act(Visit visit) {
         UUID id = visit.parameters().id();
         String action = visit.parameters().first("do");
+        if (action.equals("copy")) {
+            return sendCopy(visit, id);
+        }
         ConsoleError.requireDone(
                 action.equals("discard")
                         ? visit.operations().discard(id)
@@ -69,9 +83,17 @@ public record EmailPage(
         return visit.redirect("/mails/" + id + visit.search().queryString());
     }
 
+    private static ConsoleResponse sendCopy(Visit visit, UUID id) {
+        EmailAddress address = visit.parameters().all("address").isEmpty()
+                ? null
+                : EmailAddress.parseAnyHost(visit.parameters().first("address"))
+                        .orElseThrow(() -> ConsoleError.invalid("console.address.invalid"));
+        UUID copyId = visit.resending(resends -> resends.sendCopy(id, address));
+        return visit.redirect("/mails/" + copyId + visit.search().queryString());
+    }
+
     static ConsoleResponse preview(Visit visit) {
-        return visit.operations()
-                .contents(visit.parameters().id())
+        return contentsOf(visit, visit.parameters().id())
                 .flatMap(mail -> visit.host().preview().show(mail, MailPreview.Part.HTML))
                 .map(visit.host()::previewResponse)
                 .orElseGet(() -> noPreview(visit));
@@ -80,14 +102,27 @@ public record EmailPage(
     /** A frame cannot show the error page, and an email is often sent between the requests for its page and its preview. */
     private static ConsoleResponse noPreview(Visit visit) {
         TrackedMail mail = visit.operations().find(visit.parameters().id()).orElseThrow(ConsoleError::notFound);
+        ResendRefusal why = mail.finishedAt() == null
+                ? null
+                : visit.resending(resends -> resends.info(mail.id())).whyNoContents();
         ConsoleResponse note = ConsoleResponse.sandboxed("<!doctype html><p style=\"font-family: sans-serif\">"
-                + visit.text(mail.finishedAt() == null ? "mail.preview.none" : "mail.gone"));
+                + visit.text(why == null ? "mail.preview.none" : keyOfMissingContents(why)));
         return new ConsoleResponse(404, note.headers(), note.body());
     }
 
     /** Whether the email can be discarded, as it can after its sender has crashed. */
     public boolean offersDiscard() {
         return visit.operations().canDiscard(email.mail());
+    }
+
+    /** Returns the key that says why a finished email has no contents. Without the privilege, none have been kept. */
+    public static String keyOfMissingContents(ResendRefusal why) {
+        return (why == ResendRefusal.NO_PRIVILEGE ? ResendRefusal.NOT_KEPT : why).textKey();
+    }
+
+    /** Returns what is known about a related email at its provider. */
+    public EmailStatus statusOf(TrackedMail other) {
+        return visit.operations().withStatus(List.of(other)).getFirst();
     }
 
     /** Returns the attempts since the operator's action, or the earlier ones, newest first. */

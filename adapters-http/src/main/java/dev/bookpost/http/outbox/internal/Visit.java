@@ -2,8 +2,11 @@ package dev.bookpost.http.outbox.internal;
 
 import dev.bookpost.application.outbox.internal.operations.CapturedInbox;
 import dev.bookpost.application.outbox.internal.operations.Operations;
+import dev.bookpost.application.outbox.internal.resend.ResendEmailsUseCase;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.replies.QuotedLinks;
+import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
+import dev.bookpost.domain.outbox.internal.resend.ResendRefusedException;
 import dev.bookpost.domain.outbox.internal.runtime.ContextLoader;
 import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
@@ -11,6 +14,7 @@ import gg.jte.output.StringOutput;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -65,6 +69,17 @@ public record Visit(
 
     Map<UUID, String> subjectsOf(List<TrackedMail> emails) {
         return operations.subjects(host.preview(), emails);
+    }
+
+    /** Runs work with the visitor's rights, and turns a refusal into the error that explains it. */
+    <R> R resending(Function<ResendEmailsUseCase, R> work) {
+        try {
+            return work.apply(host.resends(operations));
+        } catch (ResendRefusedException e) {
+            throw new ConsoleError(
+                    e.reason() == ResendRefusal.NOT_FOUND ? 404 : 409,
+                    e.reason().textKey());
+        }
     }
 
     CapturedInbox inbox() {

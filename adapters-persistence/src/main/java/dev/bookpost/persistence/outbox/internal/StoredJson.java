@@ -10,17 +10,28 @@ import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import dev.bookpost.domain.outbox.Attempt;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /** Converts the JSON that every store keeps. */
 @NullMarked
 public final class StoredJson {
 
-    private static final ObjectReader ATTEMPTS =
-            JsonMapper.builder().addModule(new JavaTimeModule()).build().readerForListOf(Attempt.class);
+    private static final JsonMapper MAPPER =
+            JsonMapper.builder().addModule(new JavaTimeModule()).build();
+    private static final ObjectReader ATTEMPTS = MAPPER.readerForListOf(Attempt.class);
     private static final int ESCAPE_LENGTH = 6;
 
     private StoredJson() {}
+
+    /** Returns nothing if the JSON has another shape. */
+    public static <T> Optional<T> read(String json, Class<T> type) {
+        try {
+            return Optional.of(MAPPER.readValue(json, type));
+        } catch (JsonProcessingException e) {
+            return Optional.empty();
+        }
+    }
 
     /** A damaged log is read as empty, because one bad row must not stop every claim. */
     public static List<Attempt> readLog(String json) {

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param dispatching applies to the whole process; {@link OutboxRuntime} divides it among the roles
  * @param publishers how many Kafka records are written at once
  * @param retention how long finished and dead emails are kept
+ * @param keepContents how long finished emails keep their contents, or null if that is not set
  */
 @NullMarked
 public record OutboxOptions(
@@ -30,6 +31,7 @@ public record OutboxOptions(
         Duration retention,
         Duration bouncePoll,
         boolean keepsSubjects,
+        @Nullable Duration keepContents,
         RecipientLimit recipientLimit) {
 
     public static final OutboxOptions DEFAULT = new Builder().build();
@@ -57,6 +59,8 @@ public record OutboxOptions(
         private Duration retention = Duration.ofDays(30);
         private Duration bouncePoll = Duration.ofMinutes(1);
         private boolean keepsSubjects;
+        private @Nullable Duration keepContents;
+
         private RecipientLimit recipientLimit = RecipientLimit.NONE;
 
         public Builder connections(int value) {
@@ -158,6 +162,13 @@ public record OutboxOptions(
             return this;
         }
 
+        /** Zero keeps nothing. */
+        public Builder keepContents(Duration value) {
+            require(!value.isNegative(), "keepContents must not be negative");
+            keepContents = value;
+            return this;
+        }
+
         /** Checks that the options fit together, and returns a copy that later changes do not affect. */
         public OutboxOptions build() {
             require(lease.compareTo(MIN_LEASE) >= 0, "lease must be at least 5 seconds");
@@ -185,6 +196,7 @@ public record OutboxOptions(
                     retention,
                     bouncePoll,
                     keepsSubjects,
+                    keepContents,
                     recipientLimit);
         }
 

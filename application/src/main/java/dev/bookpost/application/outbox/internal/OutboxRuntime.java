@@ -16,6 +16,7 @@ import dev.bookpost.application.outbox.internal.events.ReadBouncesUseCase;
 import dev.bookpost.application.outbox.internal.events.ReceiveEventsUseCase;
 import dev.bookpost.application.outbox.internal.events.RecordEventUseCase;
 import dev.bookpost.application.outbox.internal.events.WatchedMailbox;
+import dev.bookpost.application.outbox.internal.writes.ContentKeeper;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.BusyRecipient;
 import dev.bookpost.domain.outbox.DelayedEmails;
@@ -27,6 +28,7 @@ import dev.bookpost.domain.outbox.OutboxStore;
 import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.internal.providers.EventParser;
+import dev.bookpost.domain.outbox.internal.resend.KeepPolicy;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -61,6 +63,8 @@ public final class OutboxRuntime implements AutoCloseable {
 
     private final OutboxOptions options;
     private final OutboxStore store;
+    private final KeepPolicy keeping;
+    private final OutboxTransactions transactions;
     private final InstantSource clock;
     private final CachedStats<MailDesk.Stats> stats;
     private final CachedStats<List<ProviderStatus>> providers;
@@ -75,9 +79,17 @@ public final class OutboxRuntime implements AutoCloseable {
     private volatile List<Dispatcher> dispatchers = List.of();
 
     public OutboxRuntime(OutboxOptions options, OutboxStore store, InstantSource clock) {
+        this(options, store, clock, Set.of());
+    }
+
+    /** Takes the {@linkplain KeepPolicy#serviceKinds kinds} of the booking service's own emails that keep their contents. */
+    public OutboxRuntime(OutboxOptions options, OutboxStore store, InstantSource clock, Set<String> serviceKinds) {
         this.options = options;
         this.store = store;
         this.clock = clock;
+        keeping = KeepPolicy.of(options.keepContents(), options.retention(), serviceKinds);
+        transactions =
+                new DispatchTransactions(store, options.recipientLimit(), new ContentKeeper(keeping, System::nanoTime));
         drain = new Drain(store, clock);
         work = new WorkTracker(store, options.dispatching().poll());
         stats = new CachedStats<>(this::readStats, System::nanoTime);
@@ -102,7 +114,7 @@ public final class OutboxRuntime implements AutoCloseable {
         dispatchers = roles.stream()
                 .sorted()
                 .map(role -> running.add(new Dispatcher(
-                        limited(),
+                        transactions,
                         options.rules(),
                         options.retryFor(),
                         settings(role, roles),
@@ -142,10 +154,7 @@ public final class OutboxRuntime implements AutoCloseable {
         }
         if (adapters.appliesRetention()) {
             running.everyUntilShutdown(
-                    Collections.max(List.of(RETENTION_PERIOD, poll())),
-                    () -> true,
-                    () -> repeatWhile(
-                            () -> store.applyRetention(options.retention(), RETENTION_BATCH) == RETENTION_BATCH));
+                    Collections.max(List.of(RETENTION_PERIOD, poll())), () -> true, this::applyRetention);
         }
         OutboxAdapters.Mailbox mailbox = adapters.mailbox();
         if (mailbox != null) {
@@ -158,6 +167,20 @@ public final class OutboxRuntime implements AutoCloseable {
         if (work.isStarted()) {
             running.add(alerts); // its last check comes while the dispatchers still report their state
             running.every(CHECK_PERIOD, work::isAlertCheckDue, work::checkAlerts);
+        }
+    }
+
+    /** Contents come first, because an erasure finds them through their history. */
+    private void applyRetention() {
+        try {
+            if (store instanceof DeskTransactions desks) {
+                repeatWhile(() -> desks.manage(desk -> desk.resends()
+                        .filter(kept ->
+                                kept.applyRetention(keeping, desk.now().minus(options.retention()), RETENTION_BATCH))
+                        .isPresent()));
+            }
+        } finally {
+            repeatWhile(() -> store.applyRetention(options.retention(), RETENTION_BATCH) == RETENTION_BATCH);
         }
     }
 
@@ -184,10 +207,6 @@ public final class OutboxRuntime implements AutoCloseable {
         if (!mail.isLeased()) {
             work.onDueEmail();
         }
-    }
-
-    private OutboxTransactions limited() {
-        return new LimitingTransactions(store, options.recipientLimit());
     }
 
     private List<BusyRecipient> busyRecipients(int emails, Duration period) {
@@ -235,7 +254,7 @@ public final class OutboxRuntime implements AutoCloseable {
     public int sendDue(Providers providers, DispatchObserver metrics) {
         MailGateway gateway = providers.primary().gateway();
         return new SendDueUseCase(
-                        limited(),
+                        transactions,
                         gateway,
                         options.rules(),
                         options.dispatching(),
@@ -255,8 +274,8 @@ public final class OutboxRuntime implements AutoCloseable {
             Consumer<UUID> onDelivered) {
         DispatchObserver observer =
                 new WrittenEmails(this::onWrittenOutsidePolls, new WrittenEmails(work::onWritten, metrics));
-        RecordEventUseCase recordEvent =
-                new RecordEventUseCase(store, options.rules(), recordBounce, observer, onDelivered, clock);
+        RecordEventUseCase recordEvent = new RecordEventUseCase(
+                store, transactions, options.rules(), recordBounce, observer, onDelivered, clock);
         return new ReceiveEventsUseCase(
                 parsers,
                 (provider, event) -> {

@@ -116,6 +116,12 @@ public interface CallRepository {
     /** Ticks off what a call showed. Other changes, and those whose email has been sent, are still followed. */
     void close(UUID memberId, List<Long> ids);
 
+    /** Returns the failed emails behind these entries of a member, oldest first. */
+    List<UUID> failedEmails(UUID memberId, List<Long> ids);
+
+    /** Makes the entries that followed one of these emails follow its copy. */
+    void followCopy(UUID memberId, Collection<UUID> emailIds, UUID copyId);
+
     /** Keeps each email's result beyond its history, and deletes the changes to times that ended before a moment. */
     void cleanUp(Instant endedBefore);
 

@@ -37,7 +37,7 @@ class TokenRolesTest extends StudioFixture {
         front_desk createBooking rescheduleBooking cancelBooking approveBooking rejectBooking markAttendance excuseBooking
         front_desk joinWaitlist leaveWaitlist acceptOffer createSeries cancelFollowing setSubstitute cancelClass
         operator   eraseMember listStaff updateStudio createResource updateResource archiveResource
-        operator   pauseOutbox resumeOutbox requeueEmails discardEmails discardQueuedEmails requeueEmail discardEmail
+        operator   pauseOutbox resumeOutbox requeueEmails discardEmails discardQueuedEmails requeueEmail resendEmail discardEmail
         operator   liftSuppression liftOutboxSuppression
         session    updateMe eraseMe changeEmail changePassword resendConfirmation assignRole
         session    createToken listTokens revokeToken getNotifications setNotifications listFeeds createFeed revokeFeed

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bookpost.application.outbox.ClaimEmailsUseCase;
 import dev.bookpost.application.outbox.DispatchObserver;
-import dev.bookpost.application.outbox.internal.LimitingTransactions;
+import dev.bookpost.application.outbox.internal.DispatchTransactions;
 import dev.bookpost.application.outbox.internal.OutboxOptions;
 import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.operations.Operator;
@@ -139,7 +139,7 @@ abstract class FloodContract extends PageTextsContract {
 
         IntStream.range(0, 5).forEach(number -> commit(welcome(ANN).bulk()));
         commit(welcome(ANN));
-        OutboxTransactions limited = new LimitingTransactions(database.store, RecipientLimit.NONE.withMax(3));
+        OutboxTransactions limited = new DispatchTransactions(database.store, RecipientLimit.NONE.withMax(3));
         ClaimEmailsUseCase claim =
                 new ClaimEmailsUseCase(limited, gateway, OutboxOptions.DEFAULT.rules(), new DispatchObserver() {});
 
@@ -195,7 +195,7 @@ abstract class FloodContract extends PageTextsContract {
         commit(welcome(ANN));
         outbox.sendDue();
         List<UUID> loop = List.of(commit(welcome(ANN)), commit(welcome(ANN)));
-        OutboxTransactions limited = new LimitingTransactions(database.store, RecipientLimit.NONE.withMax(3));
+        OutboxTransactions limited = new DispatchTransactions(database.store, RecipientLimit.NONE.withMax(3));
         limited.call(tx -> limited.screen(tx, tx.lockDue(20)));
         loop.forEach(id -> end(id, OutboxContract.ended(end, null), null));
 

@@ -72,6 +72,15 @@ class H2Test {
     }
 
     @Nested
+    @Tag("slow")
+    class Resend extends ResendAllContract {
+        @Override
+        String createDatabase() {
+            return inMemory("");
+        }
+    }
+
+    @Nested
     class Losses extends LossContract {
         @Override
         String createDatabase() {

@@ -72,6 +72,14 @@ abstract class MysqlContracts {
     }
 
     @Nested
+    class Resend extends ResendAllContract {
+        @Override
+        String createDatabase() {
+            return server().createDatabase();
+        }
+    }
+
+    @Nested
     class Losses extends LossContract {
         @Override
         String createDatabase() {

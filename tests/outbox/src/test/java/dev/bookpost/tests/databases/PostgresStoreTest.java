@@ -79,6 +79,14 @@ class PostgresStoreTest {
     }
 
     @Nested
+    class Resend extends ResendAllContract {
+        @Override
+        String createDatabase() {
+            return TestDatabase.createEmpty("resend_contract");
+        }
+    }
+
+    @Nested
     class Losses extends LossContract {
         @Override
         String createDatabase() {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bookpost.application.outbox.DispatchObserver;
 import dev.bookpost.application.outbox.DispatcherSettings;
 import dev.bookpost.application.outbox.SendDueUseCase;
-import dev.bookpost.application.outbox.internal.LimitingTransactions;
+import dev.bookpost.application.outbox.internal.DispatchTransactions;
 import dev.bookpost.application.outbox.internal.OutboxOptions;
 import dev.bookpost.application.outbox.internal.WrittenEmails;
 import dev.bookpost.application.outbox.internal.alerts.AlertPoster;
@@ -150,7 +150,7 @@ class RunawayLoopTest extends StoreFixture {
 
     private void sendDue(RecipientLimit limit, MailGateway role, FloodAlert alert) {
         new SendDueUseCase(
-                        new LimitingTransactions(database.store, limit),
+                        new DispatchTransactions(database.store, limit),
                         role,
                         OutboxOptions.DEFAULT.rules(),
                         DispatcherSettings.DEFAULT,

@@ -157,6 +157,8 @@ final class StoreUnderTest implements AutoCloseable {
                         ".email_bounce",
                         ".email_capture",
                         ".email_tally",
+                        ".email_kept",
+                        ".email_copy",
                         ".outbox_dispatcher",
                         ".outbox_provider",
                         ".outbox_act",
@@ -169,6 +171,8 @@ final class StoreUnderTest implements AutoCloseable {
                         "_bounce",
                         "_capture",
                         "_tally",
+                        "_kept",
+                        "_copy",
                         "_dispatcher",
                         "_alert",
                         "_act",
@@ -335,6 +339,25 @@ final class StoreUnderTest implements AutoCloseable {
                         ? new String(bytes, StandardCharsets.UTF_8)
                         : String.valueOf(value))
                 .collect(Collectors.joining(" "));
+    }
+
+    /** Takes "kept" or "copy". */
+    String resendTable(String name) {
+        return (isPostgres ? "bookpost.email_" : "bookpost_") + name;
+    }
+
+    String historyTable() {
+        return isPostgres ? "bookpost.email_history" : "bookpost_email";
+    }
+
+    /** Moves the times of the kept contents and of the links to copies into the past. */
+    void ageKept(Duration time) {
+        String earlier = " - " + (isPostgres ? "interval '" + time + "'" : TimeUnit.MICROSECONDS.convert(time));
+        Jdbc.query(
+                pool,
+                "update " + resendTable("kept") + " set kept_at = kept_at" + earlier + ", keep_until = keep_until"
+                        + earlier + ", expires_at = expires_at" + earlier);
+        Jdbc.query(pool, "update " + resendTable("copy") + " set copied_at = copied_at" + earlier);
     }
 
     String captureTable() {

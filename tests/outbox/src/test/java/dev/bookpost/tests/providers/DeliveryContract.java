@@ -124,7 +124,8 @@ public abstract class DeliveryContract {
             }
         };
         RecordBounceUseCase bounces = new RecordBounceUseCase(store().bounces(), address -> {});
-        return new RecordEventUseCase(store(), rules, bounces, listener, delivered::add, clock).record("resend", event);
+        return new RecordEventUseCase(store(), store(), rules, bounces, listener, delivered::add, clock)
+                .record("resend", event);
     }
 
     @Test

@@ -17,6 +17,11 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record EmailPreviews(MailPreview composer, PayloadCipher cipher) implements MailPreview {
 
+    /** Returns previews that can decrypt, but show nothing. */
+    public static EmailPreviews withoutComposer(PayloadCipher cipher) {
+        return new EmailPreviews((mail, part) -> Optional.empty(), cipher);
+    }
+
     @Override
     public Optional<String> show(Mail mail, Part part) {
         return cipher.decrypt(mail.contents()).flatMap(contents -> composer.show(mail.withContents(contents), part));
@@ -40,5 +45,10 @@ public record EmailPreviews(MailPreview composer, PayloadCipher cipher) implemen
     @Override
     public Map<String, String> addressHeadersOf(CapturedMessage message) {
         return CaptureReader.addressHeadersOf(message);
+    }
+
+    @Override
+    public boolean canDecrypt(Mail mail) {
+        return cipher.decrypt(mail.contents()).isPresent();
     }
 }

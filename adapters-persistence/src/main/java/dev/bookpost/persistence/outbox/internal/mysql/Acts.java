@@ -44,6 +44,11 @@ record Acts(DSLContext db) {
     void addChange(String operator, String kind) {
         UUID id = UUID.randomUUID();
         add(id, operator, StoreConventions.OTHER_ACT, 0);
+        setExactKind(id, kind);
+    }
+
+    /** Gives an entry a kind that earlier releases do not know. They show the one that it was added with. */
+    void setExactKind(UUID id, String kind) {
         db.update(ACT).set(ACT.EXACT_KIND, kind).where(ACT.ID.eq(id)).execute();
     }
 

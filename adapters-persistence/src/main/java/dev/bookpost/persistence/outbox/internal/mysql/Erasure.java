@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
@@ -73,12 +74,16 @@ final class Erasure {
     /** Emails come first. Locking them waits for a result or bounce that is being written, with its suppression. */
     void run() {
         for (Condition range : ranges) {
-            List<UUID> ids = transactions.call(db -> db.select(EMAIL.ID)
+            eraseFromEmails(db -> db.select(EMAIL.ID)
                     .from(Sql.byKey(db, EMAIL))
                     .where(range, mayMention(db))
                     .fetch(EMAIL.ID));
-            Sql.batches(ids).forEach(batch -> transactions.run(db -> eraseFromEmails(db, batch)));
         }
+        // An operator may have queued a copy since the search.
+        eraseFromEmails(db -> db.select(EMAIL.ID)
+                .from(EMAIL)
+                .where(EMAIL.RECIPIENT.eq(address))
+                .fetch(EMAIL.ID));
         KeyRanges.forEach(transactions, DEDUP.DEDUP_KEY, this::deleteKeysWithoutEmail);
         transactions.run(db -> {
             new Contents(db).deleteUnused();
@@ -90,14 +95,23 @@ final class Erasure {
         KeyRanges.forEach(transactions, SUPPRESSION.RECIPIENT, this::eraseFromReplies);
     }
 
-    private void eraseFromEmails(DSLContext db, List<UUID> ids) {
-        db.select(EMAIL.ID, EMAIL.LANE, EMAIL.RECIPIENT, EMAIL.REFERENCE)
+    private void eraseFromEmails(Function<DSLContext, List<UUID>> query) {
+        Sql.batches(transactions.call(query)).forEach(batch -> transactions.run(db -> eraseFromBatch(db, batch)));
+    }
+
+    private void eraseFromBatch(DSLContext db, List<UUID> ids) {
+        List<EmailRecord> emails = db.select(EMAIL.ID, EMAIL.LANE, EMAIL.RECIPIENT, EMAIL.REFERENCE)
                 .select(TEXTS)
                 .from(Sql.byKey(db, EMAIL))
                 .where(EMAIL.ID.in(ids))
                 .forUpdate()
-                .fetchInto(EMAIL)
-                .forEach(email -> erase(db, email));
+                .fetchInto(EMAIL);
+        new MysqlResendRepository(db)
+                .erase(emails.stream()
+                        .filter(email -> email.getRecipient().equals(address))
+                        .map(EmailRecord::getId)
+                        .toList());
+        emails.forEach(email -> erase(db, email));
     }
 
     private void eraseFromReplies(DSLContext db, Condition range) {

@@ -22,6 +22,7 @@ import dev.bookpost.domain.outbox.MailboxStatus;
 import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
 import dev.bookpost.domain.studio.internal.CallRepository.Change;
 import dev.bookpost.persistence.outbox.internal.JooqCaptures;
 import dev.bookpost.persistence.outbox.internal.KeyRanges;
@@ -106,7 +107,11 @@ record MysqlMailDesk(DSLContext db) implements MailDesk {
 
     @Override
     public List<UUID> withEndedLease() {
-        return db.select(EMAIL.ID).from(Lane.index(db)).where(Lane.SENDING.hasEmail(), Lane.IS_DUE).limit(MOST_COUNTED).fetch(EMAIL.ID);
+        return db.select(EMAIL.ID)
+                .from(Lane.index(db))
+                .where(Lane.SENDING.hasEmail(), Lane.IS_DUE)
+                .limit(MOST_COUNTED)
+                .fetch(EMAIL.ID);
     }
 
     @Override
@@ -234,6 +239,11 @@ record MysqlMailDesk(DSLContext db) implements MailDesk {
     @Override
     public Optional<ProblemRepository> problems() {
         return Optional.of(new MysqlProblems(db));
+    }
+
+    @Override
+    public Optional<ResendRepository> resends() {
+        return Optional.of(new MysqlResendRepository(db));
     }
 
     @Override

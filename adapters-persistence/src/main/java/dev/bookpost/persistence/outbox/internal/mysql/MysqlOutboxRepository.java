@@ -12,6 +12,7 @@ import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.RecipientTally;
 import dev.bookpost.domain.outbox.RelayState;
 import dev.bookpost.domain.outbox.WaitRepository;
+import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
 import dev.bookpost.persistence.outbox.internal.StoreConventions;
 import java.time.Duration;
 import java.time.Instant;
@@ -138,6 +139,11 @@ record MysqlOutboxRepository(DSLContext db, Claims claims) implements OutboxRepo
     @Override
     public Optional<RecipientTally> tally() {
         return Optional.of(MysqlOutboxStore.tally(db));
+    }
+
+    @Override
+    public Optional<ResendRepository> resends() {
+        return Optional.of(new MysqlResendRepository(db));
     }
 
     @Override

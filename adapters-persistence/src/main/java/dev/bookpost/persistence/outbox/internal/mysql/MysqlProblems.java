@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jooq.Condition;
@@ -162,7 +163,7 @@ record MysqlProblems(DSLContext db) implements ProblemRepository {
                         earlier.EMAIL_ID.eq(bounce.EMAIL_ID),
                         earlier.TYPE.ne(BounceType.COMPLAINT.name()),
                         earlier.RECEIVED_AT.lt(bounce.RECEIVED_AT)));
-        return db.select(
+        Function<Condition, List<UndeliveredEmail>> query = isWanted -> db.select(
                         bounce.EMAIL_ID,
                         DSL.field(DSL.select(EMAIL.RECIPIENT).from(EMAIL).where(isItsEmail)),
                         bounce.TYPE.convertFrom(BounceType::valueOf),
@@ -175,10 +176,11 @@ record MysqlProblems(DSLContext db) implements ProblemRepository {
                                 .where(Lane.FINISHED.hasEmail(), isItsEmail)),
                         bounce.RECEIVED_AT)
                 .from(latest)
-                .where(bounce.TYPE.ne(BounceType.COMPLAINT.name()), earlierBounces.eq(0))
+                .where(bounce.TYPE.ne(BounceType.COMPLAINT.name()), earlierBounces.eq(0), isWanted)
                 .orderBy(bounce.RECEIVED_AT.desc())
                 .limit(MailDesk.MOST_COUNTED)
                 .fetch(Records.mapping(UndeliveredEmail::bounced));
+        return new MysqlResendRepository(db).withoutResent(bounce.EMAIL_ID, query);
     }
 
     /** The index has the state but not the reason, so this first finds the times at which any email was discarded. */
@@ -192,17 +194,18 @@ record MysqlProblems(DSLContext db) implements ProblemRepository {
                 .orderBy(at.desc())
                 .limit(MailDesk.MOST_COUNTED)
                 .fetch(at);
-        return times.isEmpty()
-                ? List.of()
-                : db.select(EMAIL.ID, EMAIL.RECIPIENT, EMAIL.NEXT_ATTEMPT_AT)
+        Function<Condition, List<UndeliveredEmail>> query =
+                isWanted -> db.select(EMAIL.ID, EMAIL.RECIPIENT, EMAIL.NEXT_ATTEMPT_AT)
                         .from(Lane.index(db))
                         .where(
                                 Lane.FINISHED.hasEmail(),
                                 EMAIL.NEXT_ATTEMPT_AT.in(times),
-                                EMAIL.REASON.eq(Reason.SUPPRESSED.name()))
+                                EMAIL.REASON.eq(Reason.SUPPRESSED.name()),
+                                isWanted)
                         .orderBy(EMAIL.NEXT_ATTEMPT_AT.desc())
                         .limit(MailDesk.MOST_COUNTED)
                         .fetch(Records.mapping(UndeliveredEmail::suppressed));
+        return times.isEmpty() ? List.of() : new MysqlResendRepository(db).withoutResent(EMAIL.ID, query);
     }
 
     @Override

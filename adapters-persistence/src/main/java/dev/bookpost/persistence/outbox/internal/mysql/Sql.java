@@ -53,7 +53,11 @@ final class Sql {
     private Sql() {}
 
     static Field<Instant> after(Duration delay) {
-        return DSL.field("({0} + {1})", NOW.getDataType(), NOW, DSL.val(TimeUnit.MICROSECONDS.convert(delay)));
+        return plus(NOW, delay);
+    }
+
+    static Field<Instant> plus(Field<Instant> time, Duration delay) {
+        return DSL.field("({0} + {1})", NOW.getDataType(), time, DSL.val(TimeUnit.MICROSECONDS.convert(delay)));
     }
 
     static Field<Instant> ago(Duration time) {
@@ -69,6 +73,12 @@ final class Sql {
     static Field<String> lowerCaseText(DSLContext db, Field<String> binary) {
         return DSL.lower(
                 DSL.field(isH2(db) ? "utf8tostring({0})" : "convert({0} using utf8mb4)", String.class, binary));
+    }
+
+    /** Whether a binary column contains this ASCII text. */
+    static Condition contains(DSLContext db, Field<String> binary, String text) {
+        return DSL.position(DSL.field(isH2(db) ? "utf8tostring({0})" : "{0}", String.class, binary), text)
+                .gt(0);
     }
 
     /** MySQL's driver gives a lock timeout the same SQLSTATE, although that rolls back only one statement. */

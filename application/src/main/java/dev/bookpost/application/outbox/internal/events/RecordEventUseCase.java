@@ -11,6 +11,7 @@ import dev.bookpost.domain.outbox.MailRules;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxStore;
+import dev.bookpost.domain.outbox.OutboxTransactions;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.RejectionCause;
 import dev.bookpost.domain.outbox.Reply;
@@ -36,12 +37,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The email ends at once, under its row's lock, so that claims and settling need no lookup and dead emails no sweep.
  *
+ * @param transactions the dispatcher's, so that an email is finished here as it would be there
  * @param observer hears of the emails that an event has ended
  * @param onDelivered is given the id of an email when its delivery is first recorded
  */
 @NullMarked
 public record RecordEventUseCase(
         OutboxStore store,
+        OutboxTransactions transactions,
         MailRules rules,
         RecordBounceUseCase recordBounce,
         DispatchObserver observer,
@@ -85,7 +88,7 @@ public record RecordEventUseCase(
 
     private void record(TrackingCode code, String provider, DeliveryEvent event) {
         long start = System.nanoTime();
-        Change change = store.call(outbox -> update(outbox, code.emailId(), provider, event));
+        Change change = transactions.call(outbox -> update(outbox, code.emailId(), provider, event));
         if (change.ended() != null) {
             observer.settled(List.of(change.ended()), Duration.ofNanos(System.nanoTime() - start));
         }
@@ -116,6 +119,7 @@ public record RecordEventUseCase(
         }
         Optional<Mail> changed = unfinished.flatMap(
                 mail -> type.isFailure() ? asFailed(mail, event, news) : asSent(mail, provider, event));
+        transactions.beforeSave(outbox, changed.stream().toList());
         outbox.save(changed.stream().toList());
         Mail ended =
                 changed.filter(mail -> isEnded(unfinished.orElseThrow(), mail)).orElse(null);

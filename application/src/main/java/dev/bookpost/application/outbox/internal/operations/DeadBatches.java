@@ -34,7 +34,12 @@ import org.jspecify.annotations.Nullable;
  * @param upToSeq leaves out emails with a higher sequence number
  */
 @NullMarked
-public record DeadBatches(DeadFilter filter, @Nullable Instant enqueuedBefore, boolean isPicked, @Nullable SubjectFilter subject, long upToSeq) {
+public record DeadBatches(
+        DeadFilter filter,
+        @Nullable Instant enqueuedBefore,
+        boolean isPicked,
+        @Nullable SubjectFilter subject,
+        long upToSeq) {
     /** Selects emails by their conditions. */
     public DeadBatches(DeadFilter filter, @Nullable Instant enqueuedBefore) {
         this(filter, enqueuedBefore, false, null, Long.MAX_VALUE);
@@ -102,12 +107,14 @@ public record DeadBatches(DeadFilter filter, @Nullable Instant enqueuedBefore, b
 
     private SequencedMap<UUID, ActionResult> judge(MailDesk desk, List<DeadMail> batch, boolean requeues) {
         SequencedMap<UUID, ActionResult> results = new LinkedHashMap<>();
-        batch.stream().filter(mail -> mail.seq() <= upToSeq).forEach(mail -> results.put(
-                mail.id(),
-                mail.objection()
-                        .filter(any -> requeues)
-                        .map(RequeueRule::resultOf)
-                        .orElse(ActionResult.DONE)));
+        batch.stream()
+                .filter(mail -> mail.seq() <= upToSeq)
+                .forEach(mail -> results.put(
+                        mail.id(),
+                        mail.objection()
+                                .filter(any -> requeues)
+                                .map(RequeueRule::resultOf)
+                                .orElse(ActionResult.DONE)));
         List<UUID> ids = List.copyOf(results.keySet());
         // Resending for another cause must not release a flood.
         if (requeues && !isPicked && filter.reason() != RecipientLimit.REASON) {

@@ -19,7 +19,6 @@ import dev.bookpost.domain.outbox.MailDesk.Filter;
 import dev.bookpost.domain.outbox.MailPreview;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.MailboxStatus;
-import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.ProviderStatus;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.TrackingCode;
@@ -170,9 +169,8 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
                         .isPresent();
     }
 
-    /** The secrets in an application's email can have any form, so they cannot be masked. */
     private boolean isHidden(Mail mail) {
-        return !operator.mayReadContents() && (!operator.isStaff() || MessageContent.isPayloadOf(mail));
+        return !operator.maySee(mail);
     }
 
     /** Returns the newest dead emails. The result is the same for every operator, so callers may share it. */

@@ -1,5 +1,7 @@
 package dev.bookpost.application.outbox.internal.operations;
 
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MessageContent;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -26,5 +28,10 @@ public record Operator(String name, boolean mayChange, boolean mayReadContents, 
         if (!mayChange) {
             throw new NotPermitted();
         }
+    }
+
+    /** Whether they may see these contents. The secrets in an application's email can have any form, so they cannot be masked. */
+    public boolean maySee(Mail email) {
+        return mayReadContents || (isStaff && !MessageContent.isPayloadOf(email));
     }
 }

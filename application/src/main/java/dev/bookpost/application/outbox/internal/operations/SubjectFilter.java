@@ -20,10 +20,12 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record SubjectFilter(String text, MailPreview preview) {
     /** Returns those of the emails that match. */
-    Set<UUID> matching(MailDesk desk, Collection<UUID> ids) {
+    public Set<UUID> matching(MailDesk desk, Collection<UUID> ids) {
         String wanted = fold(text);
         return desk.subjects(ids).entrySet().stream()
-                .filter(stored -> preview.readKeptSubject(stored.getValue()).filter(subject -> fold(subject).contains(wanted)).isPresent())
+                .filter(stored -> preview.readKeptSubject(stored.getValue())
+                        .filter(subject -> fold(subject).contains(wanted))
+                        .isPresent())
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }

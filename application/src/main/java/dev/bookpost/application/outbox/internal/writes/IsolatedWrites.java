@@ -29,7 +29,7 @@ public final class IsolatedWrites {
         COMPLETE,
         /** For a database whose encoding cannot hold a reply. */
         ASCII,
-        /** Leaves out the record of the provider, which only helps to match events and retries. */
+        /** Leaves out the record of the provider, which only helps to match events and retries, and keeps no contents. */
         WITHOUT_DELIVERY,
         WITHOUT_HISTORY,
         DEAD
@@ -71,6 +71,7 @@ public final class IsolatedWrites {
                         reached.accept(mail.id());
                         if (form == Form.COMPLETE || form == Form.ASCII) {
                             saveDelivery.accept(outbox);
+                            transactions.beforeSave(outbox, List.of(mail));
                         }
                         return write(outbox, mail, form, reason);
                     }));

@@ -14,14 +14,24 @@ final class ActionFields {
             List.of("id", "address", "recipient", "reference", "kind", "since", "before", "reason");
 
     private static final Map<String, List<String>> APPLIED = Map.of(
-            "requeue", OF_ONE_EMAIL,
-            "discard", OF_ONE_EMAIL,
-            "requeue-all", List.of("recipient", "reference", "kind", "since", "before", "reason"),
-            "discard-queued", List.of("filter", "upTo", "matched"),
-            "lift-suppression", List.of("address"),
-            "erase", List.of("address"),
-            "pause", List.of(),
-            "resume", List.of());
+            "requeue",
+            OF_ONE_EMAIL,
+            "discard",
+            OF_ONE_EMAIL,
+            "resend",
+            List.of("id"),
+            "requeue-all",
+            List.of("recipient", "reference", "kind", "since", "before", "reason"),
+            "discard-queued",
+            List.of("filter", "upTo", "matched"),
+            "lift-suppression",
+            List.of("address"),
+            "erase",
+            List.of("address"),
+            "pause",
+            List.of(),
+            "resume",
+            List.of());
 
     private ActionFields() {}
 

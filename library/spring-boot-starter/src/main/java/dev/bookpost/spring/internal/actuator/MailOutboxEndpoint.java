@@ -16,6 +16,7 @@ import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.replies.QuotedLinks;
 import dev.bookpost.outbox.JdbcMailOutbox;
 import dev.bookpost.outbox.OutboxActions;
+import dev.bookpost.outbox.ResendResult;
 import java.security.Principal;
 import java.time.Instant;
 import java.util.EnumSet;
@@ -164,6 +165,7 @@ public final class MailOutboxEndpoint {
                 }
                 case "requeue" -> describe(actions.tryRequeue(matching(uuid(id), conditions, address, reason)));
                 case "discard" -> describe(actions.tryDiscard(matching(uuid(id), conditions, address, reason)));
+                case "resend" -> describe(actions.resend(uuid(id)));
                 default -> apply(actions, action, requireNonNullElse(address, ""));
             };
         });
@@ -223,6 +225,12 @@ public final class MailOutboxEndpoint {
         return result == ActionResult.DONE
                 ? Map.of("done", true)
                 : new TreeMap<>(Map.of("done", false, "reason", result));
+    }
+
+    private static Map<String, Object> describe(ResendResult result) {
+        UUID copy = result.id();
+        return new TreeMap<>(
+                copy == null ? Map.of("done", false, "reason", result.outcome()) : Map.of("done", true, "id", copy));
     }
 
     private static void require(boolean condition, String message) {

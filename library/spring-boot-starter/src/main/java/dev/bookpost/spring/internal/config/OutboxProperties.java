@@ -27,6 +27,8 @@ import org.springframework.util.StringUtils;
  * @param lease Time after which another process takes over from one that crashed.
  * @param pollInterval How often to look for due emails.
  * @param retention How long history, deduplication keys and dead emails are kept.
+ * @param keepContents How long a sent email can be read and resent, up to the retention period. By default, an
+ *     application's emails are not kept, and the booking service's are kept for seven days. Zero keeps nothing.
  * @param from Default sender. It is also the envelope sender of all emails, unless mail.smtp.from is set.
  * @param fromName Display name of the default sender.
  * @param url URL of the email provider (ses, resend, postmark, smtp or smtps), instead of spring.mail.host. It is a
@@ -61,6 +63,7 @@ public record OutboxProperties(
         @Nullable Duration lease,
         @Nullable Duration pollInterval,
         @Nullable Duration retention,
+        @Nullable Duration keepContents,
         @Nullable String from,
         @Nullable String fromName,
         @Nullable String url,
@@ -107,6 +110,7 @@ public record OutboxProperties(
         Optional.ofNullable(lease).ifPresent(builder::lease);
         Optional.ofNullable(pollInterval).ifPresent(builder::pollInterval);
         Optional.ofNullable(retention).ifPresent(builder::retention);
+        Optional.ofNullable(keepContents).ifPresent(builder::keepContents);
         if (from != null) {
             set("from", () -> builder.from(from));
         }

@@ -89,15 +89,18 @@ record OptionHeaders(@Nullable Duration defaultExpiry, InstantSource clock) {
             case "reference" -> email.reference(value);
             case "group" -> email.group(value);
             case "dedup-key" -> email.dedupKey(value);
-            case "bulk" -> {
-                require(value.matches("(?i)true|false"), "it must be true or false");
-                if (Boolean.parseBoolean(value)) {
-                    email.bulk();
-                }
-            }
+            case "bulk" -> ifTrue(value, email::bulk);
+            case "sensitive" -> ifTrue(value, email::sensitive);
             default ->
                 throw new IllegalArgumentException(
-                        "the options are Expires-In, Kind, Reference, Group, Dedup-Key and Bulk");
+                        "the options are Expires-In, Kind, Reference, Group, Dedup-Key, Bulk and Sensitive");
+        }
+    }
+
+    private static void ifTrue(String value, Runnable option) {
+        require(value.matches("(?i)true|false"), "it must be true or false");
+        if (Boolean.parseBoolean(value)) {
+            option.run();
         }
     }
 

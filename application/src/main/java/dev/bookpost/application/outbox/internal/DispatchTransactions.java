@@ -1,8 +1,10 @@
 package dev.bookpost.application.outbox.internal;
 
+import dev.bookpost.application.outbox.internal.writes.ContentKeeper;
 import dev.bookpost.domain.outbox.Mail;
 import dev.bookpost.domain.outbox.OutboxRepository;
 import dev.bookpost.domain.outbox.OutboxTransactions;
+import dev.bookpost.domain.outbox.internal.resend.KeepPolicy;
 import dev.bookpost.domain.outbox.internal.rules.RecipientLimit;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,9 +14,16 @@ import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** A dispatcher's transactions, whose claims apply the limit per recipient if there is one. */
+/** A dispatcher's transactions, which apply the limit per recipient and keep contents, if those options are set. */
 @NullMarked
-public record LimitingTransactions(OutboxTransactions store, RecipientLimit limit) implements OutboxTransactions {
+public record DispatchTransactions(OutboxTransactions store, RecipientLimit limit, ContentKeeper keeper)
+        implements OutboxTransactions {
+
+    /** Keeps no contents. */
+    public DispatchTransactions(OutboxTransactions store, RecipientLimit limit) {
+        this(store, limit, new ContentKeeper(KeepPolicy.NOTHING, System::nanoTime));
+    }
+
     @Override
     public <R> R call(Function<OutboxRepository, R> work) {
         return store.call(work);
@@ -28,5 +37,10 @@ public record LimitingTransactions(OutboxTransactions store, RecipientLimit limi
     @Override
     public List<Mail> screen(OutboxRepository outbox, List<Mail> locked) {
         return limit.max() == null ? locked : limit.apply(locked, outbox.tally().orElseThrow());
+    }
+
+    @Override
+    public void beforeSave(OutboxRepository outbox, List<Mail> emails) {
+        keeper.keep(outbox, emails);
     }
 }

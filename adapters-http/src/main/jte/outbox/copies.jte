@@ -1,0 +1,39 @@
+@import dev.bookpost.http.outbox.internal.EmailPage
+@param EmailPage shown
+!{var visit = shown.visit();}
+!{var words = visit.words();}
+!{var resend = shown.resend();}
+!{var related = resend.related();}
+!{var later = related.later();}
+@if(related.originalId() != null)
+  <p>${words.text("resend.isCopy")} <a href="${visit.link("/mails")}/${related.originalId().toString()}">${words.text("resend.original")}</a></p>
+@endif
+@for(var copy : related.copies())
+  <p class="line"><a href="${visit.link("/mails")}/${copy.id().toString()}">${words.text("resend.copy", copy.recipient(), words.recent(copy.enqueuedAt()))}</a>@template.outbox.state(words = words, email = shown.statusOf(copy))</p>
+@endfor
+@if(later != null && (resend.offersCopy() || related.blocksRequeue()))
+  <div class="panel wait stack tight">
+    <p>${words.text(resend.offersCopy() ? "resend.later" : "objection.SUPERSEDED.one")}</p>
+    <p class="line"><a href="${visit.link("/mails")}/${later.id().toString()}">${words.text("resend.later.email", words.title(later.kind()), later.recipient())}</a>@template.outbox.state(words = words, email = shown.statusOf(later))</p>
+  </div>
+@endif
+@if(visit.mayChange() && resend.whyNoContents() == null)
+  @if(resend.refusal() == null)
+    <form method="post">@template.outbox.hidden(visit = visit)@template.outbox.searchfields(visit = visit)
+      <button name="do" value="copy">${words.text("resend.button")}</button>
+    </form>
+  @elseif(shown.email().mail().finishedAt() != null || related.blocksRequeue())
+    <p class="soft">${words.text(resend.refusal().textKey())}</p>
+  @endif
+  @if(resend.takesAddress())
+    <details><summary class="plain">${words.text("resend.elsewhere")}</summary>
+      <form class="stack tight" method="post">@template.outbox.hidden(visit = visit)@template.outbox.searchfields(visit = visit)
+        <div class="filters">
+          <div class="field main"><label for="address">${words.text("console.address")}</label><input id="address" name="address" type="email" maxlength="254" autocomplete="off" required></div>
+          <button name="do" value="copy">${words.text("relay.send")}</button>
+        </div>
+        <p class="soft small">${words.text("resend.elsewhere.warning")}</p>
+      </form>
+    </details>
+  @endif
+@endif

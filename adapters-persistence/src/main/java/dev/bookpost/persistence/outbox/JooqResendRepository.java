@@ -1,0 +1,170 @@
+package dev.bookpost.persistence.outbox;
+
+import static dev.bookpost.persistence.generated.Tables.EMAIL;
+import static dev.bookpost.persistence.generated.Tables.EMAIL_BOUNCE;
+import static dev.bookpost.persistence.generated.Tables.EMAIL_COPY;
+import static dev.bookpost.persistence.generated.Tables.EMAIL_HISTORY;
+import static dev.bookpost.persistence.generated.Tables.EMAIL_KEPT;
+import static dev.bookpost.persistence.generated.Tables.EMAIL_OUTBOX;
+import static dev.bookpost.persistence.generated.Tables.EMAIL_SUPPRESSION;
+import static dev.bookpost.persistence.generated.Tables.OUTBOX_ACT;
+
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.resend.KeepPolicy;
+import dev.bookpost.domain.outbox.internal.resend.StoredContents;
+import dev.bookpost.persistence.generated.tables.records.OutboxActRecord;
+import dev.bookpost.persistence.outbox.internal.resend.CopyPayload;
+import dev.bookpost.persistence.outbox.internal.resend.ResendTables;
+import dev.bookpost.persistence.outbox.internal.resend.SqlResendRepository;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.JSONB;
+import org.jooq.Records;
+import org.jooq.impl.DSL;
+import org.jooq.impl.SQLDataType;
+import org.jspecify.annotations.NullMarked;
+
+/** Keeps contents and queues copies in PostgreSQL. */
+@NullMarked
+final class JooqResendRepository extends SqlResendRepository {
+
+    /** By the time at which our transaction began, an email that was enqueued since would seem not to be due yet. */
+    private static final Field<Instant> NOW = DSL.field("statement_timestamp()", SQLDataType.INSTANT);
+
+    private static final Condition IS_QUEUED =
+            EMAIL.STATE.in(Stream.of(MailState.PENDING, MailState.SENDING, MailState.PUBLISHED)
+                    .map(state -> DSL.inline(state.name()))
+                    .toList());
+
+    private static final ResendTables TABLES = new ResendTables(
+            new ResendTables.Emails(
+                    EMAIL.ID,
+                    EMAIL.SEQ,
+                    EMAIL.RECIPIENT,
+                    EMAIL.GROUP_KEY,
+                    EMAIL.REASON,
+                    EMAIL.DUE_AT,
+                    IS_QUEUED,
+                    IS_QUEUED.not()),
+            new ResendTables.Kept(
+                    EMAIL_KEPT.EMAIL_ID,
+                    EMAIL_KEPT.PERIOD_MILLIS,
+                    EMAIL_KEPT.KEEP_UNTIL,
+                    EMAIL_KEPT.OMITTED,
+                    DSL.condition(EMAIL_KEPT.FROM_APPLICATION),
+                    new ResendTables.Contents(
+                            text(EMAIL_KEPT.PAYLOAD, "own"),
+                            text(EMAIL_KEPT.SHARED_PAYLOAD, "shared"),
+                            EMAIL_KEPT.VERSION,
+                            EMAIL_KEPT.BULK,
+                            EMAIL_KEPT.EXPIRES_AT)),
+            new ResendTables.Links(
+                    EMAIL_COPY.COPY_ID,
+                    EMAIL_COPY.ORIGINAL_ID,
+                    EMAIL_COPY.FIRST_ID,
+                    EMAIL_COPY.FIRST_SEQ,
+                    EMAIL_COPY.COPIED_AT),
+            new ResendTables.Bounces(EMAIL_BOUNCE.EMAIL_ID, EMAIL_BOUNCE.TYPE),
+            EMAIL_SUPPRESSION.RECIPIENT,
+            NOW);
+
+    private final DSLContext db;
+
+    JooqResendRepository(DSLContext db) {
+        super(db, TABLES);
+        this.db = db;
+    }
+
+    private static Field<String> text(Field<JSONB> json, String alias) {
+        return json.cast(SQLDataType.VARCHAR).as(alias);
+    }
+
+    @Override
+    protected void insertKept(List<UUID> ids, KeepPolicy policy) {
+        KeptInserts.insert(db, ids, policy);
+    }
+
+    @Override
+    protected Field<Instant> keptAtPlus(Duration period) {
+        return KeptInserts.plusMillis(EMAIL_KEPT.KEPT_AT, DSL.val(period.toMillis()));
+    }
+
+    @Override
+    protected Optional<StoredContents> contentsOfDead(UUID id) {
+        return db.select(
+                        text(SharedContents.PAYLOAD, "whole"),
+                        EMAIL_OUTBOX.VERSION,
+                        EMAIL_OUTBOX.BULK,
+                        EMAIL_OUTBOX.EXPIRES_AT)
+                .from(EMAIL_OUTBOX)
+                .where(EMAIL_OUTBOX.ID.eq(id))
+                .fetchOptional(Records.mapping(StoredContents::new));
+    }
+
+    @Override
+    public Set<UUID> lock(Collection<UUID> ids) {
+        Set<UUID> locked = new HashSet<>(db.select(EMAIL_OUTBOX.ID)
+                .from(EMAIL_OUTBOX)
+                .where(EMAIL_OUTBOX.ID.in(ids))
+                .and(EMAIL_OUTBOX.DEAD)
+                .orderBy(EMAIL_OUTBOX.ID)
+                .forUpdate()
+                .fetch(EMAIL_OUTBOX.ID));
+        locked.addAll(db.select(EMAIL_HISTORY.ID)
+                .from(EMAIL_HISTORY)
+                .where(EMAIL_HISTORY.ID.in(ids))
+                .orderBy(EMAIL_HISTORY.ID)
+                .forUpdate()
+                .fetch(EMAIL_HISTORY.ID));
+        return locked;
+    }
+
+    @Override
+    public UUID addCopy(NewCopy copy) {
+        TrackedMail original = copy.original();
+        UUID id = UUID.randomUUID();
+        db.insertInto(EMAIL_OUTBOX)
+                .set(EMAIL_OUTBOX.ID, id)
+                .set(EMAIL_OUTBOX.KIND, original.kind())
+                .set(EMAIL_OUTBOX.VERSION, copy.contents().version())
+                .set(EMAIL_OUTBOX.REFERENCE, original.reference())
+                .set(EMAIL_OUTBOX.REFERENCE_TEXT, original.referenceText())
+                .set(EMAIL_OUTBOX.GROUP_KEY, copy.group())
+                .set(EMAIL_OUTBOX.RECIPIENT, copy.recipient())
+                .set(EMAIL_OUTBOX.LOCALE, original.locale().toLanguageTag())
+                .set(
+                        EMAIL_OUTBOX.PAYLOAD,
+                        DSL.val(CopyPayload.of(copy).merged()).cast(SQLDataType.JSONB))
+                .set(EMAIL_OUTBOX.SUBJECT, copy.keptSubject())
+                .set(EMAIL_OUTBOX.BULK, copy.contents().bulk())
+                .set(EMAIL_OUTBOX.EXPIRES_AT, copy.contents().expiresAt())
+                .execute();
+        if (original.state() == MailState.DEAD) {
+            History.receive(db, EMAIL_OUTBOX.ID.eq(original.id()), MailState.DISCARDED, Reason.OPERATOR);
+        }
+        return id;
+    }
+
+    @Override
+    public void log(UUID action, String operator, String kind, int emails) {
+        db.insertInto(OUTBOX_ACT)
+                .set(new OutboxActRecord(action, null, operator, MailDesk.Act.Kind.REQUEUED.name(), emails, kind))
+                .onConflict(OUTBOX_ACT.ID)
+                .doUpdate()
+                .set(OUTBOX_ACT.MAILS, OUTBOX_ACT.MAILS.plus(emails))
+                .execute();
+    }
+}

@@ -1,0 +1,181 @@
+package dev.bookpost.persistence.outbox.internal.mysql;
+
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.BOUNCE;
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.CONTENT;
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.COPY;
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.EMAIL;
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.KEPT;
+import static dev.bookpost.persistence.outbox.internal.mysql.generated.Tables.SUPPRESSION;
+
+import dev.bookpost.domain.outbox.ClaimLimits;
+import dev.bookpost.domain.outbox.EncodedEmail;
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.resend.KeepPolicy;
+import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
+import dev.bookpost.domain.outbox.internal.resend.StoredContents;
+import dev.bookpost.persistence.outbox.internal.resend.CopyPayload;
+import dev.bookpost.persistence.outbox.internal.resend.ResendTables;
+import dev.bookpost.persistence.outbox.internal.resend.SqlResendRepository;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.NullMarked;
+
+/** Keeps contents and queues copies in MySQL, MariaDB and H2, where all emails are an application's. */
+@NullMarked
+final class MysqlResendRepository extends SqlResendRepository {
+
+    private static final ResendTables TABLES = new ResendTables(
+            new ResendTables.Emails(
+                    EMAIL.ID,
+                    EMAIL.SEQ,
+                    EMAIL.RECIPIENT,
+                    EMAIL.GROUP_KEY,
+                    EMAIL.REASON,
+                    EMAIL.DUE_AT,
+                    EMAIL.HOLDS_GROUP.eq(true),
+                    EMAIL.HOLDS_GROUP.eq(false)),
+            new ResendTables.Kept(
+                    KEPT.EMAIL_ID,
+                    KEPT.PERIOD_MILLIS,
+                    KEPT.KEEP_UNTIL,
+                    KEPT.OMITTED,
+                    DSL.trueCondition(),
+                    new ResendTables.Contents(
+                            KEPT.PAYLOAD, KEPT.SHARED_PAYLOAD, KEPT.VERSION, KEPT.BULK, KEPT.EXPIRES_AT)),
+            new ResendTables.Links(COPY.COPY_ID, COPY.ORIGINAL_ID, COPY.FIRST_ID, COPY.FIRST_SEQ, COPY.COPIED_AT),
+            new ResendTables.Bounces(BOUNCE.EMAIL_ID, BOUNCE.TYPE),
+            SUPPRESSION.RECIPIENT,
+            Sql.NOW);
+
+    private static final Field<String> SHARED_PAYLOAD =
+            DSL.field(DSL.select(CONTENT.PAYLOAD).from(CONTENT).where(CONTENT.ID.eq(EMAIL.CONTENT_ID)));
+
+    /** The envelope is always in the email's own row. Quotes inside strings are escaped, so this matches only a key. */
+    private static final String SENSITIVE = "\"sensitive\":true";
+
+    private final DSLContext db;
+
+    MysqlResendRepository(DSLContext db) {
+        super(db, TABLES);
+        this.db = db;
+    }
+
+    @Override
+    protected void insertKept(List<UUID> ids, KeepPolicy policy) {
+        Field<String> omitted = DSL.when(
+                        EMAIL.PAYLOAD_BYTES.gt(KeepPolicy.MAX_BYTES), DSL.inline(ResendRefusal.TOO_LARGE.name()))
+                .when(Sql.contains(db, EMAIL.PAYLOAD, SENSITIVE), DSL.inline(ResendRefusal.SENSITIVE.name()))
+                .when(EMAIL.EXPIRES_AT.le(Sql.NOW), DSL.inline(ResendRefusal.EXPIRED.name()));
+        Condition isKept = omitted.isNull();
+        Field<Instant> end = Sql.after(policy.applicationPeriod());
+        db.insertInto(
+                        KEPT,
+                        KEPT.EMAIL_ID,
+                        KEPT.VERSION,
+                        KEPT.BULK,
+                        KEPT.EXPIRES_AT,
+                        KEPT.KEPT_AT,
+                        KEPT.PERIOD_MILLIS,
+                        KEPT.KEEP_UNTIL,
+                        KEPT.OMITTED,
+                        KEPT.PAYLOAD,
+                        KEPT.SHARED_PAYLOAD)
+                .select(DSL.select(
+                                EMAIL.ID,
+                                EMAIL.VERSION,
+                                EMAIL.BULK,
+                                EMAIL.EXPIRES_AT,
+                                Sql.NOW,
+                                DSL.val(policy.applicationPeriod().toMillis()),
+                                DSL.when(EMAIL.EXPIRES_AT.lt(end).and(isKept), EMAIL.EXPIRES_AT)
+                                        .else_(end),
+                                omitted,
+                                DSL.when(isKept, EMAIL.PAYLOAD),
+                                DSL.when(EMAIL.CONTENT_ID.isNotNull().and(isKept), SHARED_PAYLOAD))
+                        .from(Sql.byKey(db, EMAIL))
+                        .where(EMAIL.ID.in(ids)))
+                .execute();
+    }
+
+    @Override
+    protected Field<Instant> keptAtPlus(Duration period) {
+        return Sql.plus(KEPT.KEPT_AT, period);
+    }
+
+    @Override
+    protected Optional<StoredContents> contentsOfDead(UUID id) {
+        ResendTables.Contents contents = new ResendTables.Contents(
+                EMAIL.PAYLOAD, SHARED_PAYLOAD.as("shared_payload"), EMAIL.VERSION, EMAIL.BULK, EMAIL.EXPIRES_AT);
+        return db.select(contents.columns())
+                .from(EMAIL)
+                .where(EMAIL.ID.eq(id), Lane.IS_UNFINISHED)
+                .fetchOptional(contents::read);
+    }
+
+    @Override
+    public Set<UUID> lock(Collection<UUID> ids) {
+        return Set.copyOf(Sql.lock(
+                db,
+                EMAIL.ID,
+                ids.stream().sorted().toList(),
+                Lane.DEAD.hasEmail().or(Lane.FINISHED.hasEmail())));
+    }
+
+    @Override
+    public UUID addCopy(NewCopy copy) {
+        TrackedMail original = copy.original();
+        UUID id = RowIds.next();
+        CopyPayload payload = CopyPayload.of(copy);
+        String contents = Contents.encode(payload.contents());
+        String envelope = Contents.encode(payload.envelopeJson());
+        int bytes = contents.length() + envelope.length();
+        boolean isLarge = bytes > ClaimLimits.SMALL_BYTES;
+        if (isLarge) {
+            new Contents(db).insert(id, null, contents);
+        }
+        db.insertInto(EMAIL)
+                .set(EMAIL.ID, id)
+                .set(EMAIL.KIND, original.kind())
+                .set(EMAIL.VERSION, copy.contents().version())
+                .set(EMAIL.REFERENCE, original.reference())
+                .set(EMAIL.REFERENCE_TEXT, original.referenceText())
+                .set(EMAIL.GROUP_KEY, copy.group())
+                .set(EMAIL.RECIPIENT, copy.recipient())
+                .set(EMAIL.BULK, copy.contents().bulk())
+                .set(EMAIL.PAYLOAD, isLarge ? envelope : EncodedEmail.merge(contents, envelope))
+                .set(EMAIL.CONTENT_ID, isLarge ? id : null)
+                .set(EMAIL.PAYLOAD_BYTES, bytes)
+                .set(EMAIL.TRACKING_ID, UUID.randomUUID())
+                .set(EMAIL.ENQUEUED_AT, Sql.NOW)
+                .set(EMAIL.DUE_AT, Sql.NOW)
+                .set(EMAIL.NEXT_ATTEMPT_AT, Sql.NOW)
+                .set(EMAIL.EXPIRES_AT, copy.contents().expiresAt())
+                .set(EMAIL.STATE, MailState.PENDING.name())
+                .set(EMAIL.LOG, "[]")
+                .set(EMAIL.SUBJECT, copy.keptSubject())
+                .execute();
+        if (original.state() == MailState.DEAD) {
+            new EmailWrites(db).discard(List.of(original.id()), Reason.OPERATOR);
+        }
+        return id;
+    }
+
+    @Override
+    public void log(UUID action, String operator, String kind, int emails) {
+        Acts acts = new Acts(db);
+        acts.add(action, operator, MailDesk.Act.Kind.REQUEUED, emails);
+        acts.setExactKind(action, kind);
+    }
+}

@@ -1,0 +1,93 @@
+package dev.bookpost.persistence.outbox.internal.resend;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.bookpost.domain.outbox.EncodedEmail;
+import dev.bookpost.domain.outbox.internal.resend.StoredContents;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.jooq.Condition;
+import org.jooq.Field;
+import org.jooq.Record;
+import org.jooq.Table;
+import org.jooq.TableField;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * One store's columns, for the queries that are the same on every database.
+ *
+ * @param suppressed the addresses in the table of suppressions
+ * @param now the database's clock
+ */
+@NullMarked
+public record ResendTables(
+        Emails emails, Kept kept, Links links, Bounces bounces, TableField<?, String> suppressed, Field<Instant> now) {
+
+    /**
+     * All queued and finished emails.
+     *
+     * @param holdsGroup whether a grouped email is queued, in a form that an index serves
+     * @param hasLeftGroup the opposite
+     */
+    public record Emails(
+            TableField<?, UUID> id,
+            Field<Long> seq,
+            Field<String> recipient,
+            Field<String> group,
+            Field<String> reason,
+            Field<Instant> dueAt,
+            Condition holdsGroup,
+            Condition hasLeftGroup) {}
+
+    /**
+     * The kept contents.
+     *
+     * @param isFromApplication false for the booking service's own emails
+     */
+    public record Kept(
+            TableField<?, UUID> id,
+            Field<Long> periodMillis,
+            Field<Instant> until,
+            Field<String> omitted,
+            Condition isFromApplication,
+            Contents contents) {}
+
+    /** The columns of a dead or a kept email that make up its {@link StoredContents}. */
+    public record Contents(
+            Field<String> payload,
+            Field<String> sharedPayload,
+            Field<Integer> version,
+            Field<Boolean> bulk,
+            Field<Instant> expiresAt) {
+
+        public List<Field<?>> columns() {
+            return List.of(payload, sharedPayload, version, bulk, expiresAt);
+        }
+
+        /** Takes a row that has the {@link #columns}. */
+        public StoredContents read(Record row) {
+            String shared = row.get(sharedPayload);
+            return new StoredContents(
+                    shared == null ? row.get(payload) : EncodedEmail.merge(shared, row.get(payload)),
+                    row.get(version),
+                    row.get(bulk),
+                    row.get(expiresAt));
+        }
+    }
+
+    /** The links from copies to their originals. */
+    public record Links(
+            TableField<?, UUID> copyId,
+            Field<UUID> originalId,
+            Field<UUID> firstId,
+            Field<Long> firstSeq,
+            Field<Instant> copiedAt) {}
+
+    /** Bounces and complaints. */
+    public record Bounces(TableField<?, UUID> emailId, Field<String> type) {}
+
+    static Table<?> tableOf(TableField<?, ?> column) {
+        return requireNonNull(column.getTable());
+    }
+}

@@ -1,0 +1,67 @@
+package dev.bookpost.persistence.outbox.internal.resend;
+
+import static java.util.Objects.requireNonNullElse;
+
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import org.jooq.DSLContext;
+import org.jooq.exception.DataAccessException;
+import org.jspecify.annotations.NullMarked;
+
+/** Runs statements whose failure must not end the transaction around them. */
+@NullMarked
+final class Savepoints {
+
+    /** A missing privilege or table, on PostgreSQL and H2. */
+    private static final Set<String> DENIED_STATES = Set.of("42501", "42P01", "42S02", "90096");
+
+    /** MySQL's errors for a missing privilege on a table and on a column. */
+    private static final Set<Integer> DENIED_CODES = Set.of(1142, 1143);
+
+    private Savepoints() {}
+
+    /** Undoes the work if it fails, and returns the error. It throws only if the whole transaction is lost, as in a deadlock on MySQL. */
+    static Optional<DataAccessException> attempt(DSLContext db, Runnable work) {
+        db.execute("savepoint bookpost_kept");
+        try {
+            work.run();
+            return Optional.empty();
+        } catch (DataAccessException failure) {
+            try {
+                db.execute("rollback to savepoint bookpost_kept");
+            } catch (DataAccessException lost) {
+                failure.addSuppressed(lost);
+                throw failure;
+            }
+            return Optional.of(failure);
+        }
+    }
+
+    /** Returns the work's result, or false if the database user may not do it. */
+    static boolean ifPermitted(DSLContext db, BooleanSupplier work) {
+        AtomicBoolean result = new AtomicBoolean();
+        attempt(db, () -> result.set(work.getAsBoolean()))
+                .filter(failure -> !isDenied(failure))
+                .ifPresent(failure -> {
+                    throw failure;
+                });
+        return result.get();
+    }
+
+    static boolean isDenied(DataAccessException failure) {
+        return failure.getCause() instanceof SQLException cause
+                && (DENIED_STATES.contains(String.valueOf(cause.getSQLState()))
+                        || DENIED_CODES.contains(cause.getErrorCode()));
+    }
+
+    /** Returns the first line of the database's message. Later lines can quote the row, and with it the email. */
+    static String describe(DataAccessException failure) {
+        return String.valueOf(requireNonNullElse(failure.getCause(), failure).getMessage())
+                .lines()
+                .findFirst()
+                .orElse("");
+    }
+}

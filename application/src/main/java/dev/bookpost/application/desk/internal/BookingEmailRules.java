@@ -1,0 +1,156 @@
+package dev.bookpost.application.desk.internal;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.bookpost.application.outbox.internal.resend.ServiceEmails;
+import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.BookingMails;
+import dev.bookpost.domain.booking.BookingRepository;
+import dev.bookpost.domain.booking.BookingState.Status;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.notice.Notice;
+import dev.bookpost.domain.notice.internal.SummaryNotice;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
+import dev.bookpost.domain.studio.StudioRepositories;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
+
+/** Lets one of the studio's emails be resent only to its member's current address, and only while what it says is true. */
+@NullMarked
+record BookingEmailRules(Transaction tx) implements ServiceEmails {
+
+    /** The kinds whose payload has the booking's status and time. */
+    static final Set<String> OF_ONE_BOOKING = Set.of(
+            BookingMails.RECEIVED,
+            BookingMails.CONFIRMED,
+            BookingMails.CHANGED,
+            BookingMails.FAILED,
+            BookingMails.CANCELLED);
+
+    /** The notices about the dates of a series, with the status that each reports. */
+    static final Map<String, Status> OF_SERIES = Map.of(
+            Notice.SERIES_REQUESTED,
+            Status.PENDING,
+            Notice.SERIES_BOOKED,
+            Status.CONFIRMED,
+            Notice.SERIES_CANCELLED,
+            Status.CANCELLED,
+            SummaryNotice.SERIES_FAILED,
+            Status.FAILED);
+
+    /** The notices that report the status of one booking. */
+    static final Map<String, Status> OTHER_NOTICES =
+            Map.of(Notice.WAITLIST_OFFER, Status.PENDING, SummaryNotice.CANCELLATION_EXCUSED, Status.CANCELLED);
+
+    private static boolean canCheck(String kind) {
+        return OF_ONE_BOOKING.contains(kind) || OF_SERIES.containsKey(kind) || OTHER_NOTICES.containsKey(kind);
+    }
+
+    /** Whatever changes a booking or an address holds its member's lock. */
+    @Override
+    public void lock(List<TrackedMail> emails) {
+        emails.stream()
+                .filter(email -> canCheck(email.kind()))
+                .map(TrackedMail::reference)
+                .distinct()
+                .flatMap(id -> tx.bookings().find(id).stream())
+                .map(Booking::memberId)
+                .distinct()
+                .sorted()
+                .forEachOrdered(tx.members()::lock);
+    }
+
+    @Override
+    public String recipientOf(Mail email) {
+        ResendRefusal.UNVERIFIABLE.throwIf(!canCheck(email.kind()));
+        Booking booking = tx.bookings().find(email.reference()).orElseThrow(ResendRefusal.UNVERIFIABLE::exception);
+        Member member = tx.members().findUnlessErased(booking.memberId()).orElseThrow(ResendRefusal.ERASED::exception);
+        ResendRefusal.OUTDATED.throwIf(!isStillTrue(email, booking));
+        ResendRefusal.NOT_MEMBERS_ADDRESS.throwIf(!member.hasEmail());
+        return member.email().value();
+    }
+
+    private boolean isStillTrue(Mail email, Booking booking) {
+        Predicate<Booking> isThatBooking = other -> other.id().equals(booking.id());
+        if (OF_ONE_BOOKING.contains(email.kind())) {
+            BookingMails.Contents said = parse(email, BookingMails.Contents.class);
+            // A dead email can have a link that confirms the address that it was written to.
+            ResendRefusal.UNVERIFIABLE.throwIf(said.token() != null);
+            Status status = said.state().status();
+            // A new place or teacher raises the revision, and calendars would ignore the old entry.
+            boolean hasOldDetails = status == Status.CONFIRMED && said.revision() != booking.revision();
+            return !hasOldDetails && allHave(status, List.of(said.slot()), booking, isThatBooking);
+        }
+        Status ofSeries = OF_SERIES.get(email.kind());
+        return ofSeries == null
+                ? allHave(
+                        requireNonNull(OTHER_NOTICES.get(email.kind())),
+                        timesIn(email),
+                        booking,
+                        isThatBooking.and(other ->
+                                other.details().offered() || !email.kind().equals(Notice.WAITLIST_OFFER)))
+                : allHave(
+                        ofSeries,
+                        timesIn(email),
+                        booking,
+                        other -> Objects.equals(
+                                other.details().seriesId(), booking.details().seriesId()));
+    }
+
+    /** Whether, at each time, one of the described bookings has this status. They have the member and resource of the first. */
+    private boolean allHave(Status status, List<Slot> times, Booking first, Predicate<Booking> isDescribed) {
+        Resource resource = tx.resources().get(first.resourceId());
+        Instant from =
+                times.stream().map(Slot::start).min(Comparator.naturalOrder()).orElseThrow();
+        Set<Booking> own = tx.bookings()
+                .withMembers(new BookingRepository.Filter(null, resource.id(), first.memberId(), from, null))
+                .keySet();
+        return times.stream()
+                .allMatch(time -> own.stream()
+                        .filter(isDescribed)
+                        .anyMatch(each -> each.slot().equals(time)
+                                && each.state().status() == status
+                                && !wouldMislead(each, resource, own)));
+    }
+
+    /** A booking stays confirmed when its class is called off, and stays cancelled when the member books that time again. */
+    private static boolean wouldMislead(Booking booking, Resource resource, Set<Booking> own) {
+        return booking.state().isLive()
+                ? resource.isCalledOff(booking.slot())
+                : own.stream()
+                        .anyMatch(other -> other.state().isLive()
+                                && other.slot().equals(booking.slot())
+                                && !other.state()
+                                        .fixedAt()
+                                        .isBefore(booking.state().fixedAt()));
+    }
+
+    /** Returns the times that a notice is about. */
+    List<Slot> timesIn(Mail email) {
+        boolean isSummary = email.kind().equals(SummaryNotice.SERIES_FAILED)
+                || email.kind().equals(SummaryNotice.CANCELLATION_EXCUSED);
+        return (isSummary ? parse(email, SummaryNotice.class).notice() : parse(email, Notice.class)).slots();
+    }
+
+    private <T> T parse(Mail email, Class<T> type) {
+        return tx.outbox().parse(email, type).orElseThrow(ResendRefusal.UNVERIFIABLE::exception);
+    }
+
+    @Override
+    public void onCopied(Mail email, Set<UUID> earlierIds, UUID copyId) {
+        UUID memberId = tx.bookings().find(email.reference()).orElseThrow().memberId();
+        StudioRepositories.of(tx).calls().ifPresent(calls -> calls.followCopy(memberId, earlierIds, copyId));
+    }
+}

@@ -1,0 +1,87 @@
+package dev.bookpost.application.outbox.internal.resend;
+
+import dev.bookpost.domain.outbox.EmailQuery;
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
+import dev.bookpost.domain.outbox.internal.resend.ResendRepository.Link;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An email, and where it comes from. If it is a copy, its place in a group is that of the first email, which the application enqueued.
+ *
+ * @param group the first email's. A copy may have been given another
+ * @param links of all copies that descend from the first email, oldest first
+ */
+@NullMarked
+record Lineage(
+        TrackedMail email,
+        UUID firstId,
+        long firstSeq,
+        @Nullable String group,
+        List<Link> links) {
+
+    UUID id() {
+        return email.id();
+    }
+
+    /** Returns the copies that were made of this very email. */
+    List<UUID> copyIds() {
+        return links.stream()
+                .filter(link -> link.originalId().equals(id()))
+                .map(Link::copyId)
+                .toList();
+    }
+
+    /** Returns the email that this one was copied from, if it is a copy. */
+    Optional<UUID> originalId() {
+        return links.stream()
+                .filter(link -> link.copyId().equals(id()))
+                .map(Link::originalId)
+                .findAny();
+    }
+
+    /** Returns the first email and all its copies. */
+    Set<UUID> familyIds() {
+        return Stream.concat(Stream.of(firstId), links.stream().map(Link::copyId))
+                .collect(Collectors.toSet());
+    }
+
+    /** Reads those of the emails that exist, newest first. */
+    static List<Lineage> load(MailDesk desk, ResendRepository store, Collection<UUID> ids) {
+        Map<UUID, Link> ownLinks =
+                store.linksOfCopies(ids).stream().collect(Collectors.toMap(Link::copyId, link -> link));
+        Set<UUID> withFirsts = new HashSet<>(ids);
+        ownLinks.values().forEach(link -> withFirsts.add(link.firstId()));
+        Map<UUID, List<Link>> families =
+                store.linksFrom(withFirsts).stream().collect(Collectors.groupingBy(Link::firstId));
+        Map<UUID, TrackedMail> emails = new LinkedHashMap<>();
+        ResendSelection.find(desk, EmailQuery.of(MailDesk.Filter.ANY), withFirsts)
+                .forEach(email -> emails.put(email.id(), email));
+        Set<UUID> wanted = Set.copyOf(ids);
+        return emails.values().stream()
+                .filter(email -> wanted.contains(email.id()))
+                .map(email -> {
+                    Link link = ownLinks.get(email.id());
+                    UUID firstId = link == null ? email.id() : link.firstId();
+                    return new Lineage(
+                            email,
+                            firstId,
+                            link == null ? email.seq() : link.firstSeq(),
+                            emails.getOrDefault(firstId, email).group(),
+                            families.getOrDefault(firstId, List.of()));
+                })
+                .toList();
+    }
+}

@@ -1,0 +1,115 @@
+package dev.bookpost.application.outbox.internal.resend;
+
+import dev.bookpost.application.outbox.internal.operations.Operator;
+import dev.bookpost.domain.outbox.Mail;
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.MailState;
+import dev.bookpost.domain.outbox.MessageContent;
+import dev.bookpost.domain.outbox.TrackedMail;
+import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
+import dev.bookpost.domain.outbox.internal.resend.ResendRefusedException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an email's page says about its contents and copies.
+ *
+ * @param whyNoContents null if the email is dead or its contents are kept
+ * @param hidesContents whether it has contents that this operator may not see
+ * @param refusal why no copy can go to its own recipient, or null
+ * @param takesAddress whether this operator can send a copy to another address
+ */
+@NullMarked
+public record ResendInfo(
+        @Nullable ResendRefusal whyNoContents,
+        boolean hidesContents,
+        @Nullable ResendRefusal refusal,
+        boolean takesAddress,
+        Related related) {
+
+    /**
+     * The emails that the page links to.
+     *
+     * @param copies the newest few, newest first
+     * @param later the newest email that follows it in its group
+     * @param blocksRequeue whether that is why this dead email cannot be requeued
+     */
+    public record Related(
+            @Nullable UUID originalId,
+            List<TrackedMail> copies,
+            @Nullable TrackedMail later,
+            boolean blocksRequeue) {
+        static final Related NONE = new Related(null, List.of(), null, false);
+    }
+
+    private static final int MOST_READ = 20;
+
+    static ResendInfo withoutContents(ResendRefusal why, Related related) {
+        return new ResendInfo(why, false, why, false, related);
+    }
+
+    static ResendInfo read(Copier copier, UUID id, Operator operator) {
+        Lineage lineage = copier.load(id);
+        Related related = related(copier, lineage);
+        Mail email;
+        try {
+            email = copier.read(lineage.email());
+        } catch (ResendRefusedException e) {
+            return withoutContents(e.reason(), related);
+        }
+        ResendRefusal refusal = refusalOf(copier, lineage);
+        boolean takesAddress = operator.mayReadContents()
+                && MessageContent.isPayloadOf(email)
+                && (refusal == null || refusal == ResendRefusal.SUPPRESSED);
+        return new ResendInfo(null, !operator.maySee(email), refusal, takesAddress, related);
+    }
+
+    private static @Nullable ResendRefusal refusalOf(Copier copier, Lineage lineage) {
+        try {
+            copier.check(lineage, null);
+            return null;
+        } catch (ResendRefusedException e) {
+            return e.reason();
+        }
+    }
+
+    private static Related related(Copier copier, Lineage lineage) {
+        TrackedMail email = lineage.email();
+        boolean blocksRequeue = email.state() == MailState.DEAD
+                && copier
+                        .desk()
+                        .findDead(new MailDesk.DeadFilter(MailDesk.Filter.ANY, List.of(email.id()), null, null), 0, 1)
+                        .stream()
+                        .anyMatch(dead -> dead.objection().equals(Optional.of(MailDesk.Objection.SUPERSEDED)));
+        List<UUID> copyIds =
+                lineage.copyIds().reversed().stream().limit(MOST_READ).toList();
+        return new Related(
+                lineage.originalId().orElse(null),
+                copier.load(copyIds).stream().map(Lineage::email).toList(),
+                later(copier, lineage, blocksRequeue).orElse(null),
+                blocksRequeue);
+    }
+
+    /** Requeueing is blocked by any later email of the group, even by a copy or by one to someone else. */
+    private static Optional<TrackedMail> later(Copier copier, Lineage lineage, boolean blocksRequeue) {
+        String group = blocksRequeue ? lineage.email().group() : lineage.group();
+        if (group == null) {
+            return Optional.empty();
+        }
+        List<UUID> ids = copier.store()
+                .newestInGroup(
+                        group, blocksRequeue ? null : lineage.email().recipient(), lineage.firstSeq() + 1, MOST_READ);
+        return copier.load(ids).stream()
+                .filter(other -> blocksRequeue || other.firstSeq() > lineage.firstSeq())
+                .map(Lineage::email)
+                .findFirst();
+    }
+
+    /** Whether a copy can be sent to at least some address. */
+    public boolean offersCopy() {
+        return refusal == null || takesAddress;
+    }
+}

@@ -1,0 +1,24 @@
+package dev.bookpost.application.outbox.internal.resend;
+
+import dev.bookpost.domain.outbox.DeskTransactions;
+import dev.bookpost.domain.outbox.MailDesk;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.NullMarked;
+
+/** Opens the transactions in which emails are resent. */
+@NullMarked
+public interface ResendTransactions {
+
+    /** Commits when the work returns, and rolls back when it throws. The work may run again after a deadlock. */
+    <R> R resending(BiFunction<MailDesk, ServiceEmails, R> work);
+
+    /** Returns those of a host that has no bookings. */
+    static ResendTransactions of(DeskTransactions desks) {
+        return new ResendTransactions() {
+            @Override
+            public <R> R resending(BiFunction<MailDesk, ServiceEmails, R> work) {
+                return desks.manage(desk -> work.apply(desk, ServiceEmails.REFUSED));
+            }
+        };
+    }
+}

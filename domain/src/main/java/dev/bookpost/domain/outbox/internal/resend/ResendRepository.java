@@ -1,0 +1,100 @@
+package dev.bookpost.domain.outbox.internal.resend;
+
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.TrackedMail;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the contents of finished emails and queues copies of them, inside an open transaction. If the database user has no
+ * right to the tables, {@link #isReadable} is false, retention does nothing, and what needs them is refused with {@link
+ * ResendRefusal#NO_PRIVILEGE}.
+ */
+@NullMarked
+public interface ResendRepository {
+
+    /**
+     * Records that one email is a copy of another.
+     *
+     * @param firstId the email that the application enqueued. For a copy of a copy, that is not the original
+     */
+    record Link(UUID copyId, UUID originalId, UUID firstId, long firstSeq) {}
+
+    /**
+     * A copy that is to be queued.
+     *
+     * @param keptSubject as in {@link MailDesk#subjects}
+     */
+    record NewCopy(
+            TrackedMail original,
+            StoredContents contents,
+            String recipient,
+            @Nullable String group,
+            @Nullable String keptSubject) {}
+
+    /** The undelivered emails in a range of sequence numbers, oldest first, and the end of that range. */
+    record Window(List<UUID> ids, long lastSeq) {}
+
+    /** Returns the database's error if this user could not read and delete what it keeps. The transaction stays usable. */
+    Optional<String> checkPrivileges();
+
+    /**
+     * Keeps the contents of locked emails that are about to be finished, or notes why they are never kept.
+     *
+     * @return the database's error if nothing was kept. The transaction stays usable
+     */
+    Optional<String> keep(List<UUID> ids, KeepPolicy policy);
+
+    /**
+     * Applies a shortened period to what is kept, and deletes the contents that are past their period, or whose history is
+     * erased or gone. It also deletes the links that are older than the history.
+     *
+     * @return whether there may be more to do than the limit allowed
+     */
+    boolean applyRetention(KeepPolicy policy, Instant historyStart, int limit);
+
+    boolean isReadable();
+
+    /** Returns the database's clock as it is now, and not as it was when the transaction began. */
+    Instant now();
+
+    /** Returns the contents of a dead or finished email, or throws {@link ResendRefusedException} with why there are none. */
+    StoredContents contentsOf(TrackedMail email);
+
+    /** Returns the links of those of these emails that are copies. */
+    List<Link> linksOfCopies(Collection<UUID> ids);
+
+    /** Returns the links of all copies that descend from these emails, oldest first. */
+    List<Link> linksFrom(Collection<UUID> firstIds);
+
+    /** Reads a limited number of the emails after one sequence number, and finds those that bounced or were skipped. */
+    Window nextUndelivered(long afterSeq, long upToSeq);
+
+    /** Returns the newest emails of a group from this sequence number on, newest first. A null recipient means any. */
+    List<UUID> newestInGroup(String group, @Nullable String recipient, long fromSeq, int limit);
+
+    /** Returns the group's first queued email that is not due yet. */
+    Optional<UUID> scheduledIn(String group);
+
+    boolean isSuppressed(String address);
+
+    /** Returns those of the emails that were reported as spam. */
+    Set<UUID> withComplaint(Collection<UUID> ids);
+
+    /** Locks those of the emails that are dead or finished, and returns their ids. It waits for other transactions. */
+    Set<UUID> lock(Collection<UUID> ids);
+
+    /** Queues a copy of a locked email, and returns its id. A dead original is discarded. */
+    UUID addCopy(NewCopy copy);
+
+    void addLinks(List<Link> links);
+
+    /** Adds to the action log. Calls with the same id share one entry. */
+    void log(UUID action, String operator, String kind, int emails);
+}
