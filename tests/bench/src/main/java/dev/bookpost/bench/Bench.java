@@ -30,6 +30,7 @@ public final class Bench {
         scenarios.put("claims", OutboxBench::claims);
         scenarios.put("enqueue", OutboxBench::enqueue);
         scenarios.put("library", LibraryBench::run);
+        scenarios.put("keeping", KeepingBench::run);
         scenarios.put("distance", DistanceBench::run);
         scenarios.put("footprint", FootprintBench::run);
         scenarios.put("mariadb", run -> MysqlBench.run(run, SQLDialect.MARIADB));

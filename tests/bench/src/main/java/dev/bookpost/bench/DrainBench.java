@@ -124,7 +124,7 @@ final class DrainBench {
         site.sink.setLatency(Duration.ofMillis(50));
     }
 
-    private static double sendBacklog(Installation site, int emails) throws InterruptedException {
+    static double sendBacklog(Installation site, int emails) throws InterruptedException {
         site.sql.execute("update outbox_control set paused_since = now()");
         site.enqueue(emails);
         site.sql.execute("vacuum analyze email_outbox");

@@ -6,6 +6,7 @@ import com.github.kagkarlsson.scheduler.Scheduler;
 import com.github.kagkarlsson.scheduler.task.helper.Tasks;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.outbox.MailOutbox;
+import dev.bookpost.outbox.MailOutboxBuilder;
 import dev.bookpost.outbox.MailServer;
 import jakarta.mail.Message;
 import jakarta.mail.MessagingException;
@@ -49,12 +50,7 @@ final class LibraryPeer {
             pool.setJdbcUrl(arguments[1]);
             while (commands.readLine() != null) {
                 AutoCloseable sending = arguments[0].equals("library")
-                        ? MailOutbox.builder(pool)
-                                .schema("public")
-                                .skipMigrations()
-                                .smtp(MailServer.unencrypted("localhost", port))
-                                .from(FROM)
-                                .open()
+                        ? startLibrary(pool, port)
                         : startScheduler(pool, port);
                 try (sending) {
                     commands.readLine();
@@ -63,7 +59,12 @@ final class LibraryPeer {
         }
     }
 
-    private static AutoCloseable startScheduler(DataSource pool, int port) throws MessagingException {
+    private static AutoCloseable startLibrary(DataSource pool, int port) {
+MailOutboxBuilder builder = MailOutbox.builder(pool).schema("public").skipMigrations().smtp(MailServer.unencrypted("localhost", port)).from(FROM);
+return (Boolean.getBoolean("bench.keep") ? builder.keepContents(Duration.ofDays(7)) : builder).open();
+}
+
+private static AutoCloseable startScheduler(DataSource pool, int port) throws MessagingException {
         Properties properties = new Properties();
         properties.setProperty("mail.host", "localhost");
         Session session = Session.getInstance(properties);
