@@ -15,7 +15,7 @@
         <p><strong>@if(member.phone().isEmpty() && relative == null)${page.text("calls.noPhone")}@else@template.phone(number = member.phone(), id = "phone-" + id)@endif</strong> <span class="soft small">${call.why()}</span></p>
       </div>
       @if(page.runsDesk())
-        <form class="line" method="post" action="${page.base()}/studio/calls">
+        <form class="stack tight" method="post" action="${page.base()}/studio/calls">
           <input type="hidden" name="member" value="${id}">
           <input type="hidden" name="entries" value="${call.ids()}">
           <input type="hidden" name="back" value="${back}">

@@ -14,7 +14,7 @@
 @if(later != null && (resend.offersCopy() || related.blocksRequeue()))
   <div class="panel wait stack tight">
     <p>${words.text(resend.offersCopy() ? "resend.later" : "objection.SUPERSEDED.one")}</p>
-    <p class="line"><a href="${visit.link("/mails")}/${later.id().toString()}">${words.text("resend.later.email", words.title(later.kind()), later.recipient())}</a>@template.outbox.state(words = words, email = shown.statusOf(later))</p>
+    <p class="line"><a href="${visit.link("/mails")}/${later.id().toString()}">${words.text("resend.later.email", shown.titleOf(later), later.recipient())}</a>@template.outbox.state(words = words, email = shown.statusOf(later))</p>
   </div>
 @endif
 @if(visit.mayChange() && resend.whyNoContents() == null)

@@ -15,7 +15,7 @@
         <button class="go">${words.text("console.requeue.all")}</button>
       @endif
       @if(page.hasSuppressed())<a class="btn" href="${visit.link("/suppressions")}">${words.text("console.suppressions.open")}</a>@endif
-      <a class="btn" href="${page.back()}">${words.text("check.back")}</a>
+      <a class="btn" href="${page.back()}">${words.text("resend.back")}</a>
     </form>
   </div>
   @if(!page.rows().isEmpty())

@@ -34,7 +34,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /** Sending a copy of one email, on every database. */
-abstract class CopyContract extends KeptContentsContract {
+abstract class CopyContract extends KeepingPrivilegesContract {
 
     UUID bounced(OutgoingEmail email) {
         return bounce(send(email));

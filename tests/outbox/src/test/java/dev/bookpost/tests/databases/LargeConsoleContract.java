@@ -10,6 +10,7 @@ import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.internal.health.Losses;
 import dev.bookpost.domain.outbox.internal.health.UndeliveredEmail;
+import dev.bookpost.domain.outbox.internal.resend.KeepPolicy;
 import dev.bookpost.outbox.EmailFilter;
 import dev.bookpost.outbox.OutboxConsole;
 import java.lang.reflect.Proxy;
@@ -21,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -39,53 +41,23 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class LargeConsoleContract extends StoreFixture {
 
-    private final AtomicLong reads = new AtomicLong();
+    private static final Duration WEEK = Duration.ofDays(7);
+
+private final AtomicLong reads = new AtomicLong();
 
     @Test
     @Order(Integer.MAX_VALUE) // a later test would first have to delete the million
     void no_page_reads_much_more_among_a_million_emails_than_among_a_fifth() throws SQLException {
-        addAddressesBeforeAnn();
-        UUID id = dead(welcome(ANN).kind("code").reference("order:1"), Reason.REFUSED, "no");
-        List<String> pages = List.of(
-                "/",
-                "/mails",
-                "/mails?state=WAITING",
-                "/mails?state=SENT",
-                "/mails?state=DEAD",
-                "/mails?state=EXPIRED",
-                "/mails?state=UNDELIVERED",
-                "/mails?state=DEAD&kind=old",
-                "/mails?state=WAITING&kind=old",
-                "/mails?q=" + ANN,
-                "/mails?q=ann",
-                "/mails?q=old",
-                "/mails?q=%40corp.example",
-                "/mails?q=mail.example&state=DEAD",
-                "/mails?q=" + id,
-                "/mails?since=2999-01-01",
-                "/mails?until=2020-01-01T10:15",
-                "/mails?until=2020-01-01&window=" + (status(id).seq() + 120_000),
-                "/mails?until=2020-01-01&window=" + (status(id).seq() + 100),
-                "/mails?state=DEAD&reason=REFUSED",
-                "/mails?state=DEAD&reason=GIVEN_UP",
-                "/mails?reference=order%3A1",
-                "/mails?kind=old",
-                "/mails?kind=old&since=2020-01-01",
-                "/mails?kind=code",
-                "/mails?subject=expired",
-                "/mails?subject=expired&state=DEAD&kind=old",
-                "/mails?subject=expired&q=old",
-                "/export?subject=expired",
-                "/mails/" + id,
-                "/suppressions",
-                "/inbox");
+        UUID kept = addBouncedEmailWithCopy();
+addAddressesBeforeAnn(); UUID id = dead(welcome(ANN).kind("code").reference("order:1"), Reason.REFUSED, "no");
+        List<String> pages = pages(id, kept);
         OperatorStore counting = counting((OperatorStore) database.store);
         ConsoleClient console = new ConsoleClient(
                 () -> OutboxConsole.builder(builderFor(counting).build()));
 
-        add(0, 20);
+        add(0, 20); database.keepAllLike(kept);
         Map<String, Long> few = readsOf(console, pages);
-        add(20, 100);
+        add(20, 100); database.keepAllLike(kept);
         Map<String, Long> many = readsOf(console, pages);
 
         System.out.printf(
@@ -149,7 +121,56 @@ abstract class LargeConsoleContract extends StoreFixture {
         assertThat(reads.get()).isBetween(1L, 50L * size);
     }
 
-    private BulkResult countedRetry(EmailFilter filter, Reason reason) {
+    private List<String> pages(UUID id, UUID kept) { return List.of("/",
+                "/mails",
+                "/mails?state=WAITING",
+                "/mails?state=SENT",
+                "/mails?state=DEAD",
+                "/mails?state=EXPIRED",
+                "/mails?state=UNDELIVERED",
+                "/mails?state=DEAD&kind=old",
+                "/mails?state=WAITING&kind=old",
+                "/mails?q=" + ANN,
+                "/mails?q=ann",
+                "/mails?q=old",
+                "/mails?q=%40corp.example",
+                "/mails?q=mail.example&state=DEAD",
+                "/mails?q=" + id,
+                "/mails?since=2999-01-01",
+                "/mails?until=2020-01-01T10:15",
+                "/mails?until=2020-01-01&window=" + (status(id).seq() + 120_000),
+                "/mails?until=2020-01-01&window=" + (status(id).seq() + 100),
+                "/mails?state=DEAD&reason=REFUSED",
+                "/mails?state=DEAD&reason=GIVEN_UP",
+                "/mails?reference=order%3A1",
+                "/mails?kind=old",
+                "/mails?kind=old&since=2020-01-01",
+                "/mails?kind=code",
+                "/mails?subject=expired",
+                "/mails?subject=expired&state=DEAD&kind=old",
+                "/mails?subject=expired&q=old",
+                "/export?subject=expired",
+                "/mails/" + id,
+                "/mails/" + kept, "/resend", "/suppressions",
+                "/inbox");}
+
+private UUID addBouncedEmailWithCopy() {
+outbox = builder().keepContents(WEEK).build();
+UUID id = commit(welcome(ANN).group("order:2"));
+outbox.sendDue();
+UUID copy = outbox.resend(id).id();
+outbox.sendDue();
+List.of(id, copy).forEach(each -> database.store.bounces().add(each, BounceType.SOFT, "5.7.26"));
+return id;
+}
+
+private long readsOfRetention() {
+reads.set(0);
+counting((OperatorStore) database.store).manage(desk -> desk.resends().orElseThrow().applyRetention(KeepPolicy.of(WEEK, WEEK, Set.of()), Instant.EPOCH, 500));
+return reads.get();
+}
+
+private BulkResult countedRetry(EmailFilter filter, Reason reason) {
         reads.set(0);
         return builderFor(counting((OperatorStore) database.store)).build().requeueAll(filter, reason, false);
     }
@@ -220,7 +241,8 @@ abstract class LargeConsoleContract extends StoreFixture {
             assertThat(outbox.waits().orElseThrow().lockExpired(500)).isEmpty();
             return database.reads(outbox) - before;
         }));
-        return byPage;
+        byPage.put("the retention of kept contents", readsOfRetention());
+return byPage;
     }
 
     @SuppressWarnings("unchecked") // The argument of manage.

@@ -20,6 +20,8 @@ import dev.bookpost.tests.databases.ConsoleClient;
 import dev.bookpost.tests.delivery.MockEndpoint;
 import dev.bookpost.tests.http.LogRecorder;
 import dev.bookpost.tests.install.Shell;
+import jakarta.mail.MessagingException;
+import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.security.Principal;
@@ -43,6 +45,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
 import org.springframework.mail.javamail.JavaMailSender;
+import org.springframework.mail.javamail.MimeMailMessage;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.TestContextManager;
 
@@ -173,7 +176,24 @@ class SpringOperationsTest extends SpringHost {
     }
 
     @Test
-    void every_action_applies_or_refuses_every_condition() {
+void the_endpoint_resends_a_kept_email_and_takes_no_address() throws MessagingException {
+JavaMailSender sender = start("bookpost.outbox.dispatch=false", "bookpost.outbox.keep-contents=7d", "management.endpoints.web.exposure.include=mailoutbox");
+String id = commit(welcome(ANN)).toString();
+MimeMessage code = sender.createMimeMessage();
+message(ANN).copyTo(new MimeMailMessage(code));
+code.setHeader("X-Bookpost-Sensitive", "true");
+code.setHeader("X-Bookpost-Reference", "code");
+sender.send(code);
+outbox.sendDue();
+
+assertThatThrownBy(() -> call("act", Map.of("action", "resend", "id", id, "address", "eve@mail.example"))).hasMessageContaining("It takes id");
+assertThat(call("act", Map.of("action", "resend", "id", outbox.findByReference("code").getFirst().id().toString()))).isEqualTo("{done=false, reason=SENSITIVE}");
+assertThat(call("act", Map.of("action", "resend", "id", id))).startsWith("{done=true, id=");
+assertThat(outbox.sendDue()).isOne();
+assertThat(provider.accepted).noneMatch(sent -> sent.source().contains("Sensitive"));
+}
+
+@Test void every_action_applies_or_refuses_every_condition() {
         start("bookpost.outbox.dispatch=false", "management.endpoints.web.exposure.include=mailoutbox");
         provider.answer("RCPT", "550 5.2.1 Disabled");
         UUID dead = commit(welcome(ANN));

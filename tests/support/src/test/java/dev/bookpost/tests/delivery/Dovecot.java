@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /** A private Dovecot on loopback with one mailbox, whose password is "secret". Starting it needs root. */
-final class Dovecot implements AutoCloseable {
+public final class Dovecot implements AutoCloseable {
 
     private static final String CONFIG = """
             base_dir = %1$s/run
@@ -37,10 +37,10 @@ final class Dovecot implements AutoCloseable {
             """;
 
     private final Path folder;
-    final int port = Ports.next();
+    public final int port = Ports.next();
     private int messages;
 
-    Dovecot(Path folder) throws IOException {
+    public Dovecot(Path folder) throws IOException {
         this.folder = folder;
         Files.writeString(folder.resolve("dovecot.conf"), CONFIG.formatted(folder, port));
         run("chmod 755 . && mkdir -p mail/new mail/cur mail/tmp && chown -R 65534 mail");

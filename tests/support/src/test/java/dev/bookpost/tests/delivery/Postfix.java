@@ -8,6 +8,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 
 /** A private Postfix on loopback that cannot send anything on. Starting it needs root. */
@@ -78,13 +79,21 @@ public final class Postfix implements AutoCloseable {
                 .isZero();
     }
 
-    String log() {
+    /** Restarts with further lines for main.cf. */
+public void restartWith(String... settings) throws IOException {
+run("/usr/sbin/postfix -c \"$PWD\" stop");
+Files.write(folder.resolve("main.cf"), List.of(settings), StandardOpenOption.APPEND);
+run("/usr/sbin/postfix -c \"$PWD\" start");
+}
+
+String log() {
         return contentOf(folder.resolve("log").toFile());
     }
 
     /** Returns the files in the sender's mailbox. */
-    List<File> bounces() {
-        File[] files = folder.resolve("mail/studio/new").toFile().listFiles();
+    List<File> bounces() { return mailbox("studio"); }
+
+public List<File> mailbox(String name) { File[] files = folder.resolve("mail/" + name + "/new").toFile().listFiles();
         return files == null ? List.of() : List.of(files);
     }
 
