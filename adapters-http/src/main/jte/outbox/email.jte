@@ -40,7 +40,7 @@
       <section class="stack"><h2>${words.text("mail.story")}</h2>
         <ol class="steps">
           @if(mail.bounce() != null)
-            <li class="bad">@template.outbox.icon(name = "alert")<strong>${words.text(failure != null ? "mail.failed" : "bounce." + mail.bounce().type())}</strong>
+            <li class="bad">@template.outbox.icon(name = "alert")<strong>${failure != null ? words.text("mail.failed") : words.bounce(mail.bounce())}</strong>
               <span class="soft small">${words.timeWithSeconds(mail.bounce().at())}</span>
               @if(failure != null)<pre>${failure}</pre>@elseif(mail.bounce().status() != null)<pre>${mail.bounce().status()}</pre>@endif</li>
           @endif

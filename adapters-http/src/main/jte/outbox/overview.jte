@@ -88,7 +88,7 @@
           @for(var email : now.delivery().recentBounces())
             <li>
               <div><a href="${visit.link("/mails")}/${email.id().toString()}">${email.recipient()}</a>
-                <p class="soft small">${words.text(figures.notSent().contains(email.id()) ? "mail.failed" : "bounce." + email.bounce().type())}</p></div>
+                <p class="soft small">${figures.notSent().contains(email.id()) ? words.text("mail.failed") : words.bounce(email.bounce())}</p></div>
               <span class="soft small">${words.recent(email.bounce().at())}</span>
             </li>
           @endfor

@@ -6,7 +6,6 @@ import dev.bookpost.domain.outbox.BounceReport;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.TrackingCode;
-import dev.bookpost.domain.outbox.internal.replies.BounceDiagnosis;
 import dev.bookpost.smtp.outbox.internal.bounces.BounceMessage;
 import dev.bookpost.smtp.outbox.internal.bounces.BounceText;
 import dev.bookpost.smtp.outbox.internal.bounces.TooComplexException;
@@ -96,14 +95,16 @@ public final class BounceParser {
             String original = firstAddress(field(block, "Original-Recipient"));
             String recipient = firstAddress(field(block, "Final-Recipient"), field(block, "Original-Recipient"));
             if (recipient != null) {
-                String cause = field(block, "Status") + " " + field(block, "Diagnostic-Code");
+                String diagnostic = field(block, "Diagnostic-Code");
+                String cause = field(block, "Status") + " " + diagnostic;
                 boolean failed = field(block, "Action").matches("(?i)(fail|expired).*");
                 BounceType type =
                         failed ? BounceText.typeOfFailure(recipient, cause, message.explanation()) : BounceType.NONE;
-                reports.add(new BounceReport(recipient, type, BounceDiagnosis.status(cause), codes));
+                String status = BounceText.statusOf(type, cause, diagnostic.isEmpty() ? ownText(message) : cause);
+                reports.add(new BounceReport(recipient, type, status, codes));
                 if (failed && original != null && !original.equals(recipient)) {
                     // The address that we sent to exists. It forwards to the one that failed.
-                    reports.add(new BounceReport(original, BounceType.SOFT, BounceDiagnosis.status(cause), codes));
+                    reports.add(new BounceReport(original, BounceType.SOFT, status, codes));
                 }
             }
         }
@@ -121,7 +122,7 @@ public final class BounceParser {
 
     /** We send to one recipient at a time, so the first address that is not ours or the server's is the one. */
     private static List<BounceReport> freeText(BounceMessage message) throws MessagingException {
-        String text = START_OF_ORIGINAL.split(message.explanation(), 2)[0];
+        String text = ownText(message);
         String quoted = message.original() + message.explanation().substring(text.length());
         String summary = message.subject() + " " + text.replaceAll("\\s+", " ");
         List<String> parties = BounceText.addresses(message.header("From") + " " + message.header("To"));
@@ -135,7 +136,12 @@ public final class BounceParser {
         }
         BounceType type =
                 DELAY.matcher(summary).find() ? BounceType.NONE : BounceText.typeOfFailure(recipient.get(), text, text);
-        return List.of(new BounceReport(recipient.get(), type, BounceDiagnosis.status(text), message.trackingCodes()));
+        return List.of(new BounceReport(recipient.get(), type, BounceText.statusOf(type, text, text), message.trackingCodes()));
+    }
+
+    /** Returns the explanation without the original email that it may quote. */
+    private static String ownText(BounceMessage message) {
+        return START_OF_ORIGINAL.split(message.explanation(), 2)[0];
     }
 
     private static @Nullable String firstAddress(String... fields) {

@@ -108,4 +108,33 @@ class BounceParserTest {
                 .extracting(BounceReport::type)
                 .containsExactly(BounceType.NONE);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "blocked for sending spam, 5.7.1",
+        "5.0.0 blocked for sending spam, 5.7.1",
+        "5.0.0 (5.7.0 Go away), 5.7.1",
+        "Relaying denied, 5.7.1",
+        "Sender verify failed, 5.1.7",
+        "Daily sending quota exceeded, 5.4.5",
+        "blocked because the mailbox is full, 5.2.2",
+        "This mailbox is blocked, 5.2.1",
+        "5.7.26 blocked, 5.7.26",
+        "5.0.0 Ask spam@mail.example, 5.0.0",
+        "No thanks,"
+    })
+    void without_a_specific_status_the_words_give_the_cause(String words, String status) throws IOException {
+        for (String report : List.of(
+                Reports.bounce(ANN, "failed", "\nDiagnostic-Code: smtp; 550 " + words, "Subject: spam"),
+                Reports.text("mailer-daemon@mx.example", "failure notice", ANN + ": 550 " + words))) {
+            assertThat(parse(report)).containsExactly(new BounceReport(ANN, BounceType.SOFT, status, List.of()));
+        }
+    }
+
+    @Test
+    void a_report_without_a_diagnostic_code_is_explained_by_its_text() throws IOException {
+        assertThat(parse(Reports.bounce(ANN, "failed", "5.0.0", "").replace("See the attached report", "Blocked as spam")))
+                .extracting(BounceReport::status)
+                .containsExactly("5.7.1");
+    }
 }

@@ -146,8 +146,7 @@ class ReportSimulationTest extends SimulationFixture {
                 refusing(invoices, Stage.MESSAGE, SPAM));
 
         assertReceived("""
-                0d 00:02 Since 31 Dec 23:45 UTC, 1 email is delayed (450 4.1.2 Domain not found).
-                0d 05:02 Since 1 Jan 00:02 UTC, 1 email is delayed (554 5.7.1 Message rejected as spam).
+                0d 05:02 Since 31 Dec 23:45 UTC, 1 email is delayed (554 5.7.1 Message rejected as spam).
                 0d 06:02 Since 1 Jan 05:02 UTC, 7 emails are delayed (554 5.7.1 Message rejected as spam).
                 """);
     }

@@ -34,8 +34,9 @@ final class AlertBodies {
     private static Map<String, Object> adaptiveCard(String text) {
         Map<String, Object> block = Map.of("type", "TextBlock", "text", text, "wrap", true);
         Map<String, Object> card = Map.of("type", "AdaptiveCard", "version", "1.2", "body", List.of(block));
+        // Microsoft's schema requires contentUrl, and requires it to be null.
         Map<String, Object> attachment =
-                Map.of("contentType", "application/vnd.microsoft.card.adaptive", "content", card);
+                Map.of("contentType", "application/vnd.microsoft.card.adaptive", "contentUrl", JSON.nullNode(), "content", card);
         return Map.of("type", "message", "text", text, "attachments", List.of(attachment));
     }
 }

@@ -16,6 +16,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -102,7 +103,7 @@ public record OverviewPage(Visit visit, Overviews.Figures figures, MailFlow flow
         }
         for (Losses.Undelivered group : losses.undelivered()) {
             String text = visit.text("flow.lost." + group.type(), visit.words().number(group.emails()), group.emails());
-            String why = group.details().isEmpty() ? "" : " (" + String.join("; ", group.details()) + ")";
+            String why = group.details().isEmpty() ? "" : " (" + group.details().stream().map(visit.words()::explain).collect(Collectors.joining("; ")) + ")";
             lines.add(new Loss(text + why, visit.link("/mails") + "?state=UNDELIVERED"));
         }
         line("flow.lost.expired", losses.expired(), visit.link("/mails") + "?state=EXPIRED")

@@ -2,8 +2,11 @@ package dev.bookpost.http.outbox.internal;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.bookpost.domain.outbox.Bounce;
+import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.internal.replies.BounceCause;
 import dev.bookpost.domain.outbox.internal.rules.RecipientLimit;
 import dev.bookpost.domain.outbox.internal.text.DistantDates;
 import java.text.MessageFormat;
@@ -13,6 +16,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +51,24 @@ public record Words(Function<String, @Nullable String> patterns, Locale locale, 
     /** Returns the key that says why a dead email is dead. */
     public static String keyOfDeath(Reason reason) {
         return reason == RecipientLimit.REASON ? "reason.limit" : "reason." + reason;
+    }
+
+    /** Returns a line such as "Bounced: mailbox full". */
+    public String bounce(Bounce bounce) {
+        return Optional.ofNullable(bounce.status())
+                .filter(status -> bounce.type() == BounceType.SOFT)
+                .flatMap(this::meaningOf)
+                .map(meaning -> text("bounce.because", meaning))
+                .orElseGet(() -> text("bounce." + bounce.type()));
+    }
+
+    /** Adds the meaning to a bounce's status code, and returns any other text unchanged. */
+    String explain(String status) {
+        return meaningOf(status).map(meaning -> status + " " + meaning).orElse(status);
+    }
+
+    private Optional<String> meaningOf(String status) {
+        return BounceCause.of(status).map(cause -> text("bounce.cause." + cause));
     }
 
     /** Returns a count such as {@code 1,204}, or {@code 10,000+} if counting stopped there. */

@@ -37,6 +37,7 @@ class AlertBodiesTest {
         assertThat(List.of("/text", "/attachments/0/content/body/0/text"))
                 .map(path -> bodyFor(url).at(path).toString())
                 .containsOnly("\"Hello\"");
+        assertThat(bodyFor(url).at("/attachments/0/contentUrl").isNull()).isTrue();
     }
 
     @ParameterizedTest

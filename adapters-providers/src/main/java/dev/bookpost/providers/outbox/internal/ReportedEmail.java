@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -129,7 +130,16 @@ record ReportedEmail(List<TrackingCode> codes, String providerId) {
 
     /** Returns one event for each valid address. The reason may be empty. */
     List<DeliveryEvent> events(Type type, JsonNode recipients, JsonNode time, String reason) {
-        boolean isBounce = type == Type.HARD_BOUNCE || type == Type.SOFT_BOUNCE;
+        return events(type, recipients, time, reason, "");
+    }
+
+    /** Also takes the provider's category of a bounce, such as ContentRejected. */
+    List<DeliveryEvent> events(Type type, JsonNode recipients, JsonNode time, String reason, String category) {
+        String status = switch (type) {
+            case HARD_BOUNCE -> BounceDiagnosis.status(reason);
+            case SOFT_BOUNCE -> softStatus(reason, category);
+            default -> null;
+        };
         return each(recipients)
                 .flatMap(recipient -> addressIn(textOf(recipient)).stream())
                 .map(address -> new DeliveryEvent(
@@ -138,9 +148,19 @@ record ReportedEmail(List<TrackingCode> codes, String providerId) {
                         address.value(),
                         instantOf(time).orElse(null),
                         Delivery.storableId(providerId),
-                        isBounce ? BounceDiagnosis.status(reason) : null,
+                        status,
                         reason.isEmpty() ? null : new Reply(0, reason).text()))
                 .toList();
+    }
+
+    /** Returns the status that a soft bounce gives or implies. */
+    static @Nullable String softStatus(String reason, String category) {
+        return BounceDiagnosis.refine(BounceDiagnosis.status(reason), category + " " + new Reply(0, reason).withoutAddresses());
+    }
+
+    /** SES and Resend report an out-of-office reply as a general transient bounce without a delivery report. */
+    static boolean mayBeAutoReply(String kind, String diagnosis) {
+        return kind.equals("Transient General") && diagnosis.isEmpty();
     }
 
     /** Returns what an event of any other kind proves, if it is about an email. It need not name a recipient. */

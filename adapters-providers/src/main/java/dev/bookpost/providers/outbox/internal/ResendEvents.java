@@ -56,16 +56,7 @@ final class ResendEvents implements EventParser {
         return switch (event.path("type").asText("")) {
             case "email.delivered" -> email.events(Type.DELIVERED, to, time, "");
             case "email.complained" -> email.events(Type.COMPLAINT, to, time, "");
-            case "email.bounced" -> {
-                JsonNode bounce = data.path("bounce");
-                String diagnosis = textOf(bounce.path("diagnosticCode"));
-                String reason = diagnosis.isEmpty() ? textOf(bounce.path("message")) : diagnosis;
-                yield email.events(
-                        ReportedEmail.bounceType(bounce.path("type"), bounce.path("subType"), reason),
-                        to,
-                        time,
-                        reason);
-            }
+            case "email.bounced" -> bounces(email, data.path("bounce"), to, time);
             case "email.failed" -> {
                 String reason = data.at("/failed/reason").asText("Resend could not send it.");
                 yield email.events(ReportedEmail.failure(reason), to, time, reason);
@@ -80,6 +71,17 @@ final class ResendEvents implements EventParser {
             case "email.received" -> List.of();
             default -> email.accepted(to, time);
         };
+    }
+
+    private static List<DeliveryEvent> bounces(ReportedEmail email, JsonNode bounce, JsonNode to, JsonNode time) {
+        JsonNode type = bounce.path("type");
+        JsonNode subtype = bounce.path("subType");
+        String kind = textOf(type, subtype);
+        String diagnosis = textOf(bounce.path("diagnosticCode"));
+        String reason = diagnosis.isEmpty() ? textOf(bounce.path("message")) : diagnosis;
+        return ReportedEmail.mayBeAutoReply(kind, diagnosis) && ReportedEmail.softStatus(reason, kind) == null
+                ? email.accepted(to, time)
+                : email.events(ReportedEmail.bounceType(type, subtype, reason), to, time, reason, kind);
     }
 
     private void verify(Function<String, @Nullable String> header, byte[] body) throws NotAuthenticException {

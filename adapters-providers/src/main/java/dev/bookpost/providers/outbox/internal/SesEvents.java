@@ -87,14 +87,13 @@ record SesEvents(SnsMessages sns) implements EventParser {
         List<DeliveryEvent> events = new ArrayList<>();
         for (JsonNode recipient : bounce.path("bouncedRecipients")) {
             String diagnosis = textOf(recipient.path("status"), recipient.path("diagnosticCode"));
-            // SES reports an out-of-office reply as a general transient bounce without a delivery report.
-            boolean isAutoReply = kind.equals("Transient General") && diagnosis.isEmpty() && !recipient.has("action");
+            boolean isAutoReply = ReportedEmail.mayBeAutoReply(kind, diagnosis) && !recipient.has("action");
             if (!isAutoReply && !recipient.path("action").asText("").equalsIgnoreCase("delayed")) {
                 events.addAll(email.events(
                         ReportedEmail.bounceType(type, subtype, diagnosis),
                         recipient.path("emailAddress"),
                         bounce.path("timestamp"),
-                        diagnosis.isEmpty() ? kind : diagnosis));
+                        diagnosis.isEmpty() ? kind : diagnosis, kind));
             }
         }
         return events;

@@ -42,6 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 abstract class LossContract extends StoreFixture {
     private static final Duration HOUR = Duration.ofHours(1);
+    private static final Reply UNKNOWN_DOMAIN = new Reply(450, "450 4.1.2 Domain not found");
 
     private final ConsoleClient console = new ConsoleClient(() -> OutboxConsole.builder(outbox));
     private final UUID dispatcher = UUID.randomUUID();
@@ -84,7 +85,7 @@ abstract class LossContract extends StoreFixture {
 
         assertThat(reports()).containsExactly("20 emails have bounced (5.7.26 sender authentication failed).");
         assertThat(console.page("/"))
-                .contains("/mails?state=UNDELIVERED\">20 emails have bounced (5.7.26)")
+                .contains("/mails?state=UNDELIVERED\">20 emails have bounced (5.7.26 sender authentication failed)")
                 .doesNotContain("Sending normally");
         assertThat(console.page("/?language=ko")).contains("메일 20통이 반송됐어요");
         assertThat(console.page("/mails?state=UNDELIVERED")).contains("lost19@").doesNotContain("fine0@", "annoyed0@");
@@ -163,15 +164,89 @@ abstract class LossContract extends StoreFixture {
     }
 
     @Test
-    void many_emails_to_one_suppressed_address_are_routine() {
-        bounce(send(1, "typo"), BounceType.HARD, "5.1.1");
+    void the_fifth_loss_to_one_address_within_a_day_of_its_first_failure_is_serious() {
+        bounce(send(1, "orders"), BounceType.HARD, "5.1.1");
         assertThat(reports()).hasSize(1);
+        IntStream.range(0, 3).forEach(number -> commit(welcome("orders0@mail.example")));
+        outbox.sendDue();
+        database.passTimeWithAlerts(HOUR);
+        assertThat(reports()).isEmpty();
+        assertThat(console.page("/")).contains("Sending normally", "3 emails were skipped");
 
-        IntStream.range(0, 4).forEach(number -> send(1, "typo"));
+        send(1, "orders");
+
+        assertThat(reports()).containsExactly("4 emails were skipped (suppressed address). One address has lost at least 5 emails.");
+        assertThat(console.page("/")).contains("some emails were lost");
+    }
+
+    @Test
+    void many_emails_to_an_address_that_was_suppressed_over_a_day_ago_are_routine() {
+        bounce(send(1, "typo"), BounceType.HARD, "5.1.1");
+        database.passTime(Duration.ofHours(25));
+        IntStream.range(0, 6).forEach(number -> send(1, "typo"));
+
+        assertThat(reports()).containsExactly("6 emails were skipped (suppressed address).");
+        assertThat(console.page("/")).contains("Sending normally");
+    }
+
+    @Test
+    void a_mailbox_that_stays_full_is_serious_only_at_first() {
+        List<Boolean> isNormal = new ArrayList<>();
+        for (int round = 0; round < 4; round++) {
+            IntStream.range(0, 5).forEach(number -> bounce(send(1, "orders"), BounceType.SOFT, "5.2.2"));
+            report(dispatcher, RelayState.REACHABLE);
+            isNormal.add(console.page("/").contains("Sending normally"));
+            database.passTime(Duration.ofHours(20));
+        }
+        assertThat(isNormal).containsExactly(false, false, false, true);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5.4.5, sending limit reached", "5.6.0, content rejected", "5.4.1, no such address", "5.4.6, routing error"})
+    void reports_and_pages_explain_a_status(String status, String meaning) {
+        List<UUID> ids = send(1, "member");
+        bounce(ids, BounceType.SOFT, status);
+
+        assertThat(reports()).containsExactly("1 email has bounced (" + status + " " + meaning + ").");
+        for (String path : List.of("/", "/mails", "/mails/" + ids.getFirst())) {
+            assertThat(console.page(path)).contains("Bounced: " + meaning);
+            assertThat(console.page(path + "?language=ko")).contains("반송됨: ").doesNotContain(meaning);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "2, true", "3, false"})
+    void waiting_for_an_unknown_domain_is_routine_for_a_few_emails_also_at_a_restart(int emails, boolean isRoutine) {
+        List<String> alerts = new CopyOnWriteArrayList<>();
+        outbox = builder().retryFor(Duration.ofDays(3)).retryDelay(HOUR).build();
+        gateway.answerWith(mail -> new SendOutcome.Rejected(UNKNOWN_DOMAIN, null, true, false));
+        send(emails, "typo");
+        outbox.close();
+
+        builder().alerts(alerts::add).open().close();
+        assertThat(alerts.isEmpty()).as("%s", alerts).isEqualTo(isRoutine);
+
+        outbox = builder().build();
+        database.passTimeWithAlerts(Duration.ofMinutes(3));
+        assertThat(reports().isEmpty()).isEqualTo(isRoutine);
+        assertThat(console.page("/").contains("Sending normally")).isEqualTo(isRoutine);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ATTEMPTS, 1, 0", "GIVEN_UP, 1, 0", "GIVEN_UP, 3, 1"})
+    void dead_emails_to_unknown_domains_are_routine_unless_they_are_widespread(Reason reason, int emails, int reportCount) {
+        dead(welcome(ANN), reason, "554 Spam");
+        assertThat(reports()).hasSize(1);
         database.passTimeWithAlerts(HOUR);
 
-        assertThat(reports()).isEmpty();
-        assertThat(console.page("/")).contains("Sending normally", "4 emails were skipped");
+        IntStream.range(0, emails).forEach(number -> dead(welcome(number + "@typo.example"), reason, UNKNOWN_DOMAIN));
+
+        assertThat(reports()).hasSize(reportCount);
+    }
+
+    @Test
+    void the_alert_about_a_wrong_key_names_the_option_that_every_host_has() {
+        assertThat(alerts(RelayState.KEY_MISSING)).singleElement().asString().contains("secret-key").doesNotContain("BOOKPOST_");
     }
 
     @ParameterizedTest

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Finds addresses, status codes and the kind of failure in the free text of a bounce. */
 @NullMarked
@@ -53,6 +54,12 @@ public final class BounceText {
                 || (replyCallsUnknown(recipient, text)
                         && !AFTER_DATA.matcher(explanation).find());
         return isMissing ? BounceType.HARD : BounceType.SOFT;
+    }
+
+    /** Returns the status in the text, or for a soft bounce without a specific one, the status that the explanation implies. */
+    public static @Nullable String statusOf(BounceType type, String text, String explanation) {
+        String status = BounceDiagnosis.status(text);
+        return type == BounceType.SOFT ? BounceDiagnosis.refine(status, withoutAddresses(explanation)) : status;
     }
 
     /** Spam filters also say "user unknown", so words count only in an SMTP reply that names the recipient. */

@@ -3,14 +3,18 @@ package dev.bookpost.application.outbox.internal.alerts;
 import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.OutboxActivity;
 import dev.bookpost.domain.outbox.OutboxStore;
+import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.RelayState;
+import dev.bookpost.domain.outbox.internal.health.FailureStart;
+import dev.bookpost.domain.outbox.internal.health.UnknownDomains;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * Tells the operator that the last sending process has left emails that are due or waiting for a retry. Scheduled emails, those behind
- * them in a group, and delays that were already reported do not cause it. Any report from another dispatcher that has not
- * expired counts as a running process.
+ * them in a group, a mistyped domain, and delays that were already reported do not cause it.
+ * Any report from another dispatcher that has not expired counts as a running process.
  */
 @NullMarked
 record ExitAlert(OutboxStore store, AlertLog alertLog) {
@@ -28,11 +32,15 @@ record ExitAlert(OutboxStore store, AlertLog alertLog) {
             post(
                     Math.max(due, activity.waiting()),
                     "If this is a batch job, raise shutdown-wait or the timeout of drain().");
-        } else if (activity.waiting() - due > reportedDelays) {
+        } else if (activity.waiting() - due > reportedDelays + routineDelays()) {
             post(
                     activity.waiting(),
                     "A temporary failure has deferred them. If this is only a restart, no action is needed.");
         }
+    }
+
+    private long routineDelays() {
+        return UnknownDomains.countRoutine(store.readProblems(ProblemRepository::failureStarts).orElse(List.of()).stream().map(FailureStart::cause));
     }
 
     /** The count of due emails includes those that wait behind their group. The age leaves them out, but is in whole seconds. */

@@ -11,6 +11,7 @@ import dev.bookpost.domain.outbox.internal.health.CommonReplies;
 import dev.bookpost.domain.outbox.internal.health.Losses;
 import dev.bookpost.domain.outbox.internal.health.LostEmails;
 import dev.bookpost.domain.outbox.internal.health.MailboxLoss;
+import dev.bookpost.domain.outbox.internal.health.RepeatedLosses;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -58,6 +59,7 @@ final class ProblemReports {
     private Instant lastLoss = Instant.EPOCH;
     private Instant lastRoutineLoss = Instant.EPOCH;
     private final Set<MailboxLoss> unreportedMailboxLosses = new HashSet<>();
+    private final RepeatedLosses repeatedLosses = new RepeatedLosses();
 
     /** Whether a due report waits for one more check, so that a burst of losses is not split between two reports. */
     private boolean isGathering;
@@ -134,7 +136,7 @@ final class ProblemReports {
         if (unreportedMailboxLosses.size() > MailDesk.MOST_COUNTED) {
             unreportedMailboxLosses.clear(); // limits memory. Losses that go on are soon recognised again
         }
-        if (unreportedMailboxLosses.addAll(found) && MailboxLoss.areWidespread(unreportedMailboxLosses, all)) {
+        if (unreportedMailboxLosses.addAll(found) && (MailboxLoss.areWidespread(unreportedMailboxLosses, all) || repeatedLosses.includeAny(found, all))) {
             lastLoss = latest(lastLoss, lastRoutineLoss);
         }
     }

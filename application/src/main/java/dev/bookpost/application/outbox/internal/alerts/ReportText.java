@@ -5,6 +5,7 @@ import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.Reason;
 import dev.bookpost.domain.outbox.internal.health.AlertText;
 import dev.bookpost.domain.outbox.internal.health.Losses;
+import dev.bookpost.domain.outbox.internal.health.RepeatedLosses;
 import dev.bookpost.domain.outbox.internal.replies.BounceCause;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -46,6 +47,8 @@ final class ReportText {
         losses.undelivered().forEach(this::undelivered);
         if (losses.severity() == Losses.Severity.WIDESPREAD) {
             conclusion = " These losses were most of the emails at that time.";
+        } else if (losses.severity() == Losses.Severity.REPEATED) {
+            conclusion = " One address has lost at least " + RepeatedLosses.SERIOUS_FROM + " emails.";
         }
         return add(losses.expired(), "has expired", "have expired", Stream.empty())
                 .add(losses.discarded(), "was discarded", "were discarded", Stream.empty())

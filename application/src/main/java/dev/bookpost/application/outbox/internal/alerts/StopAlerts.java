@@ -213,7 +213,7 @@ final class StopAlerts {
             case REJECTING -> activity.waiting() > 0 ? "the mail server rejects every email" : null;
             case QUOTA_EXCEEDED -> "the sending quota is used up";
             case KAFKA_UNAVAILABLE -> "Kafka is unavailable";
-            case KEY_MISSING -> "some emails were encrypted with another BOOKPOST_SECRET_KEY";
+            case KEY_MISSING -> "some emails were encrypted with a different secret-key";
             case THROTTLED -> causeOfDelay(activity, activity.oldestWaitingSeconds());
             case REACHABLE -> causeOfDelay(activity, activity.stats().oldestDueSeconds());
         };

@@ -37,6 +37,8 @@ public record Losses(
         ROUTINE,
         /** Each alone would be routine, but they were {@linkplain MailboxLoss#areWidespread most of the emails}. */
         WIDESPREAD,
+        /** Each alone would be routine, but one address has {@linkplain RepeatedLosses lost many}. */
+        REPEATED,
         /** At least one has another cause. */
         SERIOUS
     }
@@ -114,7 +116,11 @@ public record Losses(
         if (lost.latestSerious().isPresent()) {
             return Severity.SERIOUS;
         }
-        return MailboxLoss.areWidespread(lost.mailboxLosses(), problems) ? Severity.WIDESPREAD : Severity.ROUTINE;
+        List<MailboxLoss> losses = lost.mailboxLosses();
+        if (MailboxLoss.areWidespread(losses, problems)) {
+            return Severity.WIDESPREAD;
+        }
+        return new RepeatedLosses().includeAny(losses, problems) ? Severity.REPEATED : Severity.ROUTINE;
     }
 
     /** Counts the dead and the expired emails. */

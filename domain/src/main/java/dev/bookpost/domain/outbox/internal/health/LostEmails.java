@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
 /**
  * The individual emails that were lost in some period, in any way. {@link Losses} sums them up.
  *
- * @param unknownAddresses the recipient of each email that died because its address does not exist, if the store can tell
+ * @param unknownAddresses the recipient of each email that died because its address or domain does not exist, if the store can tell
  */
 @NullMarked
 public record LostEmails(
@@ -27,10 +27,8 @@ public record LostEmails(
     /** Reads the losses that were recorded after this time. */
     public static LostEmails after(ProblemRepository problems, Instant time) {
         List<Death> deaths = problems.deadAfter(time);
-        List<UUID> ids = deaths.stream()
-                .filter(death -> death.reason() == Reason.NO_SUCH_ADDRESS)
-                .map(Death::id)
-                .toList();
+        List<UUID> ids = Stream.concat(deaths.stream().filter(death -> death.reason() == Reason.NO_SUCH_ADDRESS).map(Death::id),
+                UnknownDomains.among(deaths, problems).stream()).toList();
         Map<UUID, String> addresses = ids.isEmpty() ? Map.of() : problems.recipientsOfDead(ids);
         return new LostEmails(deaths, addresses, problems.expiredAfter(time), problems.undeliveredAfter(time));
     }
@@ -48,13 +46,16 @@ public record LostEmails(
     public List<MailboxLoss> mailboxLosses() {
         return Stream.concat(
                         deaths.stream()
-                                .filter(death -> death.reason() == Reason.NO_SUCH_ADDRESS)
-                                .map(death -> new MailboxLoss(
-                                        unknownAddresses.getOrDefault(death.id(), ""), death.at(), death.at())),
+                                .filter(this::isMailboxProblem).map(death -> new MailboxLoss(death.id(), 
+                                        unknownAddresses.getOrDefault(death.id(), ""), false, death.at(), death.at())),
                         undelivered.stream()
                                 .filter(UndeliveredEmail::isMailboxProblem)
-                                .map(email -> new MailboxLoss(email.recipient(), email.finishedAt(), email.at())))
+                                .map(email -> new MailboxLoss(email.id(), email.recipient(), email.type() == UndeliveredEmail.LossType.SUPPRESSED, email.finishedAt(), email.at())))
                 .toList();
+    }
+
+    private boolean isMailboxProblem(Death death) {
+        return death.reason() == Reason.NO_SUCH_ADDRESS || unknownAddresses.containsKey(death.id());
     }
 
     /** Returns the time of the latest loss that is not among the {@link #mailboxLosses}. */
@@ -62,7 +63,7 @@ public record LostEmails(
         return Stream.of(
                         expiries.stream(),
                         deaths.stream()
-                                .filter(death -> death.reason() != Reason.NO_SUCH_ADDRESS)
+                                .filter(death -> !isMailboxProblem(death))
                                 .map(Death::at),
                         undelivered.stream()
                                 .filter(email -> !email.isMailboxProblem())

@@ -6,19 +6,22 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * An email that was lost to a bad or full mailbox, or to a suppressed address. Such losses are routine unless they are widespread.
+ * An email that was lost to a bad or full mailbox, or to a suppressed address. Such losses are routine unless they are widespread
+ * or {@linkplain RepeatedLosses repeated}.
  *
  * @param mailbox the recipient's address; empty if it is not known
+ * @param wasSkipped whether its address was already suppressed, so that it was not tried
  * @param finishedAt when the email was sent, discarded or given up
  * @param at when the loss was recorded
  */
 @NullMarked
-public record MailboxLoss(String mailbox, Instant finishedAt, Instant at) {
+public record MailboxLoss(UUID id, String mailbox, boolean wasSkipped, Instant finishedAt, Instant at) {
     private static final int SEVERAL = 3;
 
     /** A few bad addresses at the start of a newsletter are compared with the emails that follow them too. */
