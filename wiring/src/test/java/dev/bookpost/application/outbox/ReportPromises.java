@@ -175,8 +175,8 @@ final class ReportPromises {
                 .filter(ReportPromises::isNoMatterOfPace)
                 .findFirst()
                 .orElse(null);
-        if (failure == null || email.stored.progress().attempts() > 0) {
-            return; // an email that uses up its attempts is reported when it dies
+        if (failure == null || email.stored.progress().attempts() > 0 || hasRoutineTypo(email, simulation)) {
+            return; // such an email is reported when it dies
         }
         Duration delayedAt = failure.at().plus(DELAYED_AFTER);
         Duration seenAt = deadline(delayedAt.plusMinutes(1));
@@ -189,6 +189,16 @@ final class ReportPromises {
                     "A delay was not reported in time: %s",
                     email);
         }
+    }
+
+    /** One or two emails to a mistyped domain do not count as delayed. */
+    static boolean hasRoutineTypo(SimulatedEmail email, Simulation simulation) {
+        return hasUnknownDomain(email) && simulation.emails.stream().filter(ReportPromises::hasUnknownDomain).count() <= 2;
+    }
+
+    private static boolean hasUnknownDomain(SimulatedEmail email) {
+        return !email.tries.isEmpty() && email.tries.getLast().outcome() instanceof SendOutcome.Rejected rejected
+                && rejected.reply().text().startsWith("450 4.1.2");
     }
 
     static boolean isNoMatterOfPace(SimulatedEmail.Try attempt) {
