@@ -63,23 +63,37 @@ record Suppressions(DSLContext db) {
 
     int liftRefusals(Collection<UUID> emailIds) {
         return db.deleteFrom(EMAIL_SUPPRESSION)
-                .where(EMAIL_SUPPRESSION.RECIPIENT.in(DSL.select(EMAIL_OUTBOX.RECIPIENT).from(EMAIL_OUTBOX).where(JooqOutboxRepository.isOneOf(emailIds))))
+                .where(EMAIL_SUPPRESSION.RECIPIENT.in(DSL.select(EMAIL_OUTBOX.RECIPIENT)
+                        .from(EMAIL_OUTBOX)
+                        .where(JooqOutboxRepository.isOneOf(emailIds))))
                 .and(EMAIL_SUPPRESSION.ONLY_REFUSED.isTrue())
                 .execute();
     }
 
     void lift(List<String> addresses) {
-        db.deleteFrom(EMAIL_SUPPRESSION).where(EMAIL_SUPPRESSION.RECIPIENT.in(addresses)).execute();
+        db.deleteFrom(EMAIL_SUPPRESSION)
+                .where(EMAIL_SUPPRESSION.RECIPIENT.in(addresses))
+                .execute();
     }
 
     List<String> unblockable(Instant since, Instant upTo, String afterAddress, int limit) {
-        Condition hasBounced = DSL.exists(DSL.selectOne().from(EMAIL_BOUNCE).where(EMAIL_BOUNCE.EMAIL_ID.eq(EMAIL_SUPPRESSION.EMAIL_ID)));
-        Condition wasNotSent = DSL.exists(DSL.selectOne().from(EMAIL_DELIVERY).where(EMAIL_DELIVERY.EMAIL_ID.eq(EMAIL_SUPPRESSION.EMAIL_ID), EMAIL_DELIVERY.FAILURE.isNotNull()));
-        Condition hasComplained = DSL.exists(DSL.selectOne().from(EMAIL).join(EMAIL_BOUNCE).on(EMAIL_BOUNCE.EMAIL_ID.eq(EMAIL.ID))
-                .where(EMAIL.RECIPIENT.eq(EMAIL_SUPPRESSION.RECIPIENT), EMAIL_BOUNCE.TYPE.eq(BounceType.COMPLAINT.name())));
+        Condition hasBounced = DSL.exists(
+                DSL.selectOne().from(EMAIL_BOUNCE).where(EMAIL_BOUNCE.EMAIL_ID.eq(EMAIL_SUPPRESSION.EMAIL_ID)));
+        Condition wasNotSent = DSL.exists(DSL.selectOne()
+                .from(EMAIL_DELIVERY)
+                .where(EMAIL_DELIVERY.EMAIL_ID.eq(EMAIL_SUPPRESSION.EMAIL_ID), EMAIL_DELIVERY.FAILURE.isNotNull()));
+        Condition hasComplained = DSL.exists(DSL.selectOne()
+                .from(EMAIL)
+                .join(EMAIL_BOUNCE)
+                .on(EMAIL_BOUNCE.EMAIL_ID.eq(EMAIL.ID))
+                .where(
+                        EMAIL.RECIPIENT.eq(EMAIL_SUPPRESSION.RECIPIENT),
+                        EMAIL_BOUNCE.TYPE.eq(BounceType.COMPLAINT.name())));
         return db.select(EMAIL_SUPPRESSION.RECIPIENT)
                 .from(EMAIL_SUPPRESSION)
-                .where(EMAIL_SUPPRESSION.RECIPIENT.gt(afterAddress), EMAIL_SUPPRESSION.SUPPRESSED_AT.between(since, upTo))
+                .where(
+                        EMAIL_SUPPRESSION.RECIPIENT.gt(afterAddress),
+                        EMAIL_SUPPRESSION.SUPPRESSED_AT.between(since, upTo))
                 .and(EMAIL_SUPPRESSION.ONLY_REFUSED.isTrue().or(hasBounced.andNot(wasNotSent)))
                 .andNot(hasComplained)
                 .orderBy(EMAIL_SUPPRESSION.RECIPIENT)

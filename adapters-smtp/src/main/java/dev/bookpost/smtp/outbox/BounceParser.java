@@ -136,7 +136,8 @@ public final class BounceParser {
         }
         BounceType type =
                 DELAY.matcher(summary).find() ? BounceType.NONE : BounceText.typeOfFailure(recipient.get(), text, text);
-        return List.of(new BounceReport(recipient.get(), type, BounceText.statusOf(type, text, text), message.trackingCodes()));
+        return List.of(new BounceReport(
+                recipient.get(), type, BounceText.statusOf(type, text, text), message.trackingCodes()));
     }
 
     /** Returns the explanation without the original email that it may quote. */

@@ -133,7 +133,8 @@ class BounceParserTest {
 
     @Test
     void a_report_without_a_diagnostic_code_is_explained_by_its_text() throws IOException {
-        assertThat(parse(Reports.bounce(ANN, "failed", "5.0.0", "").replace("See the attached report", "Blocked as spam")))
+        assertThat(parse(Reports.bounce(ANN, "failed", "5.0.0", "")
+                        .replace("See the attached report", "Blocked as spam")))
                 .extracting(BounceReport::status)
                 .containsExactly("5.7.1");
     }

@@ -61,7 +61,11 @@ final class HeadlinePromises {
                 headline,
                 "fewer wait");
         require(!headline.isAllWell() || died + expired == 0, headline, "emails were lost");
-        require(!headline.isAllWell() || count(email -> isStuck(email) && !ReportPromises.hasRoutineTypo(email, simulation)) == 0, headline, "emails are stuck");
+        require(
+                !headline.isAllWell()
+                        || count(email -> isStuck(email) && !ReportPromises.hasRoutineTypo(email, simulation)) == 0,
+                headline,
+                "emails are stuck");
         require(isPossible(headline.flow()), headline, "nothing explains that state");
     }
 

@@ -193,11 +193,16 @@ final class ReportPromises {
 
     /** One or two emails to a mistyped domain do not count as delayed. */
     static boolean hasRoutineTypo(SimulatedEmail email, Simulation simulation) {
-        return hasUnknownDomain(email) && simulation.emails.stream().filter(ReportPromises::hasUnknownDomain).count() <= 2;
+        return hasUnknownDomain(email)
+                && simulation.emails.stream()
+                                .filter(ReportPromises::hasUnknownDomain)
+                                .count()
+                        <= 2;
     }
 
     private static boolean hasUnknownDomain(SimulatedEmail email) {
-        return !email.tries.isEmpty() && email.tries.getLast().outcome() instanceof SendOutcome.Rejected rejected
+        return !email.tries.isEmpty()
+                && email.tries.getLast().outcome() instanceof SendOutcome.Rejected rejected
                 && rejected.reply().text().startsWith("450 4.1.2");
     }
 

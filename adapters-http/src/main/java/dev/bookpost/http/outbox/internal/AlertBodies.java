@@ -35,8 +35,13 @@ final class AlertBodies {
         Map<String, Object> block = Map.of("type", "TextBlock", "text", text, "wrap", true);
         Map<String, Object> card = Map.of("type", "AdaptiveCard", "version", "1.2", "body", List.of(block));
         // Microsoft's schema requires contentUrl, and requires it to be null.
-        Map<String, Object> attachment =
-                Map.of("contentType", "application/vnd.microsoft.card.adaptive", "contentUrl", JSON.nullNode(), "content", card);
+        Map<String, Object> attachment = Map.of(
+                "contentType",
+                "application/vnd.microsoft.card.adaptive",
+                "contentUrl",
+                JSON.nullNode(),
+                "content",
+                card);
         return Map.of("type", "message", "text", text, "attachments", List.of(attachment));
     }
 }

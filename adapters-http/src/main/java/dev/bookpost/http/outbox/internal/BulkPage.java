@@ -115,7 +115,9 @@ public record BulkPage(
         return new DeadBatches(
                 new DeadFilter(query.filter(), query.ids(), query.reason(), deadBefore),
                 query.before(),
-                isPicked(visit), subject(visit), query.upToSeq());
+                isPicked(visit),
+                subject(visit),
+                query.upToSeq());
     }
 
     private static @Nullable SubjectFilter subject(Visit visit) {
@@ -240,7 +242,9 @@ public record BulkPage(
     }
 
     private boolean unblocks() {
-        return !discards && plan.result().matched() > 0 && visit.parameters().first("reason").equals(Reason.NO_SUCH_ADDRESS.name());
+        return !discards
+                && plan.result().matched() > 0
+                && visit.parameters().first("reason").equals(Reason.NO_SUCH_ADDRESS.name());
     }
 
     /** Returns the label of the button that confirms, unless the action would change nothing. */

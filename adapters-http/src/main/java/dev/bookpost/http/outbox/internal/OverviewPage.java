@@ -103,7 +103,12 @@ public record OverviewPage(Visit visit, Overviews.Figures figures, MailFlow flow
         }
         for (Losses.Undelivered group : losses.undelivered()) {
             String text = visit.text("flow.lost." + group.type(), visit.words().number(group.emails()), group.emails());
-            String why = group.details().isEmpty() ? "" : " (" + group.details().stream().map(visit.words()::explain).collect(Collectors.joining("; ")) + ")";
+            String why = group.details().isEmpty()
+                    ? ""
+                    : " ("
+                            + group.details().stream()
+                                    .map(visit.words()::explain)
+                                    .collect(Collectors.joining("; ")) + ")";
             lines.add(new Loss(text + why, visit.link("/mails") + "?state=UNDELIVERED"));
         }
         line("flow.lost.expired", losses.expired(), visit.link("/mails") + "?state=EXPIRED")

@@ -29,7 +29,9 @@ final class SubjectSearch {
 
     /** Returns null if the visitor is not searching by subject. */
     static @Nullable SubjectFilter filterOf(Visit visit) {
-        return textOf(visit).isEmpty() ? null : new SubjectFilter(textOf(visit), visit.host().preview());
+        return textOf(visit).isEmpty()
+                ? null
+                : new SubjectFilter(textOf(visit), visit.host().preview());
     }
 
     /** Limits a query to the ids of the emails with that subject. Without a text, it returns the query unchanged. */

@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
  * @param done what the visitor has just done, if anything
  */
 @NullMarked
-public record SuppressionsPage(Visit visit, Page<MailDesk.Suppression> addresses, @Nullable String done) {
+public record SuppressionsPage(
+        Visit visit,
+        Page<MailDesk.Suppression> addresses,
+        @Nullable String done) {
 
     static ConsoleResponse show(Visit visit) {
         Instant since = Search.time(visit, "since");
@@ -27,10 +30,7 @@ public record SuppressionsPage(Visit visit, Page<MailDesk.Suppression> addresses
         return visit.page(
                 "suppressions",
                 visit.text("console.suppressions"),
-                new SuppressionsPage(
-                        visit,
-                        visit.operations().suppressions(given.page(ListPage.ROWS)),
-                        done(visit)));
+                new SuppressionsPage(visit, visit.operations().suppressions(given.page(ListPage.ROWS)), done(visit)));
     }
 
     private static @Nullable String done(Visit visit) {

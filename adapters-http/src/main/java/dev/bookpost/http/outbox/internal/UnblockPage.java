@@ -10,7 +10,8 @@ public record UnblockPage(Visit visit, Instant since, Instant upTo, int addresse
     static ConsoleResponse ask(Visit visit, Instant since) {
         Instant now = visit.operations().now();
         int addresses = new BulkUnblock(visit.operations(), since, now).count();
-        return visit.page("unblock", visit.text("unblock.question", addresses), new UnblockPage(visit, since, now, addresses));
+        return visit.page(
+                "unblock", visit.text("unblock.question", addresses), new UnblockPage(visit, since, now, addresses));
     }
 
     static ConsoleResponse act(Visit visit, Instant since) {

@@ -69,7 +69,12 @@ final class PostmarkEvents implements EventParser {
         };
         return type == Type.ACCEPTED
                 ? email.accepted(recipient, time)
-                : email.events(type == Type.SUPPRESSED && !isOurStream ? Type.FAILED : type, recipient, time, reason, textOf(event.path("Type")));
+                : email.events(
+                        type == Type.SUPPRESSED && !isOurStream ? Type.FAILED : type,
+                        recipient,
+                        time,
+                        reason,
+                        textOf(event.path("Type")));
     }
 
     /** Postmark reports a complaint twice: as itself, and as the subscription change that it causes. */

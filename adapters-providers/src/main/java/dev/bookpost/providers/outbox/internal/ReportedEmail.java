@@ -155,7 +155,8 @@ record ReportedEmail(List<TrackingCode> codes, String providerId) {
 
     /** Returns the status that a soft bounce gives or implies. */
     static @Nullable String softStatus(String reason, String category) {
-        return BounceDiagnosis.refine(BounceDiagnosis.status(reason), category + " " + new Reply(0, reason).withoutAddresses());
+        return BounceDiagnosis.refine(
+                BounceDiagnosis.status(reason), category + " " + new Reply(0, reason).withoutAddresses());
     }
 
     /** SES and Resend report an out-of-office reply as a general transient bounce without a delivery report. */

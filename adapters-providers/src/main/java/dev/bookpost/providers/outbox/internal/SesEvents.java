@@ -93,7 +93,8 @@ record SesEvents(SnsMessages sns) implements EventParser {
                         ReportedEmail.bounceType(type, subtype, diagnosis),
                         recipient.path("emailAddress"),
                         bounce.path("timestamp"),
-                        diagnosis.isEmpty() ? kind : diagnosis, kind));
+                        diagnosis.isEmpty() ? kind : diagnosis,
+                        kind));
             }
         }
         return events;

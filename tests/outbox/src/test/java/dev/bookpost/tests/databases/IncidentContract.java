@@ -35,11 +35,14 @@ abstract class IncidentContract extends StoreFixture {
     }
 
     private void confirm(String path, String question) {
-        assertThat(console.post(path, ConsoleClient.hiddenFieldsOf(question)).status()).isEqualTo(303);
+        assertThat(console.post(path, ConsoleClient.hiddenFieldsOf(question)).status())
+                .isEqualTo(303);
     }
 
     private List<MailDesk.Suppression> suppressions() {
-        return ((OperatorStore) database.store).manage(desk -> desk.suppressions(new Page.Request(null, 100))).items();
+        return ((OperatorStore) database.store)
+                .manage(desk -> desk.suppressions(new Page.Request(null, 100)))
+                .items();
     }
 
     private List<String> blocked() {
@@ -47,7 +50,8 @@ abstract class IncidentContract extends StoreFixture {
     }
 
     private UUID refusedAndExpired(String address) {
-        UUID id = dead(welcome(address).expiresAt(Instant.now().plus(Duration.ofHours(1))), Reason.NO_SUCH_ADDRESS, UNKNOWN);
+        UUID id = dead(
+                welcome(address).expiresAt(Instant.now().plus(Duration.ofHours(1))), Reason.NO_SUCH_ADDRESS, UNKNOWN);
         database.backdate("expires_at", Duration.ofHours(2));
         return id;
     }
@@ -95,7 +99,8 @@ abstract class IncidentContract extends StoreFixture {
         bounced(ANN, BounceType.HARD);
         dead(welcome("refused@mail.example"), Reason.NO_SUCH_ADDRESS, UNKNOWN);
 
-        String question = console.page("/suppressions?since=" + suppressions().getFirst().suppressedAt());
+        String question =
+                console.page("/suppressions?since=" + suppressions().getFirst().suppressedAt());
         assertThat(question).contains("Unblock 2 addresses?");
         bounced("later@mail.example", BounceType.HARD);
         assertThat(blocked()).hasSize(4);
@@ -111,7 +116,9 @@ abstract class IncidentContract extends StoreFixture {
         dead(welcome("inactive@mail.example"), Reason.NO_SUCH_ADDRESS, new Reply(422, "Inactive recipient"));
         UUID listed = bounced("listed@mail.example", BounceType.HARD);
         database.store.call(tx -> {
-            tx.deliveries().orElseThrow().merge(Map.of(listed, new Delivery("ses", null, null, "OnAccountSuppressionList")));
+            tx.deliveries()
+                    .orElseThrow()
+                    .merge(Map.of(listed, new Delivery("ses", null, null, "OnAccountSuppressionList")));
             return listed;
         });
         bounced("wrong@mail.example", BounceType.HARD);
@@ -125,9 +132,12 @@ abstract class IncidentContract extends StoreFixture {
     @Test
     void unblocking_since_a_time_needs_a_count_and_the_right_to_change() {
         bounced(ANN, BounceType.HARD);
-        ConsoleClient viewer = new ConsoleClient(() -> OutboxConsole.builder(outbox).readOnly(true));
+        ConsoleClient viewer =
+                new ConsoleClient(() -> OutboxConsole.builder(outbox).readOnly(true));
 
-        assertThat(viewer.post("/suppressions", ConsoleClient.hiddenFieldsOf(console.page(SINCE))).status()).isEqualTo(403);
+        assertThat(viewer.post("/suppressions", ConsoleClient.hiddenFieldsOf(console.page(SINCE)))
+                        .status())
+                .isEqualTo(403);
         assertThat(console.post("/suppressions", "since=2020-01-01").status()).isEqualTo(400);
         assertThat(console.get("/suppressions?since=soon").status()).isEqualTo(400);
         assertThat(blocked()).containsExactly(ANN);
@@ -149,9 +159,12 @@ abstract class IncidentContract extends StoreFixture {
         String question = ask("do=discard-queued-all&kind=bug");
         assertThat(question).contains("Discard 2 emails?");
         confirm("/mails", question);
-        assertThat(outbox.discardQueued(EmailFilter.all().kind("script"), false).done()).isOne();
+        assertThat(outbox.discardQueued(EmailFilter.all().kind("script"), false).done())
+                .isOne();
 
-        assertThat(ids.subList(0, 3)).map(this::status).allMatch(email -> email.state() == MailState.DISCARDED && email.uncertain());
+        assertThat(ids.subList(0, 3))
+                .map(this::status)
+                .allMatch(email -> email.state() == MailState.DISCARDED && email.uncertain());
         assertThat(status(ids.getLast()).state()).isEqualTo(MailState.SENDING);
     }
 
@@ -171,11 +184,14 @@ abstract class IncidentContract extends StoreFixture {
         outbox.requeueAll(EmailFilter.all(), null, false);
         String list = console.page("/mails?state=WAITING&subject=wrong");
         assertThat(list).contains("Discard all</button>");
-        String question = ask("do=discard-queued-all&" + ConsoleClient.hiddenFieldsOf(list.substring(list.indexOf("/check\""))));
+        String question =
+                ask("do=discard-queued-all&" + ConsoleClient.hiddenFieldsOf(list.substring(list.indexOf("/check\""))));
         assertThat(question).contains("Discard 2 emails?");
         confirm("/mails", question);
 
-        assertThat(List.of(oldDead, oldQueued, newDead, newQueued)).map(id -> status(id).state()).containsOnly(MailState.DISCARDED);
+        assertThat(List.of(oldDead, oldQueued, newDead, newQueued))
+                .map(id -> status(id).state())
+                .containsOnly(MailState.DISCARDED);
         assertThat(outbox.stats().pending()).isEqualTo(511);
     }
 }

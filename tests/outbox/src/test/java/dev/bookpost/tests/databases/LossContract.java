@@ -175,7 +175,8 @@ abstract class LossContract extends StoreFixture {
 
         send(1, "orders");
 
-        assertThat(reports()).containsExactly("4 emails were skipped (suppressed address). One address has lost at least 5 emails.");
+        assertThat(reports())
+                .containsExactly("4 emails were skipped (suppressed address). One address has lost at least 5 emails.");
         assertThat(console.page("/")).contains("some emails were lost");
     }
 
@@ -202,7 +203,12 @@ abstract class LossContract extends StoreFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"5.4.5, sending limit reached", "5.6.0, content rejected", "5.4.1, no such address", "5.4.6, routing error"})
+    @CsvSource({
+        "5.4.5, sending limit reached",
+        "5.6.0, content rejected",
+        "5.4.1, no such address",
+        "5.4.6, routing error"
+    })
     void reports_and_pages_explain_a_status(String status, String meaning) {
         List<UUID> ids = send(1, "member");
         bounce(ids, BounceType.SOFT, status);
@@ -234,7 +240,8 @@ abstract class LossContract extends StoreFixture {
 
     @ParameterizedTest
     @CsvSource({"ATTEMPTS, 1, 0", "GIVEN_UP, 1, 0", "GIVEN_UP, 3, 1"})
-    void dead_emails_to_unknown_domains_are_routine_unless_they_are_widespread(Reason reason, int emails, int reportCount) {
+    void dead_emails_to_unknown_domains_are_routine_unless_they_are_widespread(
+            Reason reason, int emails, int reportCount) {
         dead(welcome(ANN), reason, "554 Spam");
         assertThat(reports()).hasSize(1);
         database.passTimeWithAlerts(HOUR);
@@ -246,7 +253,11 @@ abstract class LossContract extends StoreFixture {
 
     @Test
     void the_alert_about_a_wrong_key_names_the_option_that_every_host_has() {
-        assertThat(alerts(RelayState.KEY_MISSING)).singleElement().asString().contains("secret-key").doesNotContain("BOOKPOST_");
+        assertThat(alerts(RelayState.KEY_MISSING))
+                .singleElement()
+                .asString()
+                .contains("secret-key")
+                .doesNotContain("BOOKPOST_");
     }
 
     @ParameterizedTest

@@ -139,7 +139,8 @@ abstract class SubjectSearchContract extends FloodContract {
         String older = page.replaceFirst("(?s).*href=\"([^\"]*)\">Search older emails.*", "$1");
         assertThat(console.page("/mails" + older.replace("&amp;", "&")))
                 .doesNotContain(old.toString(), good.toString());
-        assertThat(Stream.of(old, good).map(id -> status(id).state())).containsExactly(MailState.DISCARDED, MailState.PENDING);
+        assertThat(Stream.of(old, good).map(id -> status(id).state()))
+                .containsExactly(MailState.DISCARDED, MailState.PENDING);
     }
 
     @Test

@@ -166,18 +166,34 @@ class EventParsersTest {
         "postmark, SpamNotification, no, 5.7.1",
         "postmark, DMARCPolicy, no, 5.7.26"
     })
-    void without_a_specific_status_the_words_or_the_category_give_the_cause(String provider, String category, String words, String status) throws Exception {
+    void without_a_specific_status_the_words_or_the_category_give_the_cause(
+            String provider, String category, String words, String status) throws Exception {
         use(provider);
-        String event = json(Event.SOFT_BOUNCE).replace("5.2.2", "5.0.0").replace("mailbox full", words).replaceAll("MailboxFull|SoftBounce", category);
-        assertThat(parse(event)).extracting(DeliveryEvent::type, DeliveryEvent::status).containsExactly(tuple(Type.SOFT_BOUNCE, status));
+        String event = json(Event.SOFT_BOUNCE)
+                .replace("5.2.2", "5.0.0")
+                .replace("mailbox full", words)
+                .replaceAll("MailboxFull|SoftBounce", category);
+        assertThat(parse(event))
+                .extracting(DeliveryEvent::type, DeliveryEvent::status)
+                .containsExactly(tuple(Type.SOFT_BOUNCE, status));
     }
 
     @ParameterizedTest
-    @CsvSource({"General, It bounced., ACCEPTED", "General, 550 5.4.4 No route, SOFT_BOUNCE", "General, Blocked, SOFT_BOUNCE", "ContentRejected, It bounced., SOFT_BOUNCE"})
-    void a_general_transient_bounce_without_a_cause_is_an_automatic_reply_at_resend(String subtype, String message, Type expected) throws Exception {
+    @CsvSource({
+        "General, It bounced., ACCEPTED",
+        "General, 550 5.4.4 No route, SOFT_BOUNCE",
+        "General, Blocked, SOFT_BOUNCE",
+        "ContentRejected, It bounced., SOFT_BOUNCE"
+    })
+    void a_general_transient_bounce_without_a_cause_is_an_automatic_reply_at_resend(
+            String subtype, String message, Type expected) throws Exception {
         use("resend");
         ObjectNode event = standIn.eventJson(Event.SOFT_BOUNCE, EMAIL, NOW);
-        event.withObject("/data/bounce").put("subType", subtype).put("message", message).putArray("diagnosticCode").addNull();
+        event.withObject("/data/bounce")
+                .put("subType", subtype)
+                .put("message", message)
+                .putArray("diagnosticCode")
+                .addNull();
         assertThat(parse(event.toString())).extracting(DeliveryEvent::type).containsExactly(expected);
     }
 

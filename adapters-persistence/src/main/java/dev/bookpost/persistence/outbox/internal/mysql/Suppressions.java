@@ -55,7 +55,10 @@ record Suppressions(DSLContext db) {
     }
 
     int liftRefusals(Collection<UUID> emailIds) {
-        List<String> recipients = db.select(EMAIL.RECIPIENT).from(Sql.byKey(db, EMAIL)).where(EMAIL.ID.in(emailIds)).fetch(EMAIL.RECIPIENT);
+        List<String> recipients = db.select(EMAIL.RECIPIENT)
+                .from(Sql.byKey(db, EMAIL))
+                .where(EMAIL.ID.in(emailIds))
+                .fetch(EMAIL.RECIPIENT);
         List<String> refused = Sql.lock(db, SUPPRESSION.RECIPIENT, recipients, SUPPRESSION.ONLY_REFUSED.isTrue());
         lift(refused);
         return refused.size();
@@ -67,8 +70,13 @@ record Suppressions(DSLContext db) {
 
     List<String> unblockable(Instant since, Instant upTo, String afterAddress, int limit) {
         Condition hasBounced = DSL.exists(DSL.selectOne().from(BOUNCE).where(BOUNCE.EMAIL_ID.eq(SUPPRESSION.EMAIL_ID)));
-        Condition wasNotSent = DSL.exists(DSL.selectOne().from(DELIVERY).where(DELIVERY.EMAIL_ID.eq(SUPPRESSION.EMAIL_ID), DELIVERY.FAILURE.isNotNull()));
-        Condition hasComplained = DSL.exists(DSL.selectOne().from(EMAIL).join(BOUNCE).on(BOUNCE.EMAIL_ID.eq(EMAIL.ID))
+        Condition wasNotSent = DSL.exists(DSL.selectOne()
+                .from(DELIVERY)
+                .where(DELIVERY.EMAIL_ID.eq(SUPPRESSION.EMAIL_ID), DELIVERY.FAILURE.isNotNull()));
+        Condition hasComplained = DSL.exists(DSL.selectOne()
+                .from(EMAIL)
+                .join(BOUNCE)
+                .on(BOUNCE.EMAIL_ID.eq(EMAIL.ID))
                 .where(EMAIL.RECIPIENT.eq(SUPPRESSION.RECIPIENT), BOUNCE.TYPE.eq(BounceType.COMPLAINT.name())));
         return db.select(SUPPRESSION.RECIPIENT)
                 .from(SUPPRESSION)

@@ -40,7 +40,9 @@ record ExitAlert(OutboxStore store, AlertLog alertLog) {
     }
 
     private long routineDelays() {
-        return UnknownDomains.countRoutine(store.readProblems(ProblemRepository::failureStarts).orElse(List.of()).stream().map(FailureStart::cause));
+        return UnknownDomains.countRoutine(
+                store.readProblems(ProblemRepository::failureStarts).orElse(List.of()).stream()
+                        .map(FailureStart::cause));
     }
 
     /** The count of due emails includes those that wait behind their group. The age leaves them out, but is in whole seconds. */

@@ -136,7 +136,8 @@ final class ProblemReports {
         if (unreportedMailboxLosses.size() > MailDesk.MOST_COUNTED) {
             unreportedMailboxLosses.clear(); // limits memory. Losses that go on are soon recognised again
         }
-        if (unreportedMailboxLosses.addAll(found) && (MailboxLoss.areWidespread(unreportedMailboxLosses, all) || repeatedLosses.includeAny(found, all))) {
+        if (unreportedMailboxLosses.addAll(found)
+                && (MailboxLoss.areWidespread(unreportedMailboxLosses, all) || repeatedLosses.includeAny(found, all))) {
             lastLoss = latest(lastLoss, lastRoutineLoss);
         }
     }

@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param subject null for any
  */
 @NullMarked
-public record QueuedEmails(Operations operations, EmailQuery query, @Nullable SubjectFilter subject) {
+public record QueuedEmails(
+        Operations operations, EmailQuery query, @Nullable SubjectFilter subject) {
     /** Counts what a discard would do. */
     public Operations.Plan plan() {
         int emails = count();
@@ -58,14 +59,17 @@ public record QueuedEmails(Operations operations, EmailQuery query, @Nullable Su
 
     private int discard(List<TrackedMail> batch, UUID act) {
         List<UUID> ids = batch.stream().map(TrackedMail::id).toList();
-        int discarded = operations.change(desk -> desk.discard(ids, act, operations.operator().name()));
+        int discarded = operations.change(
+                desk -> desk.discard(ids, act, operations.operator().name()));
         ids.forEach(operations.onDiscard());
         return discarded;
     }
 
     private int count() {
         return subject == null
-                ? queries().stream().mapToInt(part -> operations.count(part, Integer.MAX_VALUE)).sum()
+                ? queries().stream()
+                        .mapToInt(part -> operations.count(part, Integer.MAX_VALUE))
+                        .sum()
                 : forEachBatch(Integer.MAX_VALUE, batch -> {});
     }
 
@@ -96,6 +100,8 @@ public record QueuedEmails(Operations operations, EmailQuery query, @Nullable Su
         if (query.ids() != null) {
             abandoned.retainAll(query.ids());
         }
-        return abandoned.isEmpty() ? List.of(waiting) : List.of(query.in(Set.of(MailState.SENDING)).among(abandoned), waiting);
+        return abandoned.isEmpty()
+                ? List.of(waiting)
+                : List.of(query.in(Set.of(MailState.SENDING)).among(abandoned), waiting);
     }
 }

@@ -72,7 +72,8 @@ public final class DelayRule {
                         !isSending || !(email.isOverdue() || email.cause().equals(THROTTLING)))
                 .collect(Collectors.groupingBy(
                         Marked::cause, TreeMap::new, Collectors.mapping(Marked::id, Collectors.toList())));
-        if (byCause.containsKey(UnknownDomains.CAUSE) && UnknownDomains.countRoutine(store.marked().stream().map(Marked::cause)) > 0) {
+        if (byCause.containsKey(UnknownDomains.CAUSE)
+                && UnknownDomains.countRoutine(store.marked().stream().map(Marked::cause)) > 0) {
             byCause.remove(UnknownDomains.CAUSE);
         }
         if (byCause.isEmpty()) {

@@ -27,8 +27,12 @@ public record LostEmails(
     /** Reads the losses that were recorded after this time. */
     public static LostEmails after(ProblemRepository problems, Instant time) {
         List<Death> deaths = problems.deadAfter(time);
-        List<UUID> ids = Stream.concat(deaths.stream().filter(death -> death.reason() == Reason.NO_SUCH_ADDRESS).map(Death::id),
-                UnknownDomains.among(deaths, problems).stream()).toList();
+        List<UUID> ids = Stream.concat(
+                        deaths.stream()
+                                .filter(death -> death.reason() == Reason.NO_SUCH_ADDRESS)
+                                .map(Death::id),
+                        UnknownDomains.among(deaths, problems).stream())
+                .toList();
         Map<UUID, String> addresses = ids.isEmpty() ? Map.of() : problems.recipientsOfDead(ids);
         return new LostEmails(deaths, addresses, problems.expiredAfter(time), problems.undeliveredAfter(time));
     }
@@ -46,11 +50,21 @@ public record LostEmails(
     public List<MailboxLoss> mailboxLosses() {
         return Stream.concat(
                         deaths.stream()
-                                .filter(this::isMailboxProblem).map(death -> new MailboxLoss(death.id(), 
-                                        unknownAddresses.getOrDefault(death.id(), ""), false, death.at(), death.at())),
+                                .filter(this::isMailboxProblem)
+                                .map(death -> new MailboxLoss(
+                                        death.id(),
+                                        unknownAddresses.getOrDefault(death.id(), ""),
+                                        false,
+                                        death.at(),
+                                        death.at())),
                         undelivered.stream()
                                 .filter(UndeliveredEmail::isMailboxProblem)
-                                .map(email -> new MailboxLoss(email.id(), email.recipient(), email.type() == UndeliveredEmail.LossType.SUPPRESSED, email.finishedAt(), email.at())))
+                                .map(email -> new MailboxLoss(
+                                        email.id(),
+                                        email.recipient(),
+                                        email.type() == UndeliveredEmail.LossType.SUPPRESSED,
+                                        email.finishedAt(),
+                                        email.at())))
                 .toList();
     }
 

@@ -37,8 +37,10 @@ public final class RepeatedLosses {
         if (losses.isEmpty()) {
             return false;
         }
-        Instant earliest = Collections.min(losses, Comparator.comparing(MailboxLoss::at)).at();
-        readSince(earliest.minus(DAY.multipliedBy(2)), problems); // the second day shows whether a failure was the first
+        Instant earliest =
+                Collections.min(losses, Comparator.comparing(MailboxLoss::at)).at();
+        readSince(
+                earliest.minus(DAY.multipliedBy(2)), problems); // the second day shows whether a failure was the first
         Set<MailboxLoss> asked = Set.copyOf(losses);
         return recent.stream()
                 .filter(loss -> !loss.mailbox().isEmpty())
@@ -56,7 +58,8 @@ public final class RepeatedLosses {
         if (recent.size() > MailDesk.MOST_COUNTED) {
             recent.clear(); // limits memory
         }
-        recent.addAll(LostEmails.after(problems, start.isAfter(readUpTo) ? start : readUpTo).mailboxLosses());
+        recent.addAll(LostEmails.after(problems, start.isAfter(readUpTo) ? start : readUpTo)
+                .mailboxLosses());
         readUpTo = now.minus(OVERLAP);
     }
 

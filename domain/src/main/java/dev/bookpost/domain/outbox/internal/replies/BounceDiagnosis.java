@@ -20,7 +20,8 @@ public final class BounceDiagnosis {
     private static final String FULL_WORDS = "mailbox (is )?full|over ?quota|quota exceeded";
     private static final String BLOCKED_WORDS = "\\bspam\\b|blocked|blacklist";
     private static final String SENDER_WORDS = "sender (address|domain|verif)|domain of sender|after MAIL FROM";
-    private static final Pattern OTHER_WORDS = Pattern.compile(String.join("|", FULL_WORDS, BLOCKED_WORDS, SENDER_WORDS, "too many"), Pattern.CASE_INSENSITIVE);
+    private static final Pattern OTHER_WORDS = Pattern.compile(
+            String.join("|", FULL_WORDS, BLOCKED_WORDS, SENDER_WORDS, "too many"), Pattern.CASE_INSENSITIVE);
 
     private static final String POLICY = "5.7.1";
 
