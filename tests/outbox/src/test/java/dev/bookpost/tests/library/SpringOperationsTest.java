@@ -10,6 +10,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.outbox.JdbcMailOutbox;
+import dev.bookpost.outbox.MailOutbox;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.OutboxEvent;
 import dev.bookpost.testkit.RecordEmails;
@@ -184,7 +185,7 @@ message(ANN).copyTo(new MimeMailMessage(code));
 code.setHeader("X-Bookpost-Sensitive", "true");
 code.setHeader("X-Bookpost-Reference", "code");
 sender.send(code);
-outbox.sendDue();
+context.getBean(MailOutbox.class).sendDue();
 
 assertThatThrownBy(() -> call("act", Map.of("action", "resend", "id", id, "address", "eve@mail.example"))).hasMessageContaining("It takes id");
 assertThat(call("act", Map.of("action", "resend", "id", outbox.findByReference("code").getFirst().id().toString()))).isEqualTo("{done=false, reason=SENSITIVE}");
