@@ -689,7 +689,7 @@ paths:
       operationId: assignRole
       tags: [Running a studio]
       summary: Grant or remove a role (operators)
-      description: A new or unconfirmed address gets an invitation to choose a password.
+      description: A new or unconfirmed address, or a member without a password, gets an invitation to choose one.
       requestBody:
         content: { application/json: { schema: { $ref: '#/components/schemas/RoleAssignment' } } }
       responses:
@@ -1208,6 +1208,12 @@ components:
         phone: { type: string, maxLength: 100, description: Visible only to staff and the member }
         locale: { $ref: '#/components/schemas/Locale' }
         timeZone: { $ref: '#/components/schemas/TimeZone' }
+        emailConfirmed: { $ref: '#/components/schemas/EmailConfirmed' }
+    EmailConfirmed:
+      type: boolean
+      description: Operators and the front desk send true if they have verified the address. A new member then gets no invitation.
+        An unconfirmed account loses its password, sessions and links, and its held booking goes ahead. Refused if false, with a
+        password, without an address, and for a staff account.
     Credentials:
       type: object
       required: [email, password]
@@ -1555,6 +1561,7 @@ components:
         email: { type: string }
         phone: { type: string }
         locale: { $ref: '#/components/schemas/Locale' }
+        emailConfirmed: { $ref: '#/components/schemas/EmailConfirmed' }
     Imported:
       type: object
       required: [created, updated, unchanged]

@@ -34,7 +34,8 @@ record DirectoryApi(UseCases useCases) {
             @Nullable String email,
             @Nullable String name,
             @Nullable String phone,
-            @Nullable String locale) {}
+            @Nullable String locale,
+            @Nullable Boolean emailConfirmed) {}
 
     record Assignment(
             @Nullable String email,
@@ -76,7 +77,10 @@ record DirectoryApi(UseCases useCases) {
         Member actor = caller(ctx);
         Changes body = new Request(ctx).body(Changes.class);
         Profile profile = new Profile(body.name(), body.phone(), body.locale(), null, null);
-        ctx.json(json(useCases.directory().edit(actor, Request.id(ctx), body.email(), profile)));
+        Member member = MemberApi.confirmsEmail(body.emailConfirmed())
+                ? useCases.factory().verifiedMembers().edit(actor, Request.id(ctx), body.email(), profile)
+                : useCases.directory().edit(actor, Request.id(ctx), body.email(), profile);
+        ctx.json(json(member));
     }
 
     private void listStaff(Context ctx) {

@@ -8,6 +8,7 @@ import dev.bookpost.application.member.Accounts;
 import dev.bookpost.application.member.Members;
 import dev.bookpost.application.member.Members.Session;
 import dev.bookpost.application.member.Profile;
+import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.http.LimitedMembers;
 import dev.bookpost.http.internal.ListFilters;
@@ -19,7 +20,9 @@ import java.util.UUID;
 
 public record MemberApi(Members members, Accounts accounts, LimitedMembers limited) {
 
-    record SignUp(String email, String name, String password, String phone, String locale, String timeZone) {}
+    record SignUp(
+            String email, String name, String password, String phone, String locale, String timeZone,
+            Boolean emailConfirmed) {}
 
     record SignIn(String email, String password) {}
 
@@ -98,14 +101,26 @@ public record MemberApi(Members members, Accounts accounts, LimitedMembers limit
         SignUp body = request.body(SignUp.class);
         Profile profile = new Profile(body.name(), body.phone(), body.locale(), body.timeZone(), null);
         String email = requireNonNullElse(body.email(), "");
-        Member member = body.password() == null && !request.token().isEmpty()
-                ? addByStaff(request, email, profile)
+        boolean byStaff = body.password() == null && !request.token().isEmpty();
+        boolean confirmed = confirmsEmail(body.emailConfirmed());
+        new Faults().unless(byStaff || !confirmed, "emailConfirmed", "fault.confirmed.sign-up").refuse();
+        Member member = byStaff
+                ? addByStaff(request, email, profile, confirmed)
                 : limited.signUp(ctx, email, requireNonNullElse(body.password(), ""), profile);
         ctx.status(201).json(MemberJson.of(member, null));
     }
 
-    private Member addByStaff(Request request, String email, Profile profile) {
+    /** Reads the optional field {@code emailConfirmed}. False is refused, because a confirmation cannot be undone. */
+    static boolean confirmsEmail(Boolean field) {
+        new Faults().unless(field == null || field, "emailConfirmed", "fault.confirmed.false").refuse();
+        return field != null;
+    }
+
+    private Member addByStaff(Request request, String email, Profile profile, boolean confirmed) {
         Member actor = request.member(members);
+        if (confirmed) {
+            return UseCaseFactory.of(members).verifiedMembers().add(actor, email, profile);
+        }
         MemberDirectory directory = UseCaseFactory.of(members).directory();
         return email.isBlank()
                 ? directory.add(actor, email, profile, request.key())

@@ -31,6 +31,7 @@ record StaffPage(Pages pages) {
         if (member.id().equals(operator.id()) && member.role() != Role.OPERATOR) {
             return "/";
         }
-        return "/studio/staff?done=" + (member.emailConfirmed() || member.role() == Role.MEMBER ? "saved" : "invited");
+        boolean isInvited = member.role() != Role.MEMBER && pages.useCases().members().hasNoPassword(member.emailText());
+        return "/studio/staff?done=" + (isInvited ? "invited" : "saved");
     }
 }

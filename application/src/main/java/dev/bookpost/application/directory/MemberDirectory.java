@@ -17,6 +17,7 @@ import dev.bookpost.domain.member.MemberRepository;
 import dev.bookpost.domain.member.Role;
 import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.outbox.EmailAddress;
+import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.studio.StudioRepositories;
 import java.time.Clock;
 import java.time.Instant;
@@ -73,7 +74,8 @@ public record MemberDirectory(Transactions transactions, Reminders reminders, Cl
         });
     }
     /** The old address may be a stranger's, so its links stop working. It is told only if it was confirmed. */
-    private static void retireAddress(Transaction tx, Member before, Member after) {
+    @Internal
+    public static void retireAddress(Transaction tx, Member before, Member after) {
         if (ownsAddress(tx, before)) {
             throw new Refusal(Code.FORBIDDEN, Map.of("email", "fault.email.owned"), List.of());
         }
@@ -109,12 +111,16 @@ public record MemberDirectory(Transactions transactions, Reminders reminders, Cl
                 .map(MemberRepository.Account::passwordHash)
                 .isPresent();
     }
+    static boolean canSignIn(Transaction tx, Member member) {
+        return tx.members().find(member.email()).filter(MemberRepository.Account::hasUsablePassword).isPresent();
+    }
+
     /** Emails a link with which a member chooses their first password. */
     public void invite(Member actor, UUID id) {
         Access.toRunDesk(actor);
         transactions.run(tx -> {
             Member member = lock(tx, actor, id);
-            if (!member.hasEmail() || hasPassword(tx, member)) {
+            if (!member.hasEmail() || canSignIn(tx, member)) {
                 throw new Refusal(Code.WRONG_STATE);
             }
             sendInvitation(tx, member, tx.resources().studio(), clock.instant());
@@ -123,9 +129,10 @@ public record MemberDirectory(Transactions transactions, Reminders reminders, Cl
 
     static void sendInvitation(Transaction tx, Member member, Studio studio, Instant now) {
         if (member.emailConfirmed()) { // a confirmation link would not ask for a password
-            tx.outbox()
-                    .add(MemberMails.passwordReset(
-                            member, studio, tx.members().issue(member, Token.Purpose.RESET, null, now)));
+            Token reset = tx.members().issue(member, Token.Purpose.RESET, null, now);
+            tx.outbox().add(member.role() == Role.MEMBER
+                    ? MemberMails.passwordReset(member, studio, reset)
+                    : MemberMails.firstPassword(member, studio, reset));
             return;
         }
         Token token =

@@ -58,6 +58,8 @@ public record StaffDirectory(Transactions transactions, Clock clock) {
                 // A stranger may have registered this address. Only the owner of the mailbox may get the role.
                 tx.members().setPassword(member, null);
                 tx.members().removeTokensExcept(member);
+            }
+            if (role != Role.MEMBER && !MemberDirectory.canSignIn(tx, member)) {
                 MemberDirectory.sendInvitation(tx, member, studio, clock.instant());
             }
             return member;

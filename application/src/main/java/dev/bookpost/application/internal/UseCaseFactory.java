@@ -12,6 +12,7 @@ import dev.bookpost.application.directory.MemberImport;
 import dev.bookpost.application.directory.StaffDirectory;
 import dev.bookpost.application.directory.internal.Importer;
 import dev.bookpost.application.directory.internal.MemberList;
+import dev.bookpost.application.directory.internal.VerifiedMembers;
 import dev.bookpost.application.events.internal.EventFeed;
 import dev.bookpost.application.events.internal.WebhookMonitor;
 import dev.bookpost.application.feed.CalendarFeeds;
@@ -67,6 +68,10 @@ public final class UseCaseFactory {
 
     public MemberDirectory directory() {
         return new MemberDirectory(transactions, approvals.reminders(), clock);
+    }
+
+    public VerifiedMembers verifiedMembers() {
+        return new VerifiedMembers(transactions, approvals, clock);
     }
 
     public MemberList memberList() {

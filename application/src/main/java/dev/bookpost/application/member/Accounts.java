@@ -30,6 +30,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -84,9 +85,9 @@ public record Accounts(
     /** Takes effect when the new address is confirmed. */
     public void changeEmail(Member member, String email, String password) {
         EmailAddress wanted = Member.parseAddress(email).orElseThrow(() -> new Refusal(Map.of("email", "fault.email")));
-        prove(member, password);
+        PasswordCheck proof = prove(member, password);
         transactions.run(tx -> {
-            Member current = tx.members().lock(member.id()).orElseThrow(Refusal::notFound);
+            Member current = lockProven(tx, member, proof);
             ConfirmationLinks links = new ConfirmationLinks(tx, clock.instant());
             boolean undoesCorrection = !current.emailConfirmed() && wanted.equals(current.email())
                     && !wanted.equals(links.addressOf(current));
@@ -101,10 +102,10 @@ public record Accounts(
     /** @param session the only one that stays */
     public void changePassword(Member member, String session, String password, String newPassword) {
         new Faults().unless(Passwords.isAcceptable(newPassword), "newPassword", "fault.password").refuse();
-        prove(member, password);
+        PasswordCheck proof = prove(member, password);
         String hash = passwords.hash(newPassword);
         transactions.run(tx -> {
-            Member current = tx.members().lock(member.id()).orElseThrow(Refusal::notFound);
+            Member current = lockProven(tx, member, proof);
             tx.members().setPassword(current, hash);
             new ConfirmationLinks(tx, clock.instant()).revokeTokensKeepingCorrection(current, session);
         });
@@ -143,15 +144,27 @@ public record Accounts(
     }
 
     public void erase(Member member, String password) {
-        prove(member, password);
-        transactions.run(tx -> eraseUnlessLastOperator(tx, member.id(), false));
+        PasswordCheck proof = prove(member, password);
+        transactions.run(tx -> {
+            refuseIfLastOperator(tx, member.id());
+            BookingLocks locks = lifecycle.lockMember(tx, member.id());
+            erase(locks, lockProven(tx, member, proof).id(), false);
+        });
     }
 
     /** A session may have been left open on a shared computer. */
-    private void prove(Member member, String password) {
+    private PasswordCheck prove(Member member, String password) {
         Account account = transactions.call(tx -> tx.members().find(member.email())).orElseThrow(Refusal::notFound);
-        boolean right = account.passwordHash() != null && passwords.match(password, account.passwordHash());
+        boolean right = account.hasUsablePassword() && passwords.match(password, account.passwordHash());
         new Faults().unless(right, "password", "fault.password.wrong").refuse();
+        return new PasswordCheck(Optional.of(account.passwordHash()));
+    }
+
+    /** Locks the member. The owner of the address may have claimed the account while the password was being checked. */
+    private static Member lockProven(Transaction tx, Member member, PasswordCheck proof) {
+        Member current = tx.members().lock(member.id()).orElseThrow(Refusal::notFound);
+        new Faults().unless(proof.stillMatches(tx, current), "password", "fault.password.wrong").refuse();
+        return current;
     }
 
     /** Staff can read any member. A member gets "not found" for anyone else. */
@@ -173,16 +186,16 @@ public record Accounts(
         transactions.run(tx -> {
             // Logged first, so that erasing the operator's own account reaches this entry.
             tx.mailDesk().logChange(actor.email().value(), Operations.OtherChange.ERASED.name());
-            eraseUnlessLastOperator(tx, id, true);
+            refuseIfLastOperator(tx, id);
+            erase(lifecycle.lockMember(tx, id), id, true);
         });
     }
 
-    private void eraseUnlessLastOperator(Transaction tx, UUID id, boolean byOperator) {
+    private static void refuseIfLastOperator(Transaction tx, UUID id) {
         tx.resources().lockStudio(); // otherwise the last two operators could erase each other
         if (tx.members().operators().stream().map(Member::id).toList().equals(List.of(id))) {
             throw Refusal.because(Code.WRONG_STATE, "fault.operator.last");
         }
-        erase(tx, id, byOperator);
     }
 
     /** Keeps what the welcome mail promises to people who did not sign up themselves. */
@@ -199,13 +212,13 @@ public record Accounts(
     /** One to a transaction, because each erasure reads the whole email history. */
     private boolean forgetOne(Transaction tx, Instant now) {
         List<Member> forgotten = tx.members().lockForgotten(now.minus(UNCONFIRMED_FOR), 1);
-        forgotten.forEach(member -> erase(tx, member.id(), false));
+        forgotten.forEach(member -> erase(lifecycle.lockMember(tx, member.id()), member.id(), false));
         return !forgotten.isEmpty();
     }
 
     /** Cancels what is ahead without a mail, and leaves no name and no address behind. */
-    private void erase(Transaction tx, UUID id, boolean byOperator) {
-        BookingLocks locks = lifecycle.lockMember(tx, id);
+    private void erase(BookingLocks locks, UUID id, boolean byOperator) {
+        Transaction tx = locks.tx();
         Member member = locks.member(id);
         lifecycle.erase(locks, member);
         EmailErasure.erase(tx, member, references(tx, member), byOperator);

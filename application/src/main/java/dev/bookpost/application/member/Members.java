@@ -84,7 +84,7 @@ public record Members(Transactions transactions, Approvals approvals, Passwords 
     public Session signIn(String email, String password, String program) {
         Optional<Account> account = EmailAddress.parse(email)
                 .flatMap(address -> transactions.call(tx -> tx.members().find(address)))
-                .filter(found -> found.passwordHash() != null);
+                .filter(Account::hasUsablePassword);
         if (account.isEmpty()) {
             passwords.hash(password); // or the shorter time would tell that nobody has this address
             throw new Refusal(Code.UNAUTHENTICATED);
@@ -189,7 +189,7 @@ public record Members(Transactions transactions, Approvals approvals, Passwords 
     public boolean hasNoPassword(String email) {
         return Member.parseAddress(email)
                 .flatMap(address -> transactions.call(tx -> tx.members().find(address)))
-                .filter(account -> account.passwordHash() == null)
+                .filter(account -> !account.hasUsablePassword())
                 .isPresent();
     }
 
@@ -200,7 +200,7 @@ public record Members(Transactions transactions, Approvals approvals, Passwords 
      */
     public void offerFirstPassword(String email, String returnPath) {
         Member.parseAddress(email).ifPresent(address -> transactions.run(tx -> tx.members().find(address)
-                .filter(account -> account.passwordHash() == null)
+                .filter(account -> !account.hasUsablePassword())
                 .flatMap(account -> tx.members().lock(account.member().id()))
                 .filter(member -> member.email().equals(address))
                 .ifPresent(member -> {

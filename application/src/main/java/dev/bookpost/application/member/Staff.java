@@ -63,6 +63,6 @@ public record Staff(Transactions transactions, Passwords passwords) {
             add(email, Role.OPERATOR, password);
             return true;
         }
-        return known.get().passwordHash() != null && passwords.match(password, known.get().passwordHash());
+        return known.get().hasUsablePassword() && passwords.match(password, known.get().passwordHash());
     }
 }

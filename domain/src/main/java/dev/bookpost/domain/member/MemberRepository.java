@@ -46,7 +46,22 @@ public interface MemberRepository {
     }
 
     /** @param passwordHash null: the member has not chosen a password yet */
-    record Account(Member member, String passwordHash) {}
+    record Account(Member member, String passwordHash) {
+
+        private static final String UNUSABLE = "!unusable:";
+
+        /** Returns a hash that no password matches. Unlike null, it still keeps staff from changing the address. */
+        @Internal
+        public static String unusableHash() {
+            return UNUSABLE + Token.randomText();
+        }
+
+        /** Whether the member can sign in without first choosing a password. */
+        @Internal
+        public boolean hasUsablePassword() {
+            return passwordHash != null && !passwordHash.startsWith(UNUSABLE);
+        }
+    }
 
     Optional<Account> find(EmailAddress email);
 
