@@ -1,5 +1,6 @@
 package dev.bookpost.http;
 
+import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.text.Typed;
 import dev.bookpost.http.Limits.Limit;
@@ -149,7 +150,7 @@ public final class HttpServer implements AutoCloseable {
         addFiles(config, "/assets/htmx", "/META-INF/resources/webjars/htmx.org/2.0.10");
         addFiles(config, "/assets/swagger-ui", "/META-INF/resources/webjars/swagger-ui/5.34.1");
         config.validation.register(UUID.class, UUID::fromString);
-        config.validation.register(Instant.class, Typed::instant);
+        config.validation.register(Instant.class, text -> Faults.readOne("time", text, null, "fault.instant", Typed::instant));
         config.validation.register(LocalDate.class, Typed::day);
         config.validation.register(YearMonth.class, text -> YearMonth.from(Typed.day(text + "-01")));
     }

@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
@@ -23,6 +24,7 @@ import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.outbox.BounceType;
 import dev.bookpost.domain.outbox.MailDesk.Relay;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
@@ -66,7 +68,11 @@ public final class Json {
             String field = e.getPath().stream()
                     .map(part -> part.getFieldName() != null ? part.getFieldName() : "" + part.getIndex())
                     .collect(joining("."));
-            String fault = e instanceof UnrecognizedPropertyException ? "fault.unknown" : "fault.unreadable";
+            String fault = switch (e) {
+                case UnrecognizedPropertyException unknown -> "fault.unknown";
+                case MismatchedInputException wrong when wrong.getTargetType() == Instant.class -> "fault.instant";
+                default -> "fault.unreadable";
+            };
             throw new Refusal(field.isEmpty() ? Map.of() : Map.of(field, fault));
         } catch (IOException e) {
             throw new Refusal(Code.INVALID_REQUEST);

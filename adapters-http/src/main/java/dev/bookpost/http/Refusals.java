@@ -13,6 +13,7 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HttpResponseException;
 import io.javalin.http.MethodNotAllowedResponse;
+import io.javalin.validation.ValidationError;
 import io.javalin.validation.ValidationException;
 import jakarta.servlet.ServletException;
 import java.io.IOException;
@@ -97,11 +98,14 @@ record Refusals(Pages pages) {
             return new Refusal(Code.NOT_FOUND); // what is no id is the address of nothing
         }
         return new Refusal(invalid.getErrors().entrySet().stream()
-                .collect(toMap(Map.Entry::getKey, field -> faultOf(field.getValue().getFirst().getMessage()))));
+                .collect(toMap(Map.Entry::getKey, field -> faultOf(field.getValue().getFirst()))));
     }
 
-    /** Checks of ours name the catalogue's key; Javalin's own conversions do not. */
-    private static String faultOf(String message) {
+    /** Our checks and conversions name the catalogue's key; Javalin's own conversions do not. */
+    private static String faultOf(ValidationError<?> error) {
+        String message = error.exception() instanceof Refusal refusal
+                ? refusal.faults().values().iterator().next()
+                : error.getMessage();
         return message.startsWith("fault.") ? message : "fault.unreadable";
     }
 

@@ -292,12 +292,16 @@ paths:
       operationId: listSlots
       tags: [Studio]
       summary: List available times
-      security: []
+      security: [{}, { bearer: [] }]
       parameters:
         - { $ref: '#/components/parameters/ResourceId' }
         - { name: from, in: query, description: 'A date or timestamp. Defaults to now.', schema: { type: string } }
         - { name: to, in: query, description: 'A date (inclusive) or timestamp. Defaults to a week after `from`.', schema: { type: string } }
         - { name: minutes, in: query, description: Defaults to the shortest length, schema: { type: integer } }
+        - name: forBooking
+          in: query
+          description: List the times to which this booking can move (its member, or staff). `minutes` then defaults to its length.
+          schema: { type: string, format: uuid }
       responses:
         '200': { $ref: '#/components/responses/Slots' }
         default: { $ref: '#/components/responses/Refused' }
@@ -662,7 +666,7 @@ paths:
       tags: [Running a studio]
       summary: Export bookings (staff)
       description: Takes the filters of the list, so it includes bookings that only overlap the period. An invalid id matches
-        nothing. An unknown status is not applied, and is named in `Bookpost-Ignored-Parameters`.
+        nothing. An empty id or an unknown status is not applied, and is named in `Bookpost-Ignored-Parameters`.
       parameters:
         - { name: status, in: query, schema: { $ref: '#/components/schemas/BookingStatus' } }
         - { name: resourceId, in: query, schema: { type: string, format: uuid } }
@@ -884,6 +888,7 @@ paths:
       security: []
       parameters:
         - { name: from, in: query, schema: { type: string, format: date } }
+        - { name: includeCancelled, in: query, description: Also list cancelled and closed classes, schema: { type: boolean } }
       responses:
         '200':
           description: OK
@@ -1102,7 +1107,7 @@ components:
     Id: { name: id, in: path, required: true, schema: { type: string, format: uuid } }
     ResourceId:
       { name: id, in: path, required: true, schema: { type: string }, example: 00000000-0000-4000-8000-000000000001 }
-    IfMatch: { name: If-Match, in: header, description: The `ETag` that the booking must still have, schema: { type: string } }
+    IfMatch: { name: If-Match, in: header, description: 'The `ETag` that the booking must still have, with or without `W/`', schema: { type: string } }
     IdempotencyKey:
       name: Idempotency-Key
       in: header
@@ -1676,6 +1681,7 @@ components:
         free: { type: integer }
         waiting: { type: integer }
         bookable: { type: boolean }
+        cancelled: { type: boolean, description: Absent unless it is true }
     Substitute:
       type: object
       required: [start, end]

@@ -24,7 +24,8 @@ record BookingRevisions(UseCases useCases) {
         Member caller = new Request(ctx).member(useCases.members());
         int revision =
                 useCases.bookings().visit(caller, Request.id(ctx)).booking().revision();
-        if (Stream.of(expected.split(",")).map(String::strip).noneMatch(etag(revision)::equals)) {
+        // A proxy that compresses the answer turns "1" into W/"1", which names the same revision.
+        if (Stream.of(expected.split(",")).map(tag -> tag.strip().replaceFirst("^W/", "")).noneMatch(etag(revision)::equals)) {
             throw new Refusal(Refusal.Code.PRECONDITION_FAILED);
         }
         ctx.attribute(BookingApi.EXPECTED_REVISION, revision); // checked again under the booking's lock

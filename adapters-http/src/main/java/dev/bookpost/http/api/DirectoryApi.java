@@ -12,6 +12,7 @@ import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.text.Texts;
+import dev.bookpost.http.Limits;
 import dev.bookpost.http.UseCases;
 import dev.bookpost.http.api.MemberApi.MemberJson;
 import dev.bookpost.http.csv.CsvExport;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Editing, importing and exporting members, and managing staff. */
 @NullMarked
-record DirectoryApi(UseCases useCases) {
+record DirectoryApi(UseCases useCases, Limits limits) {
     record Changes(
             @Nullable String email,
             @Nullable String name,
@@ -47,10 +48,7 @@ record DirectoryApi(UseCases useCases) {
         routes.get("/api/members/export", ctx -> export(ctx).members(ctx));
         routes.get("/api/bookings/export", ctx -> export(ctx).bookings(ctx));
         routes.patch("/api/members/{id}", this::edit);
-        routes.post("/api/members/{id}/invite", ctx -> {
-            useCases.directory().invite(caller(ctx), Request.id(ctx));
-            ctx.status(202);
-        });
+        routes.post("/api/members/{id}/invite", this::invite);
         routes.get("/api/staff", this::listStaff);
         routes.post("/api/staff", this::assignRole);
     }
@@ -81,6 +79,16 @@ record DirectoryApi(UseCases useCases) {
                 ? useCases.factory().verifiedMembers().edit(actor, Request.id(ctx), body.email(), profile)
                 : useCases.directory().edit(actor, Request.id(ctx), body.email(), profile);
         ctx.json(json(member));
+    }
+
+    private void invite(Context ctx) {
+        Member actor = caller(ctx);
+        Access.toRunDesk(actor);
+        Member member = useCases.accounts().get(actor, Request.id(ctx));
+        new Request(ctx).limitInvitation(limits, member.emailText(), () -> {
+            useCases.directory().invite(actor, member.id());
+            return ctx.status(202);
+        });
     }
 
     private void listStaff(Context ctx) {

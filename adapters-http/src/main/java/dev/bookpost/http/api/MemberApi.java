@@ -123,8 +123,8 @@ public record MemberApi(Members members, Accounts accounts, LimitedMembers limit
         }
         MemberDirectory directory = UseCaseFactory.of(members).directory();
         return email.isBlank()
-                ? directory.add(actor, email, profile, request.key())
-                : members.invite(actor, email, profile);
+                ? request.markIfReplay(directory.addOrReplay(actor, email, profile, request.key()))
+                : request.limitInvitation(limited.limits(), email, () -> members.invite(actor, email, profile));
     }
 
     private void signIn(Context ctx) {

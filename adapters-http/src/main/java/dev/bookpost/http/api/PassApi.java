@@ -7,6 +7,7 @@ import dev.bookpost.application.pass.Passes;
 import dev.bookpost.domain.booking.Attendance;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.pass.Pass;
+import dev.bookpost.domain.studio.internal.Created;
 import dev.bookpost.http.Json;
 import dev.bookpost.http.UseCases;
 import io.javalin.config.RoutesConfig;
@@ -44,9 +45,9 @@ record PassApi(UseCases useCases) {
 
     private void issue(Context ctx) {
         Request request = new Request(ctx);
-        Pass pass = useCases.passes()
-                .issue(caller(ctx), Request.id(ctx), request.body(Passes.NewPass.class), request.key());
-        ctx.status(201).json(pass);
+        Created<Pass> pass = useCases.passes()
+                .issueOrReplay(caller(ctx), Request.id(ctx), request.body(Passes.NewPass.class), request.key());
+        ctx.status(201).json(request.markIfReplay(pass));
     }
 
     private void edit(Context ctx) {

@@ -11,7 +11,6 @@ import dev.bookpost.domain.outbox.MailDesk;
 import dev.bookpost.domain.outbox.References;
 import dev.bookpost.domain.text.Typed;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -68,10 +67,6 @@ record QueueDiscardRequest(
 
     /** Parses a field. Jackson would read an empty time as none, which would widen the filter. */
     private static <T> @Nullable T parse(String field, @Nullable String text, Function<String, T> parser) {
-        try {
-            return text == null ? null : parser.apply(text);
-        } catch (RuntimeException e) {
-            throw new Refusal(Map.of(field, "fault.unreadable"));
-        }
+        return Request.parse(field, text, parser);
     }
 }

@@ -8,21 +8,27 @@ import dev.bookpost.domain.Page;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.member.Token;
+import dev.bookpost.domain.studio.internal.Created;
 import dev.bookpost.domain.text.Texts;
 import dev.bookpost.domain.token.internal.ApiToken;
 import dev.bookpost.http.Json;
+import dev.bookpost.http.Limits;
 import dev.bookpost.http.Problem;
 import io.javalin.http.Context;
+import java.time.DateTimeException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** What many requests have in common. */
 public record Request(Context ctx) {
 
     private static final String BEARER = "Bearer ";
+    private static final int SESSION_LENGTH = Token.randomText().length();
     private static final int USUAL_LIMIT = 50;
     private static final int MAX_LIMIT = 200;
     private static final int LONG_LIMIT = 5_000;
@@ -39,7 +45,9 @@ public record Request(Context ctx) {
         if (ApiToken.isSecret(token())) {
             return TokenAccess.authenticate(ctx, members, token());
         }
-        return members.findBySession(token()).orElseThrow(() -> new Refusal(Code.UNAUTHENTICATED));
+        return members.findBySession(token()).orElseThrow(() -> token().isEmpty() || token().length() == SESSION_LENGTH
+                ? new Refusal(Code.UNAUTHENTICATED)
+                : Refusal.because(Code.UNAUTHENTICATED, "fault.tokens.malformed"));
     }
 
     /** What of a list is asked for, by {@code cursor} and {@code limit}. */
@@ -56,7 +64,16 @@ public record Request(Context ctx) {
 
     /** @return null: the parameter is missing */
     <T> T query(String name, Function<String, T> parser) {
-        return Faults.readOne(name, ctx.queryParam(name), null, "fault.unreadable", parser);
+        return parse(name, ctx.queryParam(name), parser);
+    }
+
+    /** Parses a field or parameter, and returns null if it is missing. The error for a time shows an instant as its example. */
+    static <T> T parse(String name, String text, Function<String, T> parser) {
+        try {
+            return text == null ? null : parser.apply(text);
+        } catch (RuntimeException e) {
+            throw new Refusal(Map.of(name, e instanceof DateTimeException ? "fault.instant" : "fault.unreadable"));
+        }
     }
 
     /** English, unless the reader prefers another language of ours. */
@@ -91,6 +108,19 @@ public record Request(Context ctx) {
             case "false", "0" -> false;
             default -> throw new Refusal(Map.of(name, "fault.unreadable"));
         };
+    }
+
+    /** Returns what was created, and tells the client in a header if an earlier request created it. */
+    <T> T markIfReplay(Created<T> created) {
+        if (created.isReplay()) {
+            ctx.header("Idempotency-Replayed", "true");
+        }
+        return created.value();
+    }
+
+    /** Sends an invitation. One from an API token counts toward the mailbox's limit, because a site's visitors can cause it. */
+    <T> T limitInvitation(Limits limits, String email, Supplier<T> invite) {
+        return ApiToken.isSecret(token()) ? limits.countMail(ctx, email, invite) : invite.get();
     }
 
     /** Returns the idempotency key, or a new one if the request has none. */

@@ -9,10 +9,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.bookpost.application.booking.ResourceForm;
 import dev.bookpost.application.booking.Resources;
 import dev.bookpost.application.booking.StudioForm;
+import dev.bookpost.application.booking.internal.SlotQuery;
+import dev.bookpost.application.internal.UseCaseFactory;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.member.Members;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.booking.Booking;
+import dev.bookpost.domain.booking.Occupancy.FreeSlot;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
@@ -20,6 +24,7 @@ import dev.bookpost.http.Json;
 import dev.bookpost.http.internal.ListFilters;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -76,10 +81,16 @@ public record ResourceApi(Resources resources, Members members) {
 
     private void slots(Context ctx) {
         Integer minutes = ctx.queryParamAsClass("minutes", Integer.class).getOrNull();
-        ctx.json(Map.of("items", resources
-                .slots(Request.id(ctx), ctx.queryParam("from"), ctx.queryParam("to"), minutes).stream()
+        SlotQuery query = new SlotQuery(Request.id(ctx), ctx.queryParam("from"), ctx.queryParam("to"), minutes);
+        UUID moving = new ListFilters(ctx).idUnlessEmpty("forBooking");
+        List<FreeSlot> slots = moving == null ? query.toBook(resources) : query.toMove(resources, booking(ctx, moving));
+        ctx.json(Map.of("items", slots.stream()
                 .map(free -> new SlotJson(free.slot(), free.places()))
                 .toList()));
+    }
+
+    private Booking booking(Context ctx, UUID id) {
+        return UseCaseFactory.of(members).request(new Request(ctx).member(members)).find(id).booking();
     }
 
     private boolean isStaff(Request request) {

@@ -13,7 +13,7 @@ public record StudioApi(UseCases useCases, Limits limits, String publicUrl) {
      */
     public void addTo(RoutesConfig routes) {
         routes.beforeMatched(QueryCheck::run);
-        new DirectoryApi(useCases).addTo(routes);
+        new DirectoryApi(useCases, limits).addTo(routes);
         new WaitlistApi(useCases, limits).addTo(routes);
         new SeriesApi(useCases, limits).addTo(routes);
         new PassApi(useCases).addTo(routes);

@@ -2,6 +2,7 @@ package dev.bookpost.http.api;
 
 import static java.util.Objects.requireNonNullElse;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.bookpost.application.timetable.Timetable;
 import dev.bookpost.domain.Faults;
@@ -9,6 +10,7 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.text.Typed;
 import dev.bookpost.http.UseCases;
+import dev.bookpost.http.internal.ListFilters;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.time.Instant;
@@ -28,7 +30,8 @@ record TimetableApi(UseCases useCases) {
             String room,
             int free,
             int waiting,
-            boolean bookable) {
+            boolean bookable,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean cancelled) {
         static LessonJson of(Timetable.Lesson lesson) {
             return new LessonJson(
                     lesson.resource().id(),
@@ -37,7 +40,8 @@ record TimetableApi(UseCases useCases) {
                     lesson.resource().requirements().room(),
                     lesson.free(),
                     lesson.waiting(),
-                    lesson.bookable());
+                    lesson.bookable(),
+                    lesson.isCancelled());
         }
     }
 
@@ -59,8 +63,10 @@ record TimetableApi(UseCases useCases) {
     private void week(Context ctx) {
         LocalDate today = LocalDate.ofInstant(
                 useCases.clock().instant(), useCases.resources().studio().zone());
-        List<Timetable.Lesson> lessons = useCases.timetable()
-                .week(ctx.queryParamAsClass("from", LocalDate.class).getOrDefault(today));
+        LocalDate first = ctx.queryParamAsClass("from", LocalDate.class).getOrDefault(today);
+        List<Timetable.Lesson> lessons = new ListFilters(ctx).includeCancelled()
+                ? useCases.timetable().withCancelled(first, 7)
+                : useCases.timetable().week(first);
         ctx.json(Map.of("items", lessons.stream().map(LessonJson::of).toList()));
     }
 
@@ -68,8 +74,8 @@ record TimetableApi(UseCases useCases) {
         Request request = new Request(ctx);
         Member actor = request.member(useCases.members());
         Cancellation body = request.body(Cancellation.class);
-        Instant start = Faults.readOne("start", body.start(), null, "fault.unreadable", Typed::instant);
-        Instant end = Faults.readOne("end", body.end(), null, "fault.unreadable", Typed::instant);
+        Instant start = Faults.readOne("start", body.start(), null, "fault.instant", Typed::instant);
+        Instant end = Faults.readOne("end", body.end(), null, "fault.instant", Typed::instant);
         BookingApi.faultsOf(start, end).refuse();
         ctx.json(new Cancelled(
                 useCases.bookings().cancelAll(actor, Request.id(ctx), new Slot(start, end), body.reason())));

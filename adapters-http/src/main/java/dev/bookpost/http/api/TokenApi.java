@@ -62,7 +62,7 @@ record TokenApi(UseCases useCases, Limits limits) {
         Request request = new Request(ctx);
         Member operator = request.member(useCases.members());
         Creation body = request.body(Creation.class);
-        Instant expiresAt = Faults.readOne("expiresAt", body.expiresAt(), null, "fault.unreadable", Typed::instant);
+        Instant expiresAt = Faults.readOne("expiresAt", body.expiresAt(), null, "fault.instant", Typed::instant);
         ApiToken token = useCases.apiTokens()
                 .draft(
                         operator,

@@ -37,20 +37,28 @@ public record ListFilters(Context ctx) {
     public Filter exportedBookings() {
         return new Filter(
                 status(),
-                id("resourceId"),
-                id("memberId"),
+                idUnlessEmpty("resourceId"),
+                idUnlessEmpty("memberId"),
                 ctx.queryParamAsClass("from", Instant.class).getOrNull(),
                 ctx.queryParamAsClass("to", Instant.class).getOrNull());
     }
 
     /** Whether to list archived resources. Only staff may, so other spellings of "true" do not apply to anyone else. */
     public boolean archived(BooleanSupplier isStaff) {
-        String value = requireNonNullElse(ctx.queryParam("archived"), "false").toLowerCase(Locale.ROOT);
-        boolean archived = value.equals("true") || (YES.contains(value) && isStaff.getAsBoolean());
-        if (!archived && !NO.contains(value)) {
-            IgnoredParameters.add(ctx, "archived");
+        return isOn("archived", isStaff);
+    }
+
+    public boolean includeCancelled() {
+        return isOn("includeCancelled", () -> true);
+    }
+
+    private boolean isOn(String name, BooleanSupplier acceptsOtherSpellings) {
+        String value = requireNonNullElse(ctx.queryParam(name), "false").toLowerCase(Locale.ROOT);
+        boolean isOn = value.equals("true") || (YES.contains(value) && acceptsOtherSpellings.getAsBoolean());
+        if (!isOn && !NO.contains(value)) {
+            IgnoredParameters.add(ctx, name);
         }
-        return archived;
+        return isOn;
     }
 
     /** Names {@code memberId} if a member asks for someone else's entries, because she gets her own. */
@@ -68,6 +76,15 @@ public record ListFilters(Context ctx) {
         }
         IgnoredParameters.add(ctx, "status");
         return null;
+    }
+
+    /** Like {@link #id}, but an empty value, as a form sends for a blank field, is ignored. */
+    public @Nullable UUID idUnlessEmpty(String name) {
+        if (requireNonNullElse(ctx.queryParam(name), "").isBlank()) {
+            IgnoredParameters.add(ctx, name);
+            return null;
+        }
+        return id(name);
     }
 
     /** Returns null if the parameter is missing, and an id that nothing has if it is invalid. */

@@ -19,6 +19,7 @@ import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.studio.StudioRepositories;
+import dev.bookpost.domain.studio.internal.Created;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -40,16 +41,23 @@ public record MemberDirectory(Transactions transactions, Reminders reminders, Cl
      * member, so a double click adds one.
      */
     public Member add(Member actor, String email, Profile profile, String key) {
+        return addOrReplay(actor, email, profile, key).value();
+    }
+
+    /** Like {@link #add}, and tells whether the request was a repeat. */
+    @Internal
+    public Created<Member> addOrReplay(Member actor, String email, Profile profile, String key) {
         Access.toRunDesk(actor);
         profile.check().unless(profile.name() != null, "name", "fault.name").refuse();
         EmailAddress address = address(email, UUID.nameUUIDFromBytes((key + profile).getBytes(UTF_8)));
         return transactions.call(tx -> {
             Member member =
                     profile.applyTo(Member.of(address, tx.resources().studio().zone()));
-            if (!tx.members().add(member, null) && member.hasEmail()) {
+            boolean exists = !tx.members().add(member, null);
+            if (exists && member.hasEmail()) {
                 throw new Refusal(Code.EMAIL_TAKEN);
             }
-            return tx.members().find(address).orElseThrow().member();
+            return new Created<>(tx.members().find(address).orElseThrow().member(), exists);
         });
     }
     /** Edits a member. A null address stays as it is, and a blank one is removed. */

@@ -10,9 +10,11 @@ import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.pass.Pass;
 import dev.bookpost.domain.pass.PassLedger;
 import dev.bookpost.domain.studio.StudioRepositories;
+import dev.bookpost.domain.studio.internal.Created;
 import dev.bookpost.domain.text.Typed;
 import java.time.Duration;
 import java.time.Instant;
@@ -62,6 +64,12 @@ public record Passes(Transactions transactions) {
 
     /** Issues a pass. Repeating a request with the same key returns the same pass, and another request is a conflict. */
     public Pass issue(Member actor, UUID memberId, NewPass request, String key) {
+        return issueOrReplay(actor, memberId, request, key).value();
+    }
+
+    /** Like {@link #issue}, and tells whether the request was a repeat. */
+    @Internal
+    public Created<Pass> issueOrReplay(Member actor, UUID memberId, NewPass request, String key) {
         Access.toRunDesk(actor);
         CheckedTerms terms = CheckedTerms.of(new Terms(request.visits(), request.validFrom(), request.validUntil()), 0);
         List<UUID> resourceIds = requireNonNullElse(request.resourceIds(), List.of());
@@ -74,7 +82,7 @@ public record Passes(Transactions transactions) {
             tx.members().lockExisting(memberId);
             for (Pass earlier : StudioRepositories.of(tx).passes().of(memberId)) {
                 if (earlier.id().equals(id) || earlier.id().equals(ofRequest)) {
-                    return earlier;
+                    return new Created<>(earlier, true);
                 }
                 if (earlier.id().getMostSignificantBits() == id.getMostSignificantBits()) {
                     throw new Refusal(Refusal.Code.IDEMPOTENCY_CONFLICT);
@@ -95,7 +103,7 @@ public record Passes(Transactions transactions) {
                             terms.until(),
                             resourceIds,
                             false));
-            return find(tx, memberId, id);
+            return new Created<>(find(tx, memberId, id), false);
         });
     }
 
