@@ -1093,7 +1093,7 @@ webhooks:
         - { name: webhook-signature, in: header, required: true, schema: { type: string } }
       requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/Event' } } } }
       responses:
-        '200': { description: Any 2xx status within 15 seconds accepts the event. Anything else is retried. }
+        '200': { description: Any 2xx status within 15 seconds accepts the event. Anything else is retried. `Retry-After` is obeyed for up to five minutes. }
 
 components:
   securitySchemes:

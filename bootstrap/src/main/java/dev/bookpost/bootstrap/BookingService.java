@@ -34,12 +34,15 @@ import dev.bookpost.http.legacy.LegacyRoutes;
 import dev.bookpost.http.outbox.WebhookAlertChannel;
 import dev.bookpost.http.pages.InboxPages;
 import dev.bookpost.http.pages.internal.PageFeatures;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -55,6 +58,9 @@ final class BookingService {
     private final Settings settings;
     private final Running running;
     private final UseCases useCases;
+
+    /** A job refreshes it, so that a scrape never waits for the database. It stays zero without a webhook. */
+    private final AtomicLong oldestEventSeconds = new AtomicLong();
 
     BookingService(
             Settings settings,
@@ -99,12 +105,17 @@ final class BookingService {
         delivery.start();
         running.every(Duration.ofSeconds(1), delivery::deliverDue);
         running.add(delivery); // Closed first, so that a long backlog does not hold up a shutdown.
+        running.every(Duration.ofSeconds(5), () -> oldestEventSeconds.set(factory.webhookMonitor().oldestSeconds()));
         String alertUrl = settings.delivery.alertWebhookUrl;
         AlertChannel channel = alertUrl == null
                 ? null
                 : new WebhookAlertChannel(URI.create(alertUrl), settings.publicUrl + "/studio/api");
         AlertPoster alerts = new AlertPoster(channel, factory.events().clock());
         running.every(Duration.ofSeconds(15), () -> factory.webhookMonitor().postDueAlerts(alerts));
+    }
+
+    void addMetricsTo(MeterRegistry registry) {
+        Gauge.builder("bookpost.events.webhook.oldest.seconds", oldestEventSeconds::get).register(registry);
     }
 
     UseCases useCases() {

@@ -102,6 +102,7 @@ public final class Bookpost implements AutoCloseable {
         BookingService bookings =
                 outboxOnly ? null : new BookingService(settings, transactions, previews, passwords, clock, running);
         if (bookings != null) {
+            bookings.addMetricsTo(registry);
             Runnable readLogo = () -> logo.set(bookings.useCases().branding().logo().orElse(null));
             readLogo.run(); // before the first mail leaves
             running.every(Duration.ofSeconds(5), readLogo);

@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.bookpost.domain.events.internal.StudioEvent;
 import dev.bookpost.domain.events.internal.WebhookEndpoint;
+import dev.bookpost.domain.outbox.internal.providers.RetryAfter;
+import dev.bookpost.http.outbox.internal.WebhookClient;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -14,8 +16,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -29,17 +29,13 @@ public final class SignedWebhook implements WebhookEndpoint, AutoCloseable {
     private static final String ALGORITHM = "HmacSHA256";
     private static final JsonMapper JSON = new JsonMapper();
 
-    private final HttpClient http = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .followRedirects(HttpClient.Redirect.NEVER)
-            .build();
-    private final URI url;
+    private final WebhookClient client;
     private final SecretKeySpec key;
     private final Duration timeout;
     private final Clock clock;
 
     public SignedWebhook(URI url, byte[] key, Duration timeout, Clock clock) {
-        this.url = url;
+        client = new WebhookClient(url, HttpClient.newBuilder(), WebhookClient.configuredProxies(), timeout.dividedBy(3));
         this.key = new SecretKeySpec(key, ALGORITHM);
         this.timeout = timeout;
         this.clock = clock;
@@ -47,35 +43,31 @@ public final class SignedWebhook implements WebhookEndpoint, AutoCloseable {
 
     @Override
     public WebhookEndpoint.Result post(StudioEvent event) throws InterruptedException {
-        Future<HttpResponse<Void>> response = http.sendAsync(request(event), HttpResponse.BodyHandlers.discarding());
         try {
-            // The request's own timeout would not cover a body that never ends.
-            return new WebhookEndpoint.Result(String.valueOf(
-                    response.get(timeout.toMillis(), TimeUnit.MILLISECONDS).statusCode()));
+            HttpResponse<Void> response = client.send(request(event), HttpResponse.BodyHandlers.discarding(), timeout);
+            return new WebhookEndpoint.Result(String.valueOf(response.statusCode()), RetryAfter.of(response.headers()::firstValue));
         } catch (TimeoutException e) {
             return WebhookEndpoint.Result.TIMED_OUT;
         } catch (ExecutionException e) {
+            if (WebhookClient.is204WithBody(e)) {
+                return new WebhookEndpoint.Result("204");
+            }
             return e.getCause() instanceof SSLException
                     ? WebhookEndpoint.Result.TLS_FAILED
                     : WebhookEndpoint.Result.UNREACHABLE;
-        } finally {
-            if (!response.isDone()) {
-                response.cancel(true);
-            }
         }
     }
 
-    private HttpRequest request(StudioEvent event) {
+    private HttpRequest.Builder request(StudioEvent event) {
         String body = JSON.valueToTree(EventJson.of(event)).toString();
         String timestamp = String.valueOf(clock.instant().getEpochSecond());
-        return HttpRequest.newBuilder(url)
+        return HttpRequest.newBuilder()
                 .header("Content-Type", "application/json")
                 .header("User-Agent", "Bookpost")
                 .header("webhook-id", event.id().toString())
                 .header("webhook-timestamp", timestamp)
                 .header("webhook-signature", "v1," + sign(event.id() + "." + timestamp + "." + body))
-                .POST(HttpRequest.BodyPublishers.ofString(body))
-                .build();
+                .POST(HttpRequest.BodyPublishers.ofString(body));
     }
 
     private String sign(String content) {
@@ -90,6 +82,6 @@ public final class SignedWebhook implements WebhookEndpoint, AutoCloseable {
 
     @Override
     public void close() {
-        http.shutdownNow();
+        client.close();
     }
 }

@@ -56,36 +56,33 @@ public final class AlertWebhook implements AlertChannel {
     @Override
     public String postForAnswer(String message) throws IOException {
         String text = ("Bookpost: " + AlertText.inert(message) + "\n" + consoleUrl).strip();
-        HttpRequest request = HttpRequest.newBuilder(url)
+        HttpRequest.Builder request = HttpRequest.newBuilder()
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(
-                        AlertBodies.of(url, AlertText.shorten(text, MAX_TEXT_LENGTH))))
-                .build();
+                        AlertBodies.of(url, AlertText.shorten(text, MAX_TEXT_LENGTH))));
+        HttpClient.Builder http = HttpClient.newBuilder().connectTimeout(TIME_TO_CONNECT);
         // Alerts are rare, so each has a client of its own, whose threads end with it.
-        HttpClient http = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(TIME_TO_CONNECT)
-                .build();
-        try {
-            // A request's own timeout would depend on the client's thread, which may die meanwhile.
-            return answerIn(http.sendAsync(request, HttpResponse.BodyHandlers.ofInputStream())
-                    .get(TIME_TO_ANSWER.toSeconds(), TimeUnit.SECONDS));
+        try (WebhookClient client = new WebhookClient(url, http, WebhookClient.configuredProxies(), TIME_TO_CONNECT)) {
+            return answerIn(client.send(request, HttpResponse.BodyHandlers.ofInputStream(), TIME_TO_ANSWER));
         } catch (TimeoutException e) {
             throw new SlowRetryException(
                     "the webhook did not answer within " + TIME_TO_ANSWER.toSeconds() + " seconds");
         } catch (ExecutionException e) {
+            if (WebhookClient.is204WithBody(e)) {
+                return "HTTP 204";
+            }
             throw new IOException("could not reach " + url.getHost(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
-        } finally {
-            http.shutdownNow();
         }
     }
 
     private String answerIn(HttpResponse<InputStream> response) throws IOException, InterruptedException {
         int status = response.statusCode();
-        String answer = new Reply(status, "HTTP " + status + " " + withoutSecrets(startOf(response.body()))).text();
+        // A proxy's request for a login comes without a body.
+        String body = response.body() == null ? "" : startOf(response.body());
+        String answer = new Reply(status, "HTTP " + status + " " + withoutSecrets(body)).text();
         if (status / 100 == 2) {
             return answer;
         }

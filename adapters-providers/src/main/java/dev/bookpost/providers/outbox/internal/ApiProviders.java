@@ -5,6 +5,7 @@ import dev.bookpost.domain.outbox.RelayCheck;
 import dev.bookpost.domain.outbox.internal.providers.ComposedEmails;
 import dev.bookpost.domain.outbox.internal.providers.EventParser;
 import dev.bookpost.domain.outbox.internal.providers.ProviderUrl;
+import dev.bookpost.domain.outbox.internal.providers.Proxies;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Locale;

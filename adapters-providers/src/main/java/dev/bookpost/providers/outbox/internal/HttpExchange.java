@@ -2,6 +2,7 @@ package dev.bookpost.providers.outbox.internal;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.bookpost.domain.outbox.internal.providers.Proxies;
 import dev.bookpost.domain.outbox.internal.runtime.Causes;
 import java.io.EOFException;
 import java.io.IOException;

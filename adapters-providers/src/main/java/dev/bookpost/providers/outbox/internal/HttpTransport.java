@@ -1,5 +1,6 @@
 package dev.bookpost.providers.outbox.internal;
 
+import dev.bookpost.domain.outbox.internal.providers.Proxies;
 import dev.bookpost.domain.outbox.internal.runtime.LiveHttpClient;
 import java.net.http.HttpClient;
 import java.time.Duration;

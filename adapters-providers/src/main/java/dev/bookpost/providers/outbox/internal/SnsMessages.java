@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.bookpost.domain.outbox.internal.providers.EventParser.NotAuthenticException;
 import dev.bookpost.domain.outbox.internal.providers.Loopback;
+import dev.bookpost.domain.outbox.internal.providers.Proxies;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;

@@ -3,6 +3,7 @@ package dev.bookpost.providers.outbox.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.bookpost.domain.outbox.internal.providers.Proxies;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.ProxySelector;

@@ -116,7 +116,7 @@ public final class WebhookDelivery implements AutoCloseable {
         State after = isAccepted
                 ? new State(claim.after(), 0, null, attempt)
                 : new State(
-                        before.cursor(), before.failures() + 1, attempt.at().plus(delay(before.failures())), attempt);
+                        before.cursor(), before.failures() + 1, attempt.at().plus(delay(before.failures(), attempt.result().retryAfter())), attempt);
         if (!webhook.settle(holder, after)) {
             return false;
         }
@@ -131,8 +131,9 @@ public final class WebhookDelivery implements AutoCloseable {
         return true;
     }
 
-    private static Duration delay(int earlierFailures) {
-        return Duration.ofSeconds((long) Math.min(Math.pow(2, earlierFailures), (double) LONGEST_DELAY.toSeconds()));
+    private static Duration delay(int earlierFailures, Duration requested) {
+        long seconds = Math.max((long) Math.pow(2, earlierFailures), requested.toSeconds());
+        return Duration.ofSeconds(Math.min(seconds, LONGEST_DELAY.toSeconds()));
     }
 
     private static void logChange(State before, WebhookEndpoint.Result result) {

@@ -34,6 +34,15 @@ public record WebhookMonitor(EventFeed feed) {
         return read();
     }
 
+    /** Returns the age of the oldest event that the receiver has not accepted, or zero if there is none. */
+    public long oldestSeconds() {
+        feed.numberAll();
+        return feed.call(events -> events.webhook().find()
+                        .flatMap(state -> events.from(state.cursor().position() + 1, 1).stream().findFirst()))
+                .map(oldest -> Math.max(0, Duration.between(oldest.event().occurredAt(), feed.clock().instant()).toSeconds()))
+                .orElse(0L);
+    }
+
     public void retryNow(Member operator) {
         Access.toChange(operator);
         feed.updateWebhook(WebhookRepository::retryNow);

@@ -10,11 +10,19 @@ public interface WebhookEndpoint {
     /** The longest that one POST may take. */
     Duration TIMEOUT = Duration.ofSeconds(15);
 
-    /** An HTTP status such as "204", or why there was none. It never holds the URL or the response's body. */
-    record Result(String code) {
+    /**
+     * An HTTP status such as "204", or why there was none. It never holds the URL or the response's body.
+     *
+     * @param retryAfter the pause that the receiver asked for, or zero
+     */
+    record Result(String code, Duration retryAfter) {
         public static final Result TIMED_OUT = new Result("timeout");
         public static final Result UNREACHABLE = new Result("unreachable");
         public static final Result TLS_FAILED = new Result("tls");
+
+        public Result(String code) {
+            this(code, Duration.ZERO);
+        }
 
         public boolean isAccepted() {
             return code.startsWith("2");

@@ -6,6 +6,7 @@ import dev.bookpost.bootstrap.Cli;
 import dev.bookpost.domain.events.internal.StudioEvent;
 import dev.bookpost.domain.events.internal.WebhookEndpoint;
 import dev.bookpost.http.events.internal.SignedWebhook;
+import dev.bookpost.http.outbox.internal.AlertWebhook;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.Ports;
 import dev.bookpost.tests.booking.TestStudio;
@@ -34,6 +35,15 @@ class SignedWebhookTest {
                     .hasToString("{'id':'%s','type':'studio.updated','timestamp':'2027-03-01T10:01:00Z','data':{}}"
                             .formatted(EVENT.id())
                             .replace('\'', '"'));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Content-Length: 2\n\n{}", "Transfer-Encoding: chunked\n\n0\n\n"})
+    void a_204_with_a_body_accepts_an_event_or_an_alert(String rest) throws Exception {
+        try (CannedServer receiver = new CannedServer("204 No Content\n" + rest)) {
+            assertThat(post(receiver.url(), Eventually.LONGEST).code()).isEqualTo("204");
+            assertThat(new AlertWebhook(receiver.url(), "").postForAnswer("Test")).contains("204");
         }
     }
 

@@ -7,12 +7,16 @@ import dev.bookpost.application.events.internal.WebhookMonitor;
 import dev.bookpost.application.outbox.internal.alerts.AlertPoster;
 import dev.bookpost.domain.events.internal.StudioEvent;
 import dev.bookpost.domain.events.internal.WebhookEndpoint;
+import dev.bookpost.http.events.internal.SignedWebhook;
+import dev.bookpost.tests.Eventually;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class WebhookDeliveryTest extends EventsFixture {
     private final List<StudioEvent> posted = new ArrayList<>();
@@ -61,6 +65,34 @@ class WebhookDeliveryTest extends EventsFixture {
         assertThat(postedIds()).containsExactly(first, first, second);
         assertThat(monitor.status(STUDIO.operator.member()).orElseThrow().backlog())
                 .isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"429,120,120", "503,99999999999999999999,300", "429,'Mon, 01 Mar 2027 10:01:30 GMT',90", "429,0,1", "429,soon,1"})
+    void retry_after_is_obeyed_for_up_to_five_minutes(int code, String retryAfter, int seconds) throws IOException {
+        String response = code + " Busy\nDate: Mon, 01 Mar 2027 10:00:00 GMT\nRetry-After: " + retryAfter + "\nContent-Length: 0\n\n";
+        addEvent();
+        try (CannedServer busy = new CannedServer(response);
+                SignedWebhook webhook = new SignedWebhook(busy.url(), EventReceiver.KEY, Eventually.LONGEST, CLOCK)) {
+            new WebhookDelivery(FEED, webhook).deliverDue();
+        }
+        tick(seconds - 1);
+        assertThat(posted).isEmpty();
+        tick(1);
+        assertThat(posted).hasSize(1);
+    }
+
+    @Test
+    void the_backlog_is_as_old_as_its_first_event() {
+        status = "500";
+        addEvent();
+        tick(30);
+        addEvent();
+        tick(30);
+        assertThat(monitor.oldestSeconds()).isEqualTo(60);
+        status = "200";
+        tick(30);
+        assertThat(monitor.oldestSeconds()).isZero();
     }
 
     @Test

@@ -27,14 +27,15 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 public record TestCertificate(PrivateKey key, String pem) {
 
     public static final String HOST = "api.provider.invalid";
-    public static final TestCertificate SHARED = create();
+    public static final TestCertificate SHARED = create(HOST);
 
-    private static TestCertificate create() {
+    /** Creates a certificate for any name. */
+    public static TestCertificate create(String host) {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
             generator.initialize(2048);
             KeyPair pair = generator.generateKeyPair();
-            X500Name name = new X500Name("CN=" + HOST);
+            X500Name name = new X500Name("CN=" + host);
             Date end = Date.from(Instant.parse("2100-01-01T00:00:00Z"));
             byte[] encoded = new JcaX509v3CertificateBuilder(
                             name, BigInteger.ONE, Date.from(Instant.EPOCH), end, name, pair.getPublic())

@@ -7,6 +7,7 @@ import dev.bookpost.domain.outbox.SendOutcome.Delivered;
 import dev.bookpost.domain.outbox.SendOutcome.Rejected;
 import dev.bookpost.domain.outbox.SendOutcome.Unreachable;
 import dev.bookpost.domain.outbox.internal.providers.ProviderUrl;
+import dev.bookpost.domain.outbox.internal.providers.Proxies;
 import dev.bookpost.tests.providers.Emails;
 import dev.bookpost.tests.providers.StandIn;
 import dev.bookpost.tests.providers.StandIn.Behaviour;

@@ -1,4 +1,4 @@
-package dev.bookpost.providers.outbox.internal;
+package dev.bookpost.domain.outbox.internal.providers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Chooses a proxy from the JVM's proxy properties, or else from {@code HTTPS_PROXY} and {@code NO_PROXY}. */
 @NullMarked
-final class Proxies extends ProxySelector {
+public final class Proxies extends ProxySelector {
 
     private static final Pattern PROXY_URL =
             Pattern.compile("(?i)(?:http://)?(?:(?!\\w+://)(.*)@)?([\\w.-]+|\\[[0-9a-f:.]+])(?::(\\d{1,5}))?/?");
@@ -33,7 +33,7 @@ final class Proxies extends ProxySelector {
     private final @Nullable String login;
     private final List<String> exceptions;
 
-    Proxies(@Nullable ProxySelector jvm, Map<String, String> environment) {
+    public Proxies(@Nullable ProxySelector jvm, Map<String, String> environment) {
         this.jvm = jvm;
         exceptions = List.of(
                 variable(environment, "NO_PROXY").toLowerCase(Locale.ROOT).split("[,\\s]+"));
@@ -51,7 +51,7 @@ final class Proxies extends ProxySelector {
         }
     }
 
-    static Proxies fromEnvironment() {
+    public static Proxies fromEnvironment() {
         // The JVM's settings also decide which hosts to reach directly.
         return new Proxies(getDefault(), System.getProperty("https.proxyHost") == null ? System.getenv() : Map.of());
     }
@@ -79,6 +79,11 @@ final class Proxies extends ProxySelector {
         return proxy == null || !uri.getScheme().equals("https") || isException(uri) ? DIRECT : List.of(proxy);
     }
 
+    /** Whether a request goes through {@code HTTPS_PROXY}, rather than directly or through the JVM's proxy. */
+    public boolean usesEnvironmentFor(URI uri) {
+        return proxy != null && select(uri).contains(proxy);
+    }
+
     private boolean isException(URI uri) {
         String host = "." + uri.getHost().toLowerCase(Locale.ROOT);
         String hostAndPort = host + ":" + (uri.getPort() < 0 ? 443 : uri.getPort());
@@ -89,14 +94,14 @@ final class Proxies extends ProxySelector {
     }
 
     /** Returns the Proxy-Authorization header for a request, if its proxy has a login. */
-    Optional<String> authorizationFor(URI uri) {
+    public Optional<String> authorizationFor(URI uri) {
         return Optional.ofNullable(login)
-                .filter(present -> select(uri).contains(proxy))
+                .filter(present -> usesEnvironmentFor(uri))
                 .map(present -> "Basic " + Base64.getEncoder().encodeToString(present.getBytes(UTF_8)));
     }
 
     /** Names the host of a request, and its proxy. */
-    String describeRoute(URI uri) {
+    public String describeRoute(URI uri) {
         return select(uri).getFirst().address() instanceof InetSocketAddress via
                 ? uri.getAuthority() + " through the proxy " + via.getHostString() + ":" + via.getPort()
                 : uri.getAuthority();
