@@ -18,9 +18,12 @@ groups:
           summary: A failure has kept {{ $value }} emails waiting for over two minutes
           runbook: docs/operations.md#emails-are-delayed
       # The gauge shows the worst state of any process, so it can be 0 while the others send.
+      # Both conditions look back over the same minutes. With "for: 10m", the second would double the wait.
       - alert: RelayFails
-        expr: min(bookpost_relay_up) == 0 unless sum(increase(bookpost_mails_finished_total{outcome="SENT"}[10m])) > 0
-        for: 10m
+        expr: >
+          min(bookpost_relay_up) == 0 and count_over_time((min(bookpost_relay_up) == 0)[10m:1m]) >= 10
+          unless sum(increase(bookpost_mails_finished_total{outcome="SENT"}[10m])) > 0
+        for: 1m
         labels: { severity: page }
         annotations:
           summary: Emails cannot be sent, or no dispatcher is running
@@ -74,10 +77,16 @@ groups:
           summary: Emails have expired unsent within the last hour
           runbook: docs/operations.md#expired-emails
       # At least three bounces in an hour, and more than half as many as were sent. Every process shows the same gauge.
+      # Sent emails count for 15 minutes longer, because their bounces come later. increase() misses a counter's first value, so the
+      # last two comparisons take the whole value of new counters, which are recognised as in MailsDie.
       - alert: MailsBounce
         expr: >
           sum(max by (type) (bookpost_bounces{type!="complaint"} - min_over_time(bookpost_bounces{type!="complaint"}[1h]))) >= 3
-          > (sum(increase(bookpost_mails_finished_total{outcome="SENT"}[1h])) or vector(0)) / 2
+          > (sum(increase(bookpost_mails_finished_total{outcome="SENT"}[75m])) or vector(0)) / 2
+          > (sum(max_over_time((bookpost_mails_finished_total{outcome="SENT"} unless bookpost_mails_finished_total{outcome="SENT"} offset 2m
+          and ignoring(kind, outcome) bookpost_mails_uncertain_total offset 2m)[75m:1m])) or vector(0)) / 2
+          > (sum(last_over_time(bookpost_mails_finished_total{outcome="SENT"}[75m])
+          unless last_over_time(bookpost_mails_finished_total{outcome="SENT"}[1d] offset 75m)) or vector(0)) / 2
         labels: { severity: ticket }
         annotations:
           summary: Most of the last hour's emails have bounced
@@ -101,3 +110,10 @@ groups:
         annotations:
           summary: The outbox has been paused for an hour
           runbook: docs/operations.md#sending-has-stopped
+      # Only the booking service has this metric.
+      - alert: EventsWait
+        expr: max(bookpost_events_webhook_oldest_seconds) > 600
+        labels: { severity: ticket }
+        annotations:
+          summary: An event has been waiting for the webhook for {{ $value | humanizeDuration }}
+          runbook: docs/booking/api.md#the-webhook

@@ -92,6 +92,7 @@ class SameInBothHostsTest {
                         .matcher(Files.readString(Shell.PROJECT.resolve("ops/alerts.yml")))
                         .results()
                         .map(MatchResult::group))
+                .filteredOn(name -> !name.equals("bookpost_events_webhook_oldest_seconds")) // about bookings
                 .as("the metrics that the alert rules need")
                 .isNotEmpty()
                 .allMatch(name -> library.metrics().stream().anyMatch(line -> line.startsWith(name)));
