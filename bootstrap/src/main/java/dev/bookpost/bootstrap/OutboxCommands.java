@@ -90,12 +90,17 @@ final class OutboxCommands {
             @Option(names = "--reference", converter = LegacyValues.Reference.class,
                     description = "ID of a booking or member, or your own reference.") UUID reference,
             @Option(names = "--since", description = "Earliest enqueue time, such as 2027-03-14T02:30:00Z.") Instant since,
+            @Option(names = "--uncertain", defaultValue = "false",
+                    description = "Only emails that may have been delivered without a record, as after a restore.")
+                    boolean uncertain,
             @Option(names = "--limit", defaultValue = "50", description = "Maximum rows. Defaults to 50.") int limit,
             @Option(names = "--json", description = "Print JSON.") boolean json) throws IOException {
         Set<MailState> states = state == null ? null : Set.of(state);
         Filter filter = new Filter(kind, recipient == null ? null : List.of(recipient.value()), reference, since);
         Page.Request newest = new Page.Request(null, Math.max(1, limit));
-        Page<TrackedMail> page = call(mails -> mails.list(SHELL, states, filter, newest));
+        Page<TrackedMail> page = call(mails -> uncertain
+                ? UncertainEmails.among(batch -> mails.list(SHELL, states, filter, batch), newest)
+                : mails.list(SHELL, states, filter, newest));
         if (json) {
             printJson(call(mails -> mails.deliveries().of(page.items())).stream().map(EmailJson::forStaff).toList());
             return;

@@ -113,6 +113,24 @@ class BackupTest {
     }
 
     @Test
+    void the_listing_that_a_restore_recommends_shows_exactly_the_emails_that_may_have_been_sent() {
+        Sql target = Sql.emptyDatabase();
+        String advice = Cli.on(target.url(), "restore", backup.toString()).succeeded();
+        target.execute("""
+                insert into email_outbox (id, kind, version, reference, recipient, locale, payload, due_at, next_attempt_at)
+                select gen_random_uuid(), 'booking-reminder', 1, gen_random_uuid(), 'ann@example.test', 'en', '{}', later, later
+                from generate_series(1, 600), cast(now() + '7 days' as timestamptz) later
+                """);
+        String command = advice.replaceFirst("(?s).*bookpost (outbox list[^\n]*).*", "$1");
+        assertThat(Cli.on(target.url(), command.split(" ", -1)).succeeded().lines().map(line -> line.substring(0, 36)))
+                .hasSize(10)
+                .containsExactlyInAnyOrderElementsOf(target.column("select id from email_outbox where uncertain"));
+        Cli shorter = Cli.on(target.url(), "outbox", "list", "--uncertain", "--limit", "3");
+        assertThat(shorter.succeeded()).hasLineCount(3);
+        assertThat(shorter.err()).contains("--limit");
+    }
+
+    @Test
     void the_file_is_private_and_never_overwritten() throws IOException {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(backup)))
                 .isEqualTo("rw-------");
