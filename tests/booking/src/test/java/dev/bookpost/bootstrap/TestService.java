@@ -1,6 +1,7 @@
 package dev.bookpost.bootstrap;
 
 import dev.bookpost.http.pages.InboxPages.Inbox;
+import java.net.URI;
 import java.time.Clock;
 
 /** Starts the service with cheap password hashes. {@code Argon2PasswordsTest} and the child processes use real ones. */
@@ -12,5 +13,10 @@ public final class TestService {
 
     public static Bookpost start(Settings settings, Inbox inbox, Clock clock) {
         return new Bookpost(settings, inbox, null, null, clock, new Argon2Passwords(KIBIBYTES));
+    }
+
+    public static void setEventWebhook(Settings settings, URI url, String secret) {
+        settings.eventWebhook.url = url.toString();
+        settings.eventWebhook.secret = secret;
     }
 }

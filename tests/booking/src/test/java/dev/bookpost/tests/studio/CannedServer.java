@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ServerSocketFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 
 /** Gives every request on loopback the same bytes, even invalid HTTP. As a proxy, it ends the tunnel itself and connects to nothing. */
 final class CannedServer implements AutoCloseable {

@@ -13,13 +13,30 @@ import java.util.Map;
 /** A copy of the bookings, kept only as docs/booking/api.md tells a client to keep it. */
 final class FeedCopy {
     private final Client client;
-    private final Map<String, JsonNode> bookings;
+    private final Map<String, JsonNode> bookings = new HashMap<>();
     private String cursor;
 
     FeedCopy(Client client) {
         this.client = client;
+        startAgain();
+    }
+
+    private void startAgain() {
         cursor = get("/api/events?cursor=latest").path("next").asText();
-        bookings = list("");
+        replaceAll();
+    }
+
+    private void replaceAll() {
+        bookings.clear();
+        bookings.putAll(list(""));
+    }
+
+    /** Reads the feed as after a webhook's POST, and starts again if the cursor is refused. */
+    void catchUp() {
+        if (client.get("/api/events?limit=1&cursor=" + cursor).status() == 410) {
+            startAgain();
+        }
+        follow();
     }
 
     /** Follows the feed, and compares the copy with a fresh listing. Once a booking has started, calledOff may differ. */
@@ -46,7 +63,7 @@ final class FeedCopy {
             case "resource.updated" ->
                 bookings.putAll(
                         list("&resourceId=" + event.at("/data/resourceId").asText()));
-            case "studio.updated" -> bookings.putAll(list(""));
+            case "studio.updated" -> replaceAll();
             default -> throw new AssertionError(event);
         }
     }

@@ -72,7 +72,7 @@ class SiteRequestsTest {
     @Test
     void the_timetable_lists_a_cancelled_class_on_request() {
         UUID yoga = STUDIO.resource("'capacity': 5, 'lengths': [60], 'everyMinutes': 60, 'hours': {'tue': '10:00-12:00'}");
-        SITE.post("/api/resources/" + yoga + "/cancel", TestStudio.times(34, 35)).expect(200);
+        SITE.post("/api/resources/" + yoga + "/cancel", TestStudio.times(34, 35).replace("}", ", 'reason': 'Ill'}")).expect(200);
         JsonNode usual = SITE.get("/api/timetable").json().path("items");
         JsonNode all = STUDIO.visitor.get("/api/timetable?includeCancelled=true").json().path("items");
         assertThat(all).hasSize(2);
