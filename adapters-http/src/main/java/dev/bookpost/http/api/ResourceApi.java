@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.bookpost.application.booking.ResourceForm;
 import dev.bookpost.application.booking.Resources;
 import dev.bookpost.application.booking.StudioForm;
-import dev.bookpost.application.booking.internal.SlotQuery;
+import dev.bookpost.application.booking.internal.SlotSearch;
 import dev.bookpost.application.internal.UseCaseFactory;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.member.Members;
@@ -81,9 +81,13 @@ public record ResourceApi(Resources resources, Members members) {
 
     private void slots(Context ctx) {
         Integer minutes = ctx.queryParamAsClass("minutes", Integer.class).getOrNull();
-        SlotQuery query = new SlotQuery(Request.id(ctx), ctx.queryParam("from"), ctx.queryParam("to"), minutes);
+        Resource resource = resources.get(Request.id(ctx));
+        SlotSearch search = UseCaseFactory.of(members).slotSearch();
+        SlotSearch.Query query = new SlotSearch.Query(ctx.queryParam("from"), ctx.queryParam("to"), minutes);
         UUID moving = new ListFilters(ctx).idUnlessEmpty("forBooking");
-        List<FreeSlot> slots = moving == null ? query.toBook(resources) : query.toMove(resources, booking(ctx, moving));
+        List<FreeSlot> slots = moving == null
+                ? search.toBook(resource, query)
+                : search.toMove(resource, query, booking(ctx, moving));
         ctx.json(Map.of("items", slots.stream()
                 .map(free -> new SlotJson(free.slot(), free.places()))
                 .toList()));

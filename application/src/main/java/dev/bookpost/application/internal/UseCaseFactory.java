@@ -2,6 +2,7 @@ package dev.bookpost.application.internal;
 
 import dev.bookpost.application.attendance.AttendanceRegister;
 import dev.bookpost.application.booking.Approvals;
+import dev.bookpost.application.booking.internal.SlotSearch;
 import dev.bookpost.application.demo.internal.FailureCleanup;
 import dev.bookpost.application.desk.Deliveries;
 import dev.bookpost.application.desk.internal.StaffOperations;
@@ -125,6 +126,10 @@ public final class UseCaseFactory {
 
     public Timetable timetable() {
         return new Timetable(transactions, approvals.lifecycle(), clock);
+    }
+
+    public SlotSearch slotSearch() {
+        return new SlotSearch(transactions, clock);
     }
 
     public Rosters rosters() {
