@@ -105,7 +105,9 @@ final class BookingService {
         delivery.start();
         running.every(Duration.ofSeconds(1), delivery::deliverDue);
         running.add(delivery); // Closed first, so that a long backlog does not hold up a shutdown.
-        running.every(Duration.ofSeconds(5), () -> oldestEventSeconds.set(factory.webhookMonitor().oldestSeconds()));
+        running.every(
+                Duration.ofSeconds(5),
+                () -> oldestEventSeconds.set(factory.webhookMonitor().oldestSeconds()));
         String alertUrl = settings.delivery.alertWebhookUrl;
         AlertChannel channel = alertUrl == null
                 ? null
@@ -115,7 +117,8 @@ final class BookingService {
     }
 
     void addMetricsTo(MeterRegistry registry) {
-        Gauge.builder("bookpost.events.webhook.oldest.seconds", oldestEventSeconds::get).register(registry);
+        Gauge.builder("bookpost.events.webhook.oldest.seconds", oldestEventSeconds::get)
+                .register(registry);
     }
 
     UseCases useCases() {

@@ -34,7 +34,8 @@ final class RestoreCommand extends BackupFileCommand {
         System.out.println("Next steps:");
         System.out.println("  1. Put the original secret key in BOOKPOST_SECRET_KEY or, in embedded mode, in "
                 + SecretKeyFile.in(settings.dataDir));
-        System.out.println("  2. Review those emails: bookpost outbox list --state PENDING --uncertain --limit " + Math.max(1, result.uncertainEmails()));
+        System.out.println("  2. Review those emails: bookpost outbox list --state PENDING --uncertain --limit "
+                + Math.max(1, result.uncertainEmails()));
         System.out.println("  3. Resume sending: bookpost outbox resume");
     }
 }

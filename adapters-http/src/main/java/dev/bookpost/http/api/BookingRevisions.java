@@ -25,7 +25,9 @@ record BookingRevisions(UseCases useCases) {
         int revision =
                 useCases.bookings().visit(caller, Request.id(ctx)).booking().revision();
         // A proxy that compresses the answer turns "1" into W/"1", which names the same revision.
-        if (Stream.of(expected.split(",")).map(tag -> tag.strip().replaceFirst("^W/", "")).noneMatch(etag(revision)::equals)) {
+        if (Stream.of(expected.split(","))
+                .map(tag -> tag.strip().replaceFirst("^W/", ""))
+                .noneMatch(etag(revision)::equals)) {
             throw new Refusal(Refusal.Code.PRECONDITION_FAILED);
         }
         ctx.attribute(BookingApi.EXPECTED_REVISION, revision); // checked again under the booking's lock

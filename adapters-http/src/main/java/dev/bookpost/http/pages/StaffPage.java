@@ -31,7 +31,8 @@ record StaffPage(Pages pages) {
         if (member.id().equals(operator.id()) && member.role() != Role.OPERATOR) {
             return "/";
         }
-        boolean isInvited = member.role() != Role.MEMBER && pages.useCases().members().hasNoPassword(member.emailText());
+        boolean isInvited =
+                member.role() != Role.MEMBER && pages.useCases().members().hasNoPassword(member.emailText());
         return "/studio/staff?done=" + (isInvited ? "invited" : "saved");
     }
 }

@@ -119,8 +119,12 @@ public record MemberDirectory(Transactions transactions, Reminders reminders, Cl
                 .map(MemberRepository.Account::passwordHash)
                 .isPresent();
     }
+
     static boolean canSignIn(Transaction tx, Member member) {
-        return tx.members().find(member.email()).filter(MemberRepository.Account::hasUsablePassword).isPresent();
+        return tx.members()
+                .find(member.email())
+                .filter(MemberRepository.Account::hasUsablePassword)
+                .isPresent();
     }
 
     /** Emails a link with which a member chooses their first password. */
@@ -138,9 +142,11 @@ public record MemberDirectory(Transactions transactions, Reminders reminders, Cl
     static void sendInvitation(Transaction tx, Member member, Studio studio, Instant now) {
         if (member.emailConfirmed()) { // a confirmation link would not ask for a password
             Token reset = tx.members().issue(member, Token.Purpose.RESET, null, now);
-            tx.outbox().add(member.role() == Role.MEMBER
-                    ? MemberMails.passwordReset(member, studio, reset)
-                    : MemberMails.firstPassword(member, studio, reset));
+            tx.outbox()
+                    .add(
+                            member.role() == Role.MEMBER
+                                    ? MemberMails.passwordReset(member, studio, reset)
+                                    : MemberMails.firstPassword(member, studio, reset));
             return;
         }
         Token token =

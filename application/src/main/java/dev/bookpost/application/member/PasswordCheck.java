@@ -30,6 +30,9 @@ record PasswordCheck(Optional<String> matchedHash) {
     }
 
     private static Optional<String> storedHash(Transaction tx, Member member) {
-        return tx.members().find(member.email()).filter(Account::hasUsablePassword).map(Account::passwordHash);
+        return tx.members()
+                .find(member.email())
+                .filter(Account::hasUsablePassword)
+                .map(Account::passwordHash);
     }
 }

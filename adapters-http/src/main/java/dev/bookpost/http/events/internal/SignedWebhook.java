@@ -35,7 +35,8 @@ public final class SignedWebhook implements WebhookEndpoint, AutoCloseable {
     private final Clock clock;
 
     public SignedWebhook(URI url, byte[] key, Duration timeout, Clock clock) {
-        client = new WebhookClient(url, HttpClient.newBuilder(), WebhookClient.configuredProxies(), timeout.dividedBy(3));
+        client = new WebhookClient(
+                url, HttpClient.newBuilder(), WebhookClient.configuredProxies(), timeout.dividedBy(3));
         this.key = new SecretKeySpec(key, ALGORITHM);
         this.timeout = timeout;
         this.clock = clock;
@@ -45,7 +46,8 @@ public final class SignedWebhook implements WebhookEndpoint, AutoCloseable {
     public WebhookEndpoint.Result post(StudioEvent event) throws InterruptedException {
         try {
             HttpResponse<Void> response = client.send(request(event), HttpResponse.BodyHandlers.discarding(), timeout);
-            return new WebhookEndpoint.Result(String.valueOf(response.statusCode()), RetryAfter.of(response.headers()::firstValue));
+            return new WebhookEndpoint.Result(
+                    String.valueOf(response.statusCode()), RetryAfter.of(response.headers()::firstValue));
         } catch (TimeoutException e) {
             return WebhookEndpoint.Result.TIMED_OUT;
         } catch (ExecutionException e) {

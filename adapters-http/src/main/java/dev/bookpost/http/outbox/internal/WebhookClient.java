@@ -75,7 +75,8 @@ public final class WebhookClient implements AutoCloseable {
     }
 
     /** A request's own timeout would not cover a body that never ends, and depends on the client's thread, which may die. */
-    private static <T> T await(Future<T> response, long deadline) throws ExecutionException, InterruptedException, TimeoutException {
+    private static <T> T await(Future<T> response, long deadline)
+            throws ExecutionException, InterruptedException, TimeoutException {
         try {
             return response.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
         } finally {

@@ -33,7 +33,10 @@ public record SlotSearch(Transactions transactions, Clock clock) {
      * @param to an inclusive date or an instant, or null for a week after the start
      * @param minutes null for the shortest length, or for that of the booking to move
      */
-    public record Query(@Nullable String from, @Nullable String to, @Nullable Integer minutes) {}
+    public record Query(
+            @Nullable String from,
+            @Nullable String to,
+            @Nullable Integer minutes) {}
 
     /** Returns the times for a new booking. */
     public List<FreeSlot> toBook(Resource resource, Query query) {
@@ -42,17 +45,25 @@ public record SlotSearch(Transactions transactions, Clock clock) {
 
     /** Returns the times to which a booking can move, which may overlap its present one. */
     public List<FreeSlot> toMove(Resource resource, Query query, Booking booking) {
-        new Faults().unless(booking.resourceId().equals(resource.id()), "forBooking", "fault.booking.elsewhere").refuse();
+        new Faults()
+                .unless(booking.resourceId().equals(resource.id()), "forBooking", "fault.booking.elsewhere")
+                .refuse();
         return booking.isAhead(clock.instant())
-                ? find(resource, query, resource.rules().nearestLength(booking.slot().length()), booking.id())
+                ? find(
+                        resource,
+                        query,
+                        resource.rules().nearestLength(booking.slot().length()),
+                        booking.id())
                 : List.of();
     }
 
     private List<FreeSlot> find(Resource resource, Query query, int defaultMinutes, @Nullable UUID moving) {
         ZoneId zone = resource.rules().zone();
         Faults faults = new Faults();
-        Instant start = faults.read("from", query.from(), clock.instant(), "fault.moment", typed -> moment(typed, 0, zone));
-        Instant end = faults.read("to", query.to(), start.plus(A_WEEK), "fault.moment", typed -> moment(typed, 1, zone));
+        Instant start =
+                faults.read("from", query.from(), clock.instant(), "fault.moment", typed -> moment(typed, 0, zone));
+        Instant end =
+                faults.read("to", query.to(), start.plus(A_WEEK), "fault.moment", typed -> moment(typed, 1, zone));
         int length = requireNonNullElse(query.minutes(), defaultMinutes);
         faults.unless(end.isAfter(start), "to", "fault.end")
                 .unless(Duration.between(start, end).toDays() <= MOST_DAYS + 1, "to", "fault.span") // the last too
@@ -60,8 +71,13 @@ public record SlotSearch(Transactions transactions, Clock clock) {
                 .refuse();
         LocalDate first = LocalDate.ofInstant(start, zone);
         LocalDate last = LocalDate.ofInstant(end, zone).plusDays(1);
-        return transactions.call(tx -> tx.bookings().occupancy(resource, resource.rules().days(first, last))).without(moving).freeOn(first, last, length, clock.instant()).stream()
-                .filter(free -> !free.slot().start().isBefore(start) && free.slot().start().isBefore(end))
+        return transactions
+                .call(tx -> tx.bookings().occupancy(resource, resource.rules().days(first, last)))
+                .without(moving)
+                .freeOn(first, last, length, clock.instant())
+                .stream()
+                .filter(free -> !free.slot().start().isBefore(start)
+                        && free.slot().start().isBefore(end))
                 .toList();
     }
 

@@ -36,7 +36,8 @@ public record VerifiedMembers(Transactions transactions, Approvals approvals, Cl
                 .unless(address.isPresent(), "email", "fault.email")
                 .refuse();
         return transactions.call(tx -> {
-            Member member = profile.applyTo(Member.of(address.orElseThrow(), tx.resources().studio().zone()))
+            Member member = profile.applyTo(Member.of(
+                            address.orElseThrow(), tx.resources().studio().zone()))
                     .withConfirmed(address.orElseThrow());
             if (!tx.members().add(member, null)) {
                 throw new Refusal(Code.EMAIL_TAKEN);
@@ -89,7 +90,8 @@ public record VerifiedMembers(Transactions transactions, Approvals approvals, Cl
         StudioRepositories.of(tx).waitlistRequests().ifPresent(requests -> requests.remove(member.id()));
         if (tx.members().find(member.email()).map(Account::passwordHash).isPresent()) {
             tx.members().setPassword(member, Account.unusableHash()); // This also ends calendar feeds.
-            // Without a password there is no correction, and this kind is a notice to an earlier address, which must stay.
+            // Without a password there is no correction, and this kind is a notice to an earlier address, which must
+            // stay.
             tx.outbox().withdraw(MemberMails.EMAIL_CHANGE, member.id());
         }
     }

@@ -116,7 +116,11 @@ public final class WebhookDelivery implements AutoCloseable {
         State after = isAccepted
                 ? new State(claim.after(), 0, null, attempt)
                 : new State(
-                        before.cursor(), before.failures() + 1, attempt.at().plus(delay(before.failures(), attempt.result().retryAfter())), attempt);
+                        before.cursor(),
+                        before.failures() + 1,
+                        attempt.at()
+                                .plus(delay(before.failures(), attempt.result().retryAfter())),
+                        attempt);
         if (!webhook.settle(holder, after)) {
             return false;
         }

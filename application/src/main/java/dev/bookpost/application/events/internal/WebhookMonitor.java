@@ -37,9 +37,16 @@ public record WebhookMonitor(EventFeed feed) {
     /** Returns the age of the oldest event that the receiver has not accepted, or zero if there is none. */
     public long oldestSeconds() {
         feed.numberAll();
-        return feed.call(events -> events.webhook().find()
-                        .flatMap(state -> events.from(state.cursor().position() + 1, 1).stream().findFirst()))
-                .map(oldest -> Math.max(0, Duration.between(oldest.event().occurredAt(), feed.clock().instant()).toSeconds()))
+        return feed.call(events -> events.webhook()
+                        .find()
+                        .flatMap(state -> events.from(state.cursor().position() + 1, 1).stream()
+                                .findFirst()))
+                .map(oldest -> Math.max(
+                        0,
+                        Duration.between(
+                                        oldest.event().occurredAt(),
+                                        feed.clock().instant())
+                                .toSeconds()))
                 .orElse(0L);
     }
 

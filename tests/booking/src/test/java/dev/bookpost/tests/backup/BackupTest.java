@@ -122,7 +122,10 @@ class BackupTest {
                 from generate_series(1, 600), cast(now() + '7 days' as timestamptz) later
                 """);
         String command = advice.replaceFirst("(?s).*bookpost (outbox list[^\n]*).*", "$1");
-        assertThat(Cli.on(target.url(), command.split(" ", -1)).succeeded().lines().map(line -> line.substring(0, 36)))
+        assertThat(Cli.on(target.url(), command.split(" ", -1))
+                        .succeeded()
+                        .lines()
+                        .map(line -> line.substring(0, 36)))
                 .hasSize(10)
                 .containsExactlyInAnyOrderElementsOf(target.column("select id from email_outbox where uncertain"));
         Cli shorter = Cli.on(target.url(), "outbox", "list", "--uncertain", "--limit", "3");

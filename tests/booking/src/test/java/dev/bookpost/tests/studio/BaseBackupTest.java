@@ -68,7 +68,8 @@ class BaseBackupTest {
                 assertThat(site.get("/api/bookings/" + kept).text("status")).isEqualTo("CONFIRMED");
                 book(site, 12); // These two events take the positions of the lost ones.
                 catchUpAfterPost(receiver, book(site, 13), copy);
-                assertThat(receiver.events).as("the POSTs alone do not show the recovery")
+                assertThat(receiver.events)
+                        .as("the POSTs alone do not show the recovery")
                         .noneMatch(event -> event.path("type").asText().equals("studio.updated"));
             }
         }
@@ -87,9 +88,12 @@ class BaseBackupTest {
             DSLContext db = DSL.using(connection);
             db.fetch("select pg_backup_start('test', true)");
             shell.run("cp", "-a", "original", "backup").expect(0);
-            String label = db.fetchSingle("select labelfile from pg_backup_stop(false)").get(0, String.class);
+            String label = db.fetchSingle("select labelfile from pg_backup_stop(false)")
+                    .get(0, String.class);
             shell.run("cp", "-a", "original/pg_wal", "backup/").expect(0);
-            Files.setOwner(Files.writeString(directory.resolve("backup/backup_label"), label), Files.getOwner(directory.resolve("backup")));
+            Files.setOwner(
+                    Files.writeString(directory.resolve("backup/backup_label"), label),
+                    Files.getOwner(directory.resolve("backup")));
             Files.delete(directory.resolve("backup/postmaster.pid"));
         }
     }
@@ -112,14 +116,23 @@ class BaseBackupTest {
     }
 
     private Client siteToken() {
-        String session = visitor.post("/api/sessions", "{'email': 'site@studio.example', 'password': 'long enough'}").text("token");
-        return new Client(visitor.url(), new Client(visitor.url(), session)
-                .post("/api/tokens", "{'name': 'Site', 'role': 'operator', 'password': 'long enough'}").text("token"));
+        String session = visitor.post("/api/sessions", "{'email': 'site@studio.example', 'password': 'long enough'}")
+                .text("token");
+        return new Client(
+                visitor.url(),
+                new Client(visitor.url(), session)
+                        .post("/api/tokens", "{'name': 'Site', 'role': 'operator', 'password': 'long enough'}")
+                        .text("token"));
     }
 
     private static String book(Client site, int hour) {
         Instant start = Instant.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofHours(48L + hour));
         String room = site.get("/api/resources").json().at("/items/0/id").asText();
-        return site.post("/api/bookings", "{'resourceId': '%s', 'start': '%s', 'end': '%s'}".formatted(room, start, start.plusSeconds(3_600))).expect(201).text("id");
+        return site.post(
+                        "/api/bookings",
+                        "{'resourceId': '%s', 'start': '%s', 'end': '%s'}"
+                                .formatted(room, start, start.plusSeconds(3_600)))
+                .expect(201)
+                .text("id");
     }
 }

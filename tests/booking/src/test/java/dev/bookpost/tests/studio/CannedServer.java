@@ -33,7 +33,8 @@ final class CannedServer implements AutoCloseable {
 
     CannedServer(ServerSocketFactory sockets, int port, String response, SSLContext tunnel) throws IOException {
         server = sockets.createServerSocket(port, 50, InetAddress.getLoopbackAddress());
-        this.response = "HTTP/1.1 " + response.replaceFirst("\n", "\nConnection: close\n").replace("\n", "\r\n");
+        this.response = "HTTP/1.1 "
+                + response.replaceFirst("\n", "\nConnection: close\n").replace("\n", "\r\n");
         this.tunnel = tunnel;
         Thread.ofPlatform().daemon().start(() -> {
             while (!server.isClosed()) {

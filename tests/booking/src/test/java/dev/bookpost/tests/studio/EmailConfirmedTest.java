@@ -79,12 +79,16 @@ class EmailConfirmedTest {
     private static void check(Caller caller, Member member, String email, int statusIfAllowed) {
         List<String> before = stored(member);
         Answer answer = patch(caller.client(), member, verified(email));
-        assertThat(answer.status()).as(caller.name()).isEqualTo(caller.refusal() == 0 ? statusIfAllowed : caller.refusal());
+        assertThat(answer.status())
+                .as(caller.name())
+                .isEqualTo(caller.refusal() == 0 ? statusIfAllowed : caller.refusal());
         if (answer.status() != 200 || member.hasConfirmed(new EmailAddress(email))) {
             assertThat(stored(member)).as(caller.name()).isEqualTo(before);
         } else {
-            assertThat(STUDIO.column("select email from member where id = ? and email_confirmed", member.id())).containsExactly(email);
-            assertThat(STUDIO.column("select purpose from member_token where member_id = ?", member.id())).isEmpty();
+            assertThat(STUDIO.column("select email from member where id = ? and email_confirmed", member.id()))
+                    .containsExactly(email);
+            assertThat(STUDIO.column("select purpose from member_token where member_id = ?", member.id()))
+                    .isEmpty();
             assertThat(queued(email)).isEmpty();
             signIn(email, TestStudio.PASSWORD).expect(401);
         }
@@ -95,7 +99,9 @@ class EmailConfirmedTest {
         for (Caller caller : CALLERS) {
             String email = TestStudio.newEmail();
             String body = "{'name': 'Una', " + verified(email) + "}";
-            caller.client().post("/api/members", body.replace("}", ", 'password': 'long enough'}")).expect(400);
+            caller.client()
+                    .post("/api/members", body.replace("}", ", 'password': 'long enough'}"))
+                    .expect(400);
             caller.client().post("/api/members", body.replace("true", "false")).expect(400);
             Answer answer = caller.client().post("/api/members", body);
             if (caller.refusal() == 0) {
@@ -114,7 +120,9 @@ class EmailConfirmedTest {
         patch(DESK, account("invited"), verified(STUDIO.operator.email())).expect(409);
         Person sam = signedIn(account("unconfirmed"));
         patch(sam.client(), sam.member(), "'emailConfirmed': true").expect(403);
-        sam.client().send("PATCH", "/api/members/me", "{'emailConfirmed': true}").expect(400);
+        sam.client()
+                .send("PATCH", "/api/members/me", "{'emailConfirmed': true}")
+                .expect(400);
     }
 
     @Test
@@ -128,18 +136,24 @@ class EmailConfirmedTest {
         MEMBERS.forgotPassword(sam.email());
         String held = sam.book(room, 40, 41).expect(201).text("id");
         STUDIO.db.execute("insert into calendar_feed values (?, sha256('feed'), ?, 'MEMBER', '')", id, id);
-        STUDIO.db.execute("insert into waitlist_request (member_id, resource_id, starts_at, ends_at, note)"
-                + " select member_id, resource_id, starts_at, ends_at, '' from booking where member_id = ?", id);
+        STUDIO.db.execute(
+                "insert into waitlist_request (member_id, resource_id, starts_at, ends_at, note)"
+                        + " select member_id, resource_id, starts_at, ends_at, '' from booking where member_id = ?",
+                id);
 
         patch(DESK, sam.member(), "'name': 'Una', 'emailConfirmed': true").expect(200);
 
         sam.client().get("/api/bookings").expect(401);
         signIn(sam.email(), TestStudio.PASSWORD).expect(401);
-        STUDIO.visitor.post("/api/members/confirm", "{'token': '" + link + "', 'currentPassword': 'long enough'}").expect(400);
-        assertThat(STUDIO.column("select owner_id from calendar_feed union select member_id from waitlist_request")).isEmpty();
+        STUDIO.visitor
+                .post("/api/members/confirm", "{'token': '" + link + "', 'currentPassword': 'long enough'}")
+                .expect(400);
+        assertThat(STUDIO.column("select owner_id from calendar_feed union select member_id from waitlist_request"))
+                .isEmpty();
         assertThat(queued(correction)).isEmpty();
         assertThat(queued(sam.email())).containsExactly("booking-confirmed");
-        assertThat(QueuedEmails.of(STUDIO, sam, "booking-confirmed").getFirst().getPlainText()).contains("Una");
+        assertThat(QueuedEmails.of(STUDIO, sam, "booking-confirmed").getFirst().getPlainText())
+                .contains("Una");
         assertThat(DESK.get("/api/bookings/" + held).text("status")).isEqualTo("CONFIRMED");
         MEMBERS.forgotPassword(sam.email());
         MEMBERS.resetPassword(STUDIO.token(sam.email()), "her own password");
@@ -162,7 +176,8 @@ class EmailConfirmedTest {
                 return password.equals(hash);
             }
         };
-        Accounts accounts = new Accounts(STUDIO.transactions, MEMBERS.approvals().reminders(), interrupted, MEMBERS.clock());
+        Accounts accounts =
+                new Accounts(STUDIO.transactions, MEMBERS.approvals().reminders(), interrupted, MEMBERS.clock());
         assertThatThrownBy(() -> {
                     switch (change) {
                         case "password" -> accounts.changePassword(sam, "", TestStudio.PASSWORD, "still known to Sam");
@@ -195,8 +210,11 @@ class EmailConfirmedTest {
             sequence.accept(member);
             MEMBERS.forgotPassword(other);
             assertThat(queued(other)).isEmpty();
-            assertThat(STUDIO.column("select email from member where id = ?", member.id())).containsExactly(member.emailText());
-            if (seen.add(STUDIO.column("select (role, email_confirmed, left(password_hash, 4))::text from member where id = ?", member.id()))) {
+            assertThat(STUDIO.column("select email from member where id = ?", member.id()))
+                    .containsExactly(member.emailText());
+            if (seen.add(STUDIO.column(
+                    "select (role, email_confirmed, left(password_hash, 4))::text from member where id = ?",
+                    member.id()))) {
                 requests.forEach(next -> sequences.add(sequence.andThen(next)));
             }
         }
@@ -255,7 +273,11 @@ class EmailConfirmedTest {
     }
 
     private static Person signedIn(Member member) {
-        return new Person(member, new Client(DESK.url(), signIn(member.emailText(), TestStudio.PASSWORD).text("token")));
+        return new Person(
+                member,
+                new Client(
+                        DESK.url(),
+                        signIn(member.emailText(), TestStudio.PASSWORD).text("token")));
     }
 
     private static List<String> queued(String email) {

@@ -43,7 +43,8 @@ class SignedWebhookTest {
     void a_204_with_a_body_accepts_an_event_or_an_alert(String rest) throws Exception {
         try (CannedServer receiver = new CannedServer("204 No Content\n" + rest)) {
             assertThat(post(receiver.url(), Eventually.LONGEST).code()).isEqualTo("204");
-            assertThat(new AlertWebhook(receiver.url(), "").postForAnswer("Test")).contains("204");
+            assertThat(new AlertWebhook(receiver.url(), "").postForAnswer("Test"))
+                    .contains("204");
         }
     }
 

@@ -35,7 +35,8 @@ class SiteRequestsTest {
     void a_verified_member_books_seven_times() {
         String una = add(TestStudio.newEmail(), ", 'emailConfirmed': true").text("id");
         for (int hour = 30; hour < 37; hour++) {
-            String body = TestStudio.request(room, hour, hour + 1).replace("}", ", 'memberAsked': true, 'memberId': '" + una + "'}");
+            String body = TestStudio.request(room, hour, hour + 1)
+                    .replace("}", ", 'memberAsked': true, 'memberId': '" + una + "'}");
             assertThat(SITE.post("/api/bookings", body).text("status")).isEqualTo("CONFIRMED");
         }
     }
@@ -48,17 +49,23 @@ class SiteRequestsTest {
             SITE.post(invite, "").expect(sent < 5 ? 202 : 429);
         }
         add(email.replace("@", "+2@"), "").expect(429);
-        assertThat(STUDIO.column("select id from email_outbox where recipient = ?", email)).hasSize(5);
+        assertThat(STUDIO.column("select id from email_outbox where recipient = ?", email))
+                .hasSize(5);
         STUDIO.operator.client().post(invite, "").expect(202);
     }
 
     @ParameterizedTest
     @CsvSource({"/api/members/ANN/passes, {'visits': 1}", "/api/members, {'name': 'Child'}"})
-    void every_repeat_is_marked_even_if_it_overlaps_the_first_request(String path, String body) throws InterruptedException {
-        List<Answer> answers = Eventually.atOnce(4, thread -> Client.send(SITE.request(path.replace("ANN", ANN.member().id().toString()))
-                .header("Idempotency-Key", "order-1")
-                .POST(BodyPublishers.ofString(body.replace('\'', '"')))));
-        assertThat(answers).extracting(answer -> answer.expect(201).header("Idempotency-Replayed"))
+    void every_repeat_is_marked_even_if_it_overlaps_the_first_request(String path, String body)
+            throws InterruptedException {
+        List<Answer> answers = Eventually.atOnce(
+                4,
+                thread -> Client.send(
+                        SITE.request(path.replace("ANN", ANN.member().id().toString()))
+                                .header("Idempotency-Key", "order-1")
+                                .POST(BodyPublishers.ofString(body.replace('\'', '"')))));
+        assertThat(answers)
+                .extracting(answer -> answer.expect(201).header("Idempotency-Replayed"))
                 .containsExactlyInAnyOrder("", "true", "true", "true");
     }
 
@@ -66,19 +73,27 @@ class SiteRequestsTest {
     @CsvSource({"W/\"0\", 200", "'W/\"7\", W/\"0\"', 200", "W/\"1\", 412"})
     void an_etag_that_a_proxy_has_weakened_still_names_its_revision(String etag, int status) {
         String path = "/api/bookings/" + ANN.book(room, 34, 35).text("id") + "/cancel";
-        assertThat(Client.send(SITE.request(path).header("If-Match", etag).POST(BodyPublishers.noBody())).status()).isEqualTo(status);
+        assertThat(Client.send(SITE.request(path).header("If-Match", etag).POST(BodyPublishers.noBody()))
+                        .status())
+                .isEqualTo(status);
     }
 
     @Test
     void the_timetable_lists_a_cancelled_class_on_request() {
-        UUID yoga = STUDIO.resource("'capacity': 5, 'lengths': [60], 'everyMinutes': 60, 'hours': {'tue': '10:00-12:00'}");
-        SITE.post("/api/resources/" + yoga + "/cancel", TestStudio.times(34, 35).replace("}", ", 'reason': 'Ill'}")).expect(200);
+        UUID yoga =
+                STUDIO.resource("'capacity': 5, 'lengths': [60], 'everyMinutes': 60, 'hours': {'tue': '10:00-12:00'}");
+        SITE.post("/api/resources/" + yoga + "/cancel", TestStudio.times(34, 35).replace("}", ", 'reason': 'Ill'}"))
+                .expect(200);
         JsonNode usual = SITE.get("/api/timetable").json().path("items");
-        JsonNode all = STUDIO.visitor.get("/api/timetable?includeCancelled=true").json().path("items");
+        JsonNode all = STUDIO.visitor
+                .get("/api/timetable?includeCancelled=true")
+                .json()
+                .path("items");
         assertThat(all).hasSize(2);
         assertThat(all.get(0).toString()).contains("\"cancelled\":true", "\"bookable\":false");
         assertThat(usual).containsExactly(all.get(1)).noneMatch(lesson -> lesson.has("cancelled"));
-        assertThat(SITE.get("/api/timetable?includeCancelled=all").expect(200).header("Bookpost-Ignored-Parameters")).isEqualTo("includeCancelled");
+        assertThat(SITE.get("/api/timetable?includeCancelled=all").expect(200).header("Bookpost-Ignored-Parameters"))
+                .isEqualTo("includeCancelled");
     }
 
     @Test
@@ -89,12 +104,17 @@ class SiteRequestsTest {
         assertThat(SITE.get(slots).json().path("items")).isEmpty();
         JsonNode times = ANN.client().get(forBooking).json().path("items");
         assertThat(times.findValuesAsText("end")).containsExactly("2027-03-02T11:15:00Z");
-        assertThat(SITE.get(forBooking + "&minutes=30").json().findValuesAsText("end")).containsExactly("2027-03-02T10:45:00Z");
-        ANN.client().post("/api/bookings/" + id + "/reschedule", times.get(0).toString()).expect(200);
+        assertThat(SITE.get(forBooking + "&minutes=30").json().findValuesAsText("end"))
+                .containsExactly("2027-03-02T10:45:00Z");
+        ANN.client()
+                .post("/api/bookings/" + id + "/reschedule", times.get(0).toString())
+                .expect(200);
 
         STUDIO.visitor.get(forBooking).expect(401);
         STUDIO.member("Bo").client().get(forBooking).expect(404);
-        SITE.get(forBooking.replace(room.toString(), STUDIO.resource("'capacity': 1").toString())).expect(400);
+        SITE.get(forBooking.replace(
+                        room.toString(), STUDIO.resource("'capacity': 1").toString()))
+                .expect(400);
         SITE.post("/api/bookings/" + id + "/cancel", "").expect(200);
         assertThat(SITE.get(forBooking).expect(200).json().path("items")).isEmpty();
     }
@@ -102,7 +122,11 @@ class SiteRequestsTest {
     @Test
     void a_damaged_token_is_not_called_an_expired_session() {
         for (String token : List.of("bp_unknown", "undefined", SITE.token() + "x")) {
-            assertThat(new Client(SITE.url(), token).get("/api/bookings").expect(401).text("detail")).contains("API token", "Bearer bp_");
+            assertThat(new Client(SITE.url(), token)
+                            .get("/api/bookings")
+                            .expect(401)
+                            .text("detail"))
+                    .contains("API token", "Bearer bp_");
         }
         Client signedOut = STUDIO.member("Bo").client();
         signedOut.send("DELETE", "/api/sessions/current", "");
@@ -121,7 +145,8 @@ class SiteRequestsTest {
                         SITE.get("/api/bookings/export?from=" + time),
                         SITE.get("/api/resources/" + room + "/availability?from=" + time),
                         SITE.get("/api/outbox?since=" + time)))
-                .extracting(answer -> answer.expect(400).json().at("/errors/0/message").asText())
+                .extracting(answer ->
+                        answer.expect(400).json().at("/errors/0/message").asText())
                 .allMatch(message -> message.contains("time zone, such as 2027-03-14T02:30:00Z"));
     }
 

@@ -68,9 +68,16 @@ class WebhookDeliveryTest extends EventsFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"429,120,120", "503,99999999999999999999,300", "429,'Mon, 01 Mar 2027 10:01:30 GMT',90", "429,0,1", "429,soon,1"})
+    @CsvSource({
+        "429,120,120",
+        "503,99999999999999999999,300",
+        "429,'Mon, 01 Mar 2027 10:01:30 GMT',90",
+        "429,0,1",
+        "429,soon,1"
+    })
     void retry_after_is_obeyed_for_up_to_five_minutes(int code, String retryAfter, int seconds) throws IOException {
-        String response = code + " Busy\nDate: Mon, 01 Mar 2027 10:00:00 GMT\nRetry-After: " + retryAfter + "\nContent-Length: 0\n\n";
+        String response = code + " Busy\nDate: Mon, 01 Mar 2027 10:00:00 GMT\nRetry-After: " + retryAfter
+                + "\nContent-Length: 0\n\n";
         addEvent();
         try (CannedServer busy = new CannedServer(response);
                 SignedWebhook webhook = new SignedWebhook(busy.url(), EventReceiver.KEY, Eventually.LONGEST, CLOCK)) {

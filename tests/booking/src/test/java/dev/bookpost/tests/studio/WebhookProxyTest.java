@@ -43,7 +43,8 @@ class WebhookProxyTest {
         CannedServer proxy = proxy();
         try (WebhookClient client = client(proxy, "")) {
             assertThat(post(client)).isEqualTo(204);
-            assertThat(proxy.requests).containsExactly("CONNECT " + url.getAuthority() + " HTTP/1.1", "POST /hook HTTP/1.1");
+            assertThat(proxy.requests)
+                    .containsExactly("CONNECT " + url.getAuthority() + " HTTP/1.1", "POST /hook HTTP/1.1");
             try (CannedServer receiver = receiver()) {
                 assertThat(post(client)).isEqualTo(204);
                 assertThat(receiver.requests).isEmpty();
@@ -88,10 +89,15 @@ class WebhookProxyTest {
 
     private WebhookClient client(CannedServer proxy, String exceptions) throws Exception {
         Proxies proxies = new Proxies(null, Map.of("HTTPS_PROXY", proxy.url().toString(), "NO_PROXY", exceptions));
-        return new WebhookClient(url, HttpClient.newBuilder().sslContext(CERTIFICATE.tls()), proxies, Eventually.LONGEST);
+        return new WebhookClient(
+                url, HttpClient.newBuilder().sslContext(CERTIFICATE.tls()), proxies, Eventually.LONGEST);
     }
 
     private static int post(WebhookClient client) throws Exception {
-        return client.send(HttpRequest.newBuilder().POST(BodyPublishers.noBody()), BodyHandlers.discarding(), Eventually.LONGEST).statusCode();
+        return client.send(
+                        HttpRequest.newBuilder().POST(BodyPublishers.noBody()),
+                        BodyHandlers.discarding(),
+                        Eventually.LONGEST)
+                .statusCode();
     }
 }

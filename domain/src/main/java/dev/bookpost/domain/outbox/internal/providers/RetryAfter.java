@@ -19,7 +19,9 @@ public final class RetryAfter {
     /** Returns the pause that the server asks for, up to an hour; zero if there is none. */
     public static Duration of(Function<String, Optional<String>> headers) {
         String value = headers.apply("Retry-After").orElse("").strip();
-        double seconds = value.matches("\\d+(\\.\\d+)?") ? Double.parseDouble(value) : secondsUntil(value, headers.apply("Date"));
+        double seconds = value.matches("\\d+(\\.\\d+)?")
+                ? Double.parseDouble(value)
+                : secondsUntil(value, headers.apply("Date"));
         return Duration.ofMillis((long) (1000 * Math.clamp(seconds, 0, LONGEST_PAUSE_SECONDS)));
     }
 
