@@ -24,7 +24,8 @@ final class KeepingBench {
 
     /** The other side is the baseline release or, without one, this code with keeping off. */
     static void run(BenchRun run) throws IOException, InterruptedException {
-        Path jar = Path.of(System.getProperty("bench.baseline", LibraryBench.library().toString()));
+        Path jar = Path.of(
+                System.getProperty("bench.baseline", LibraryBench.library().toString()));
         try (Installation site = new Installation(run);
                 Installation other = new Installation(run);
                 LibraryPeers keeping = new LibraryPeers(site, site.sink.port(), List.of("-Dbench.keep=true"));
@@ -36,11 +37,17 @@ final class KeepingBench {
                 Installation other = service == null ? new Installation(run) : new Installation(run, service)) {
             site.serve();
             other.serve(service == null ? new String[] {"--keep-contents=0s"} : new String[0]);
-            compare(run, "service", site, emails -> DrainBench.sendBacklog(site, emails), emails -> DrainBench.sendBacklog(other, emails));
+            compare(
+                    run,
+                    "service",
+                    site,
+                    emails -> DrainBench.sendBacklog(site, emails),
+                    emails -> DrainBench.sendBacklog(other, emails));
         }
     }
 
-    private static void compare(BenchRun run, String host, Installation site, Sender keeping, Sender baseline) throws IOException, InterruptedException {
+    private static void compare(BenchRun run, String host, Installation site, Sender keeping, Sender baseline)
+            throws IOException, InterruptedException {
         List<Double> ratios = new ArrayList<>();
         for (int round = 1 - WARM_UP_ROUNDS; round <= (run.quick() ? 1 : ROUNDS); round++) {
             run.progress(host + (round < 1 ? ": warming up" : ": round " + round));
@@ -51,8 +58,12 @@ final class KeepingBench {
         }
         int kept = site.sql.fetchCount(DSL.table("email_kept"), DSL.condition("payload is not null"));
         BenchRun.check(kept == ratios.size() * run.size(EMAILS), "Some emails were not kept");
-        run.report("Rate of the " + host + " with keeping / the baseline's", ratios.subList(WARM_UP_ROUNDS, ratios.size()));
-        double bytes = site.sql.fetchSingle("select pg_total_relation_size('email_kept')").get(0, double.class);
+        run.report(
+                "Rate of the " + host + " with keeping / the baseline's",
+                ratios.subList(WARM_UP_ROUNDS, ratios.size()));
+        double bytes = site.sql
+                .fetchSingle("select pg_total_relation_size('email_kept')")
+                .get(0, double.class);
         run.report("Bytes for each email that the " + host + " keeps, with indexes", List.of(bytes / kept));
     }
 }

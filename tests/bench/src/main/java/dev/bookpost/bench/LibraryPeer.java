@@ -49,9 +49,8 @@ final class LibraryPeer {
         try (HikariDataSource pool = new HikariDataSource()) {
             pool.setJdbcUrl(arguments[1]);
             while (commands.readLine() != null) {
-                AutoCloseable sending = arguments[0].equals("library")
-                        ? startLibrary(pool, port)
-                        : startScheduler(pool, port);
+                AutoCloseable sending =
+                        arguments[0].equals("library") ? startLibrary(pool, port) : startScheduler(pool, port);
                 try (sending) {
                     commands.readLine();
                 }
@@ -60,11 +59,15 @@ final class LibraryPeer {
     }
 
     private static AutoCloseable startLibrary(DataSource pool, int port) {
-MailOutboxBuilder builder = MailOutbox.builder(pool).schema("public").skipMigrations().smtp(MailServer.unencrypted("localhost", port)).from(FROM);
-return (Boolean.getBoolean("bench.keep") ? builder.keepContents(Duration.ofDays(7)) : builder).open();
-}
+        MailOutboxBuilder builder = MailOutbox.builder(pool)
+                .schema("public")
+                .skipMigrations()
+                .smtp(MailServer.unencrypted("localhost", port))
+                .from(FROM);
+        return (Boolean.getBoolean("bench.keep") ? builder.keepContents(Duration.ofDays(7)) : builder).open();
+    }
 
-private static AutoCloseable startScheduler(DataSource pool, int port) throws MessagingException {
+    private static AutoCloseable startScheduler(DataSource pool, int port) throws MessagingException {
         Properties properties = new Properties();
         properties.setProperty("mail.host", "localhost");
         Session session = Session.getInstance(properties);

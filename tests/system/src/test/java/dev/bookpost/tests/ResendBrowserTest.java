@@ -74,26 +74,42 @@ class ResendBrowserTest {
     }
 
     private void fixTheCause() throws IOException {
-        postfix.restartWith("virtual_mailbox_domains = hangang.example, mail.example", "virtual_mailbox_maps = inline:{" + SENDER + "=studio/, @mail.example=customers/}");
+        postfix.restartWith(
+                "virtual_mailbox_domains = hangang.example, mail.example",
+                "virtual_mailbox_maps = inline:{" + SENDER + "=studio/, @mail.example=customers/}");
     }
 
     private List<Email> arrived(int expected) {
         Eventually.until(() -> postfix.mailbox("customers").size() >= expected);
-        return postfix.mailbox("customers").stream().map(EmailConverter::emlToEmail).toList();
+        return postfix.mailbox("customers").stream()
+                .map(EmailConverter::emlToEmail)
+                .toList();
     }
 
     /** Returns the URL of its console. */
     private String startShop(String databaseUrl) throws IOException {
         pool = running.add(new HikariDataSource());
         pool.setJdbcUrl(databaseUrl);
-        outbox = running.add(MailOutbox.builder(pool).from(SENDER).smtp(MailServer.unencrypted("127.0.0.1", postfix.port))
-                .bounceMailbox(MailServer.unencrypted("127.0.0.1", dovecot.port).login("studio", "secret")).bouncePollInterval(Duration.ofSeconds(1))
-                .secretKey("k".repeat(32)).keepSubjects(true).keepContents(Duration.ofDays(7)).open());
+        outbox = running.add(MailOutbox.builder(pool)
+                .from(SENDER)
+                .smtp(MailServer.unencrypted("127.0.0.1", postfix.port))
+                .bounceMailbox(MailServer.unencrypted("127.0.0.1", dovecot.port).login("studio", "secret"))
+                .bouncePollInterval(Duration.ofSeconds(1))
+                .secretKey("k".repeat(32))
+                .keepSubjects(true)
+                .keepContents(Duration.ofDays(7))
+                .open());
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/outbox", new JdkConsoleHandler(OutboxConsole.builder(outbox).password("operator", "correct-horse-battery").showContents(true).build()));
+        server.createContext(
+                "/outbox",
+                new JdkConsoleHandler(OutboxConsole.builder(outbox)
+                        .password("operator", "correct-horse-battery")
+                        .showContents(true)
+                        .build()));
         server.start();
         running.add(() -> server.stop(0));
-        return "http://operator:correct-horse-battery@127.0.0.1:" + server.getAddress().getPort() + "/outbox/";
+        return "http://operator:correct-horse-battery@127.0.0.1:"
+                + server.getAddress().getPort() + "/outbox/";
     }
 
     private static byte[] invoice(int number) {
@@ -108,12 +124,20 @@ class ResendBrowserTest {
         try (Connection connection = pool.getConnection()) {
             connection.setAutoCommit(false);
             for (int number = from; number < to; number++) {
-                ids.add(outbox.enqueue(connection, OutgoingEmail.to(recipient.formatted(number)).subject("Receipt " + number).text("Thank you for order " + number)
-                        .group(recipient.formatted(number)).dedupKey("receipt-" + number).attach("invoice.pdf", "application/pdf", invoice(number))));
+                ids.add(outbox.enqueue(
+                        connection,
+                        OutgoingEmail.to(recipient.formatted(number))
+                                .subject("Receipt " + number)
+                                .text("Thank you for order " + number)
+                                .group(recipient.formatted(number))
+                                .dedupKey("receipt-" + number)
+                                .attach("invoice.pdf", "application/pdf", invoice(number))));
             }
             connection.commit();
         }
-        Eventually.until(() -> ids.stream().map(id -> outbox.status(id).orElseThrow()).allMatch(email -> email.bounced() || email.reason() == Reason.SUPPRESSED));
+        Eventually.until(() -> ids.stream()
+                .map(id -> outbox.status(id).orElseThrow())
+                .allMatch(email -> email.bounced() || email.reason() == Reason.SUPPRESSED));
     }
 
     private void assertEachReceiptArrivesOnce(String recipient) throws IOException {
@@ -144,12 +168,17 @@ class ResendBrowserTest {
         loseReceipts(0, EMAILS, "customer%d@mail.example");
         fixTheCause();
 
-        Chromium browser = new Chromium(1280, true).openUrl(home + "?language=en").press("20 emails have bounced");
+        Chromium browser =
+                new Chromium(1280, true).openUrl(home + "?language=en").press("20 emails have bounced");
         resendAll(browser, new Texts(Locale.ENGLISH), "resend-bounced");
 
         assertEachReceiptArrivesOnce("customer%d@mail.example");
         assertThat(browser.press("Go back").text()).contains("No matching emails");
-        browser.openUrl(home + "mails").press("Receipt 7").press("View the original").press("another address").save("resend-original");
+        browser.openUrl(home + "mails")
+                .press("Receipt 7")
+                .press("View the original")
+                .press("another address")
+                .save("resend-original");
         assertThat(browser.openUrl(home).text()).doesNotContain("emails were lost");
     }
 
@@ -157,7 +186,8 @@ class ResendBrowserTest {
     void skipped_receipts_arrive_after_their_address_is_unblocked() throws Exception {
         Texts texts = new Texts(Locale.KOREAN);
         bounceEverythingWith("5.1.1 no such user");
-        String home = startShop(running.add(new MysqlServer(MysqlServer.Product.MARIADB)).createDatabase());
+        String home = startShop(
+                running.add(new MysqlServer(MysqlServer.Product.MARIADB)).createDatabase());
         loseReceipts(0, 1, "orders@mail.example");
         loseReceipts(1, EMAILS, "orders@mail.example");
         fixTheCause();
@@ -165,7 +195,8 @@ class ResendBrowserTest {
         Chromium browser = new Chromium(390, true).openUrl(home + "resend?language=ko");
         browser.save("resend-blocked");
         browser.press("Receipt 7").save("resend-skipped-email");
-        browser.press(texts.get("console.suppressions.open")).press(texts.get("console.suppressions.lift") + ": orders");
+        browser.press(texts.get("console.suppressions.open"))
+                .press(texts.get("console.suppressions.lift") + ": orders");
         Eventually.until(() -> outbox.suppressions(null, 1).items().isEmpty());
         resendAll(browser.openUrl(home + "mails?state=UNDELIVERED"), texts, "resend-skipped");
 
@@ -188,7 +219,10 @@ class ResendBrowserTest {
             settings.delivery.bouncePoll = Duration.ofSeconds(1);
         }));
         Client visitor = new Client("http://127.0.0.1:" + service.httpPort(), null);
-        return new Client(visitor.url(), visitor.post("/api/sessions", "{'email': 'owner@hangang.example', 'password': 'long enough'}").text("token"));
+        return new Client(
+                visitor.url(),
+                visitor.post("/api/sessions", "{'email': 'owner@hangang.example', 'password': 'long enough'}")
+                        .text("token"));
     }
 
     @Test
@@ -196,24 +230,44 @@ class ResendBrowserTest {
         bounceEverythingWith("5.7.26 SPF failed");
         Sql database = new Sql(TestDatabase.create("resend_service"));
         Client owner = startService(database);
-        String room = owner.post("/api/resources", "{'name': 'Yoga', 'capacity': 30}").expect(201).text("id");
-        List<String> bookings = IntStream.rangeClosed(0, EMAILS).mapToObj(number -> {
-            String member = owner.post("/api/members", "{'name': 'Member " + number + "', 'email': 'm" + number + "@mail.example'}").text("id");
-            return owner.post("/api/bookings", Program.booking(room, Program.slot(9)).replace("}", ", 'memberId': '" + member + "'}")).expect(201).text("id");
-        }).toList();
+        String room = owner.post("/api/resources", "{'name': 'Yoga', 'capacity': 30}")
+                .expect(201)
+                .text("id");
+        List<String> bookings = IntStream.rangeClosed(0, EMAILS)
+                .mapToObj(number -> {
+                    String member = owner.post(
+                                    "/api/members",
+                                    "{'name': 'Member " + number + "', 'email': 'm" + number + "@mail.example'}")
+                            .text("id");
+                    return owner.post(
+                                    "/api/bookings",
+                                    Program.booking(room, Program.slot(9))
+                                            .replace("}", ", 'memberId': '" + member + "'}"))
+                            .expect(201)
+                            .text("id");
+                })
+                .toList();
         owner.post("/api/bookings/" + bookings.getLast() + "/cancel", "").expect(200);
-        Eventually.until(() -> database.count("email_bounce join email on id = email_id where kind like 'booking-%'") == EMAILS + 2);
+        Eventually.until(() ->
+                database.count("email_bounce join email on id = email_id where kind like 'booking-%'") == EMAILS + 2);
         fixTheCause();
 
-        Chromium browser = new Chromium(1280, true).as(owner).open(owner, "/bookings/" + bookings.getLast() + "?language=en");
+        Chromium browser =
+                new Chromium(1280, true).as(owner).open(owner, "/bookings/" + bookings.getLast() + "?language=en");
         browser.save("resend-call");
         browser.press("Send again");
         assertThat(arrived(1).getFirst().getSubject()).containsIgnoringCase("cancelled");
         resendAll(browser.open(owner, "/console/mails?state=UNDELIVERED"), new Texts(Locale.ENGLISH), "resend-service");
 
         assertThat(browser.text()).contains("1 was skipped: The booking has changed");
-        assertThat(arrived(EMAILS + 1)).hasSize(EMAILS + 1).allMatch(email -> email.getCalendarText().contains("Yoga")).map(email -> email.getRecipients().getFirst().getAddress()).doesNotHaveDuplicates();
-        browser.open(owner, "/bookings/" + bookings.getFirst()).press("Send the latest email again").save("resend-booking");
+        assertThat(arrived(EMAILS + 1))
+                .hasSize(EMAILS + 1)
+                .allMatch(email -> email.getCalendarText().contains("Yoga"))
+                .map(email -> email.getRecipients().getFirst().getAddress())
+                .doesNotHaveDuplicates();
+        browser.open(owner, "/bookings/" + bookings.getFirst())
+                .press("Send the latest email again")
+                .save("resend-booking");
         assertThat(arrived(EMAILS + 2)).hasSize(EMAILS + 2);
         browser.open(owner, "/console/mails").press("Booking confirmed").save("resend-service-email");
     }

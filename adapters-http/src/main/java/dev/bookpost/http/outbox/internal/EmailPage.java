@@ -126,9 +126,12 @@ public record EmailPage(
     }
 
     /** Returns a related email's kept subject, or else the name of its kind. */
-public String titleOf(TrackedMail other) { return visit.subjectsOf(List.of(other)).getOrDefault(other.id(), visit.words().title(other.kind())); }
+    public String titleOf(TrackedMail other) {
+        return visit.subjectsOf(List.of(other))
+                .getOrDefault(other.id(), visit.words().title(other.kind()));
+    }
 
-/** Returns the attempts since the operator's action, or the earlier ones, newest first. */
+    /** Returns the attempts since the operator's action, or the earlier ones, newest first. */
     public List<Attempt> attempts(boolean sinceAct) {
         return email.mail().log().reversed().stream()
                 .filter(attempt ->

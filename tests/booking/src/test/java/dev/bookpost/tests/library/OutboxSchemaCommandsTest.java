@@ -32,18 +32,20 @@ class OutboxSchemaCommandsTest {
     }
 
     @Test
-void resend_queues_a_copy_or_says_why_not() {
-run("migrate").succeeded();
-String id = database.value("select bookpost.outbox_enqueue('ann@mail.example', 'Hi', 'Hi')");
-assertThat(run("outbox", "resend", id).failed(1)).contains("still waiting to be sent");
-database.execute("update bookpost.email_outbox set dead = true, reason = 'REFUSED'");
+    void resend_queues_a_copy_or_says_why_not() {
+        run("migrate").succeeded();
+        String id = database.value("select bookpost.outbox_enqueue('ann@mail.example', 'Hi', 'Hi')");
+        assertThat(run("outbox", "resend", id).failed(1)).contains("still waiting to be sent");
+        database.execute("update bookpost.email_outbox set dead = true, reason = 'REFUSED'");
 
-assertThat(run("outbox", "resend", id).succeeded()).contains("PENDING", database.value("select id from bookpost.email_outbox"));
+        assertThat(run("outbox", "resend", id).succeeded())
+                .contains("PENDING", database.value("select id from bookpost.email_outbox"));
 
-assertThat(run("outbox", "show", id).succeeded()).contains("DISCARDED");
-}
+        assertThat(run("outbox", "show", id).succeeded()).contains("DISCARDED");
+    }
 
-@Test void a_missing_schema_names_the_setting() {
+    @Test
+    void a_missing_schema_names_the_setting() {
         assertThat(Cli.on(database.url(), "outbox", "list").failed(1)).contains("BOOKPOST_OUTBOX_SCHEMA");
     }
 

@@ -42,14 +42,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class StudioResendTest {
     /** Emails expire by the database's clock, so the studio has the real time too. */
-    private static final TestStudio STUDIO = new TestStudio("studio_resend", Clock.tickMillis(ZoneOffset.UTC), 1_000, true);
+    private static final TestStudio STUDIO =
+            new TestStudio("studio_resend", Clock.tickMillis(ZoneOffset.UTC), 1_000, true);
 
     private static final Client OWNER = STUDIO.operator.client();
-    private static final Instant DAY = Instant.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(5));
+    private static final Instant DAY =
+            Instant.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(5));
     private static final Person DESK = STUDIO.person("Desk", Role.FRONT_DESK);
 
     private final JooqOutboxStore store = new JooqOutboxStore(STUDIO.pool, null);
-    private final OutboxRuntime runtime = new OutboxRuntime(OutboxOptions.DEFAULT, store, Clock.systemUTC(), StudioResends.KEPT_KINDS);
+    private final OutboxRuntime runtime =
+            new OutboxRuntime(OutboxOptions.DEFAULT, store, Clock.systemUTC(), StudioResends.KEPT_KINDS);
     private final UUID room = STUDIO.resource("'capacity': 50, 'reminderLead': 'PT1H'");
     private final String member = addMember();
 
@@ -64,17 +67,22 @@ class StudioResendTest {
     }
 
     private static String addMember() {
-        return OWNER.post("/api/members", "{'name': 'Una', 'email': '" + TestStudio.newEmail() + "'}").expect(201).text("id");
+        return OWNER.post("/api/members", "{'name': 'Una', 'email': '" + TestStudio.newEmail() + "'}")
+                .expect(201)
+                .text("id");
     }
 
     private static String correctAddress(String memberId) {
         String address = TestStudio.newEmail();
-        DESK.client().send("PATCH", "/api/members/" + memberId, "{'email': '" + address + "'}").expect(200);
+        DESK.client()
+                .send("PATCH", "/api/members/" + memberId, "{'email': '" + address + "'}")
+                .expect(200);
         return address;
     }
 
     private static String times(int hour) {
-        return "'start': '%s', 'end': '%s'".formatted(DAY.plus(Duration.ofHours(hour)), DAY.plus(Duration.ofHours(hour + 1L)));
+        return "'start': '%s', 'end': '%s'"
+                .formatted(DAY.plus(Duration.ofHours(hour)), DAY.plus(Duration.ofHours(hour + 1L)));
     }
 
     private static String request(UUID resource, String memberId, int hour, String more) {
@@ -82,7 +90,9 @@ class StudioResendTest {
     }
 
     private String book() {
-        return OWNER.post("/api/bookings", request(room, member, 9, "")).expect(201).text("id");
+        return OWNER.post("/api/bookings", request(room, member, 9, ""))
+                .expect(201)
+                .text("id");
     }
 
     private List<Mail> deliver() {
@@ -108,7 +118,8 @@ class StudioResendTest {
     @Test
     void the_desk_corrects_an_address_and_sends_the_latest_email_again() {
         String booking = book();
-        OWNER.post("/api/bookings/" + booking + "/reschedule", "{" + times(11) + "}").expect(200);
+        OWNER.post("/api/bookings/" + booking + "/reschedule", "{" + times(11) + "}")
+                .expect(200);
         deliverAndBounce(BounceType.HARD);
         assertThat(DESK.page("/bookings/" + booking)).contains("Send the latest email again");
         assertThat(resendLatest(booking)).contains("The address is suppressed");
@@ -117,7 +128,9 @@ class StudioResendTest {
 
         assertThat(resendLatest(booking)).contains("on its way to the member");
         assertThat(resendLatest(booking)).contains("still waiting to be sent");
-        assertThat(deliver()).map(mail -> mail.kind() + " " + mail.recipient()).containsExactly("booking-changed " + address);
+        assertThat(deliver())
+                .map(mail -> mail.kind() + " " + mail.recipient())
+                .containsExactly("booking-changed " + address);
     }
 
     @Test
@@ -130,7 +143,12 @@ class StudioResendTest {
             assertThat(list).contains("1 person to call", "Send again");
             correctAddress(member);
 
-            assertThat(DESK.submit("/studio/calls", "member=" + member, "entries=" + Browser.valueOf("entries", list), "resend=1")).doesNotContain("to call");
+            assertThat(DESK.submit(
+                            "/studio/calls",
+                            "member=" + member,
+                            "entries=" + Browser.valueOf("entries", list),
+                            "resend=1"))
+                    .doesNotContain("to call");
         }
         assertThat(deliver()).map(Mail::kind).containsExactly("booking-cancelled");
     }
@@ -157,7 +175,8 @@ class StudioResendTest {
         assertThat(resend(OWNER, cancellation).expect(409).text("detail")).contains("The booking has changed");
 
         LocalDate day = LocalDate.ofInstant(DAY, ZoneOffset.UTC);
-        OWNER.send("PATCH", "/api/resources/" + room, "{'closures': [{'from': '" + day + "', 'to': '" + day + "'}]}").expect(200);
+        OWNER.send("PATCH", "/api/resources/" + room, "{'closures': [{'from': '" + day + "', 'to': '" + day + "'}]}")
+                .expect(200);
 
         assertThat(resend(OWNER, confirmation).expect(409).text("detail")).contains("The booking has changed");
     }
@@ -170,8 +189,10 @@ class StudioResendTest {
 
         resend(DESK.client(), id).expect(403);
         resend(OWNER, UUID.randomUUID()).expect(404);
-        OWNER.post("/api/outbox/" + id + "/resend", "{'address': 'eve@mail.example'}").expect(400);
-        assertThat(STUDIO.operator.submit("/console/mails/" + id, "do=copy", "address=eve@mail.example")).contains("only go to its member");
+        OWNER.post("/api/outbox/" + id + "/resend", "{'address': 'eve@mail.example'}")
+                .expect(400);
+        assertThat(STUDIO.operator.submit("/console/mails/" + id, "do=copy", "address=eve@mail.example"))
+                .contains("only go to its member");
         List.of(viewer, STUDIO.member("Eve")).forEach(person -> person.submit("/bookings/" + booking + "/resend"));
         List.of(viewer, DESK).forEach(person -> person.submit("/console/mails/" + id, "do=copy"));
         assertThat(MailOutbox.builderFor(store).build().resend(id).outcome()).isEqualTo(Outcome.SERVICE_EMAIL);
@@ -186,17 +207,36 @@ class StudioResendTest {
         book();
         Person newcomer = STUDIO.member("New");
         Person regular = STUDIO.member("Regular");
-String manual = request(STUDIO.resource("'capacity': 5, 'approval': 'manual'"), regular.member().id().toString(), 9, ""); regular.client().post("/api/bookings", manual).expect(201);
-        STUDIO.db.execute("update member set email_confirmed = false where id = ?", newcomer.member().id());
-        newcomer.client().post("/api/bookings", request(room, newcomer.member().id().toString(), 12, "")).expect(201);
-        STUDIO.visitor.post("/api/members/forgot", "{'email': '" + newcomer.email() + "'}").expect(202);
+        String manual = request(
+                STUDIO.resource("'capacity': 5, 'approval': 'manual'"),
+                regular.member().id().toString(),
+                9,
+                "");
+        regular.client().post("/api/bookings", manual).expect(201);
+        STUDIO.db.execute(
+                "update member set email_confirmed = false where id = ?",
+                newcomer.member().id());
+        newcomer.client()
+                .post("/api/bookings", request(room, newcomer.member().id().toString(), 12, ""))
+                .expect(201);
+        STUDIO.visitor
+                .post("/api/members/forgot", "{'email': '" + newcomer.email() + "'}")
+                .expect(202);
         STUDIO.db.execute("select outbox_enqueue('ann@mail.example', 'Hello', 'Hello', kind => 'booking-changed')");
         STUDIO.db.execute("update email_outbox set due_at = now(), next_attempt_at = now()");
-        List<String> tokens = STUDIO.column("select payload->>'token' from email_outbox where payload->>'token' is not null");
+        List<String> tokens =
+                STUDIO.column("select payload->>'token' from email_outbox where payload->>'token' is not null");
 
-        assertThat(deliver()).map(Mail::kind).contains("booking-reminder", "booking-to-approve", "member-password-reset").filteredOn("booking-received"::equals).hasSize(2);
+        assertThat(deliver())
+                .map(Mail::kind)
+                .contains("booking-reminder", "booking-to-approve", "member-password-reset")
+                .filteredOn("booking-received"::equals)
+                .hasSize(2);
 
-        assertThat(STUDIO.column("select kind from email_kept join email_history on id = email_id where payload is not null order by seq")).containsExactly("booking-confirmed", "booking-received");
+        assertThat(
+                        STUDIO.column(
+                                "select kind from email_kept join email_history on id = email_id where payload is not null order by seq"))
+                .containsExactly("booking-confirmed", "booking-received");
         assertThat(STUDIO.column("select k::text from email_kept k").toString()).doesNotContain(tokens);
     }
 
@@ -207,7 +247,8 @@ String manual = request(STUDIO.resource("'capacity': 5, 'approval': 'manual'"), 
         correctAddress(member);
         resend(OWNER, id).expect(201);
         deliver();
-        assertThat(STUDIO.column("select email_id from email_kept where payload is not null")).hasSize(2);
+        assertThat(STUDIO.column("select email_id from email_kept where payload is not null"))
+                .hasSize(2);
 
         OWNER.send("DELETE", "/api/members/" + member, "").expect(204);
 
@@ -216,18 +257,19 @@ String manual = request(STUDIO.resource("'capacity': 5, 'approval': 'manual'"), 
     }
 
     @Test
-void an_email_can_be_resent_from_a_restored_backup(@TempDir Path folder) {
-book();
-String id = deliver().getLast().id().toString();
-String file = folder.resolve("backup.gz").toString();
-String restored = TestDatabase.createEmpty("restored_resend");
-Cli.on(STUDIO.pool.getJdbcUrl(), "backup", file).succeeded();
-Cli.on(restored, "restore", file).succeeded();
+    void an_email_can_be_resent_from_a_restored_backup(@TempDir Path folder) {
+        book();
+        String id = deliver().getLast().id().toString();
+        String file = folder.resolve("backup.gz").toString();
+        String restored = TestDatabase.createEmpty("restored_resend");
+        Cli.on(STUDIO.pool.getJdbcUrl(), "backup", file).succeeded();
+        Cli.on(restored, "restore", file).succeeded();
 
-assertThat(Cli.on(restored, "outbox", "resend", id).succeeded()).contains("booking-confirmed", "PENDING");
-}
+        assertThat(Cli.on(restored, "outbox", "resend", id).succeeded()).contains("booking-confirmed", "PENDING");
+    }
 
-@ParameterizedTest @ValueSource(ints = {1, 2, 3})
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
     void no_copy_contradicts_its_booking_or_goes_to_anyone_else(int seed) {
         Random random = new Random(seed);
         List<String> members = List.of(member, addMember(), addMember());
@@ -235,15 +277,23 @@ assertThat(Cli.on(restored, "outbox", "resend", id).succeeded()).contains("booki
         book();
         int copies = 0;
         for (int step = 0; step < 50; step++) {
-            String booking = pick(random, STUDIO.column("select id from booking where resource_id in (?, ?) order by created_at, starts_at", rooms.toArray()));
+            String booking = pick(
+                    random,
+                    STUDIO.column(
+                            "select id from booking where resource_id in (?, ?) order by created_at, starts_at",
+                            rooms.toArray()));
             change(random, booking, pick(random, members), pick(random, rooms));
             deliver();
             String email = pick(random, STUDIO.column("select id from email_history order by seq"));
-            STUDIO.db.execute("insert into email_bounce (email_id, type) select id, 'SOFT' from email_history where state = 'SENT' order by seq desc limit ? on conflict do nothing", random.nextInt(4));
+            STUDIO.db.execute(
+                    "insert into email_bounce (email_id, type) select id, 'SOFT' from email_history where state = 'SENT' order by seq desc limit ? on conflict do nothing",
+                    random.nextInt(4));
             switch (random.nextInt(3)) {
                 case 0 -> resendLatest(booking);
                 case 1 -> assertThat(resend(OWNER, email).status()).isIn(201, 409);
-                default -> assertThat(STUDIO.operator.submit("/console/resend", "upTo=" + Long.MAX_VALUE)).containsPattern("cop(y was|ies were) queued");
+                default ->
+                    assertThat(STUDIO.operator.submit("/console/resend", "upTo=" + Long.MAX_VALUE))
+                            .containsPattern("cop(y was|ies were) queued");
             }
             assertThat(wrongCopies()).as("step " + step).isEmpty();
             copies += deliver().size();
@@ -262,7 +312,11 @@ assertThat(Cli.on(restored, "outbox", "resend", id).succeeded()).contains("booki
             case 1 -> OWNER.post("/api/series", request(resource, memberId, hour, ", 'weeks': 2"));
             case 2, 3 -> OWNER.post("/api/bookings/" + booking + "/reschedule", "{" + times(hour) + "}");
             case 4 -> OWNER.send("PATCH", "/api/members/" + memberId, "{'email': '" + TestStudio.newEmail() + "'}");
-            default -> OWNER.post("/api/bookings/" + booking + "/" + pick(random, List.of("cancel", "cancel-following", "approve", "reject")), "");
+            default ->
+                OWNER.post(
+                        "/api/bookings/" + booking + "/"
+                                + pick(random, List.of("cancel", "cancel-following", "approve", "reject")),
+                        "");
         };
         assertThat(answer.status()).isLessThan(500);
     }

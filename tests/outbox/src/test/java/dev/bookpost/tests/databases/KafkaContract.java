@@ -33,7 +33,8 @@ abstract class KafkaContract extends StoreFixture {
             for (KafkaTransport.Mode mode : List.of(KafkaTransport.Mode.PUBLISH, KafkaTransport.Mode.CONSUME)) {
                 MailState expected = mode == KafkaTransport.Mode.PUBLISH ? MailState.PUBLISHED : MailState.SENT;
                 outbox = builder()
-                        .maxPerRecipient(2).keepContents(Duration.ofDays(1))
+                        .maxPerRecipient(2)
+                        .keepContents(Duration.ofDays(1))
                         .kafka(new KafkaTransport("emails", client, mode))
                         .open();
                 Eventually.within(
@@ -42,14 +43,17 @@ abstract class KafkaContract extends StoreFixture {
                 outbox.close();
             }
             assertThat(status(excess).state()).isEqualTo(MailState.DEAD);
-assertThat(sent()).hasSize(2);
+            assertThat(sent()).hasSize(2);
 
-outbox = builder().keepContents(Duration.ofDays(1)).kafka(new KafkaTransport("emails", client, KafkaTransport.Mode.BOTH)).open();
-UUID copy = outbox.resend(ids.getLast()).id();
-Eventually.within(Duration.ofMinutes(2), () -> status(copy).state() == MailState.SENT);
-outbox.close();
-}
-assertThat(sent()).hasSize(3).last().returns("x".repeat(50_000), MessageContent::text);
+            outbox = builder()
+                    .keepContents(Duration.ofDays(1))
+                    .kafka(new KafkaTransport("emails", client, KafkaTransport.Mode.BOTH))
+                    .open();
+            UUID copy = outbox.resend(ids.getLast()).id();
+            Eventually.within(Duration.ofMinutes(2), () -> status(copy).state() == MailState.SENT);
+            outbox.close();
+        }
+        assertThat(sent()).hasSize(3).last().returns("x".repeat(50_000), MessageContent::text);
     }
 
     /** Throws one error on each thread of a Kafka client that registers a metric, as it does when it connects. */

@@ -33,17 +33,25 @@ abstract class KeepingPrivilegesContract extends KeptContentsContract {
         if (isPostgres) {
             Jdbc.query(database.pool, "grant usage on schema bookpost to " + user);
         }
-        List<String> tables = isPostgres ? Jdbc.query(database.pool, "select 'bookpost.' || table_name from information_schema.tables where table_schema = 'bookpost'") : PrefixedMigrations.tableNames("bookpost_");
+        List<String> tables = isPostgres
+                ? Jdbc.query(
+                        database.pool,
+                        "select 'bookpost.' || table_name from information_schema.tables where table_schema = 'bookpost'")
+                : PrefixedMigrations.tableNames("bookpost_");
         for (String table : tables) {
             String granted = table.matches(".*_(kept|copy)") ? privileges : ALL;
             if (!granted.isEmpty()) {
                 Jdbc.query(database.pool, "grant " + granted + " on " + table + " to " + user);
             }
         }
-        try (HikariDataSource restricted = Jdbc.pool(database.url.replaceAll("(user|password)=[^&]*&?|;DB_CLOSE_DELAY=-1", ""), 4)) {
+        try (HikariDataSource restricted =
+                Jdbc.pool(database.url.replaceAll("(user|password)=[^&]*&?|;DB_CLOSE_DELAY=-1", ""), 4)) {
             restricted.setUsername(user);
             restricted.setPassword("secret");
-            MailOutboxBuilder builder = MailOutbox.builder(restricted).gateway(gateway).from("hello@shop.example").keepContents(keepContents);
+            MailOutboxBuilder builder = MailOutbox.builder(restricted)
+                    .gateway(gateway)
+                    .from("hello@shop.example")
+                    .keepContents(keepContents);
             assertThat(builder.isMigrated()).isTrue();
             outbox = builder.build();
             test.run();
@@ -63,7 +71,8 @@ abstract class KeepingPrivilegesContract extends KeptContentsContract {
         try (LogRecorder log = new LogRecorder(ContentKeeper.class.getName())) {
             withPrivileges(privileges, WEEK, () -> {
                 UUID skipped = commit(welcome(BOB).group("order"));
-                List<UUID> ids = List.of(commit(welcome(ANN)), commit(welcome(ANN).group("order")));
+                List<UUID> ids =
+                        List.of(commit(welcome(ANN)), commit(welcome(ANN).group("order")));
 
                 outbox.sendDue();
 
@@ -71,7 +80,11 @@ abstract class KeepingPrivilegesContract extends KeptContentsContract {
                 assertThat(ids).allMatch(id -> status(id).state() == MailState.SENT);
                 assertThat(status(skipped).reason()).isEqualTo(Reason.SUPPRESSED);
             });
-            assertThat(log.messages()).singleElement().asString().contains("not kept").containsPattern("(?i)(denied|rights).*_kept");
+            assertThat(log.messages())
+                    .singleElement()
+                    .asString()
+                    .contains("not kept")
+                    .containsPattern("(?i)(denied|rights).*_kept");
         }
         assertThat(Jdbc.count(database.pool, database.resendTable("kept"))).isZero();
     }
@@ -84,7 +97,9 @@ abstract class KeepingPrivilegesContract extends KeptContentsContract {
             database.store.bounces().add(id, BounceType.SOFT, "5.7.26");
             UUID dead = dead(welcome(BOB), Reason.REFUSED, "no");
 
-            assertThat(List.of("/", "/mails?state=UNDELIVERED", "/mails/" + id)).map(console::page).allMatch(page -> page.contains(ANN));
+            assertThat(List.of("/", "/mails?state=UNDELIVERED", "/mails/" + id))
+                    .map(console::page)
+                    .allMatch(page -> page.contains(ANN));
             assertThat(console.page("/mails/" + dead)).contains("value=\"requeue\"");
             assertRefused(dead, Outcome.NO_PRIVILEGE);
             assertThat(status(dead).state()).isEqualTo(MailState.DEAD);

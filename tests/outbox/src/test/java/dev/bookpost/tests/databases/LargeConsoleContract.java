@@ -43,21 +43,24 @@ abstract class LargeConsoleContract extends StoreFixture {
 
     private static final Duration WEEK = Duration.ofDays(7);
 
-private final AtomicLong reads = new AtomicLong();
+    private final AtomicLong reads = new AtomicLong();
 
     @Test
     @Order(Integer.MAX_VALUE) // a later test would first have to delete the million
     void no_page_reads_much_more_among_a_million_emails_than_among_a_fifth() throws SQLException {
         UUID kept = addBouncedEmailWithCopy();
-addAddressesBeforeAnn(); UUID id = dead(welcome(ANN).kind("code").reference("order:1"), Reason.REFUSED, "no");
+        addAddressesBeforeAnn();
+        UUID id = dead(welcome(ANN).kind("code").reference("order:1"), Reason.REFUSED, "no");
         List<String> pages = pages(id, kept);
         OperatorStore counting = counting((OperatorStore) database.store);
         ConsoleClient console = new ConsoleClient(
                 () -> OutboxConsole.builder(builderFor(counting).build()));
 
-        add(0, 20); database.keepAllLike(kept);
+        add(0, 20);
+        database.keepAllLike(kept);
         Map<String, Long> few = readsOf(console, pages);
-        add(20, 100); database.keepAllLike(kept);
+        add(20, 100);
+        database.keepAllLike(kept);
         Map<String, Long> many = readsOf(console, pages);
 
         System.out.printf(
@@ -121,7 +124,9 @@ addAddressesBeforeAnn(); UUID id = dead(welcome(ANN).kind("code").reference("ord
         assertThat(reads.get()).isBetween(1L, 50L * size);
     }
 
-    private List<String> pages(UUID id, UUID kept) { return List.of("/",
+    private List<String> pages(UUID id, UUID kept) {
+        return List.of(
+                "/",
                 "/mails",
                 "/mails?state=WAITING",
                 "/mails?state=SENT",
@@ -151,26 +156,32 @@ addAddressesBeforeAnn(); UUID id = dead(welcome(ANN).kind("code").reference("ord
                 "/mails?subject=expired&q=old",
                 "/export?subject=expired",
                 "/mails/" + id,
-                "/mails/" + kept, "/resend", "/suppressions",
-                "/inbox");}
+                "/mails/" + kept,
+                "/resend",
+                "/suppressions",
+                "/inbox");
+    }
 
-private UUID addBouncedEmailWithCopy() {
-outbox = builder().keepContents(WEEK).build();
-UUID id = commit(welcome(ANN).group("order:2"));
-outbox.sendDue();
-UUID copy = outbox.resend(id).id();
-outbox.sendDue();
-List.of(id, copy).forEach(each -> database.store.bounces().add(each, BounceType.SOFT, "5.7.26"));
-return id;
-}
+    private UUID addBouncedEmailWithCopy() {
+        outbox = builder().keepContents(WEEK).build();
+        UUID id = commit(welcome(ANN).group("order:2"));
+        outbox.sendDue();
+        UUID copy = outbox.resend(id).id();
+        outbox.sendDue();
+        List.of(id, copy).forEach(each -> database.store.bounces().add(each, BounceType.SOFT, "5.7.26"));
+        return id;
+    }
 
-private long readsOfRetention() {
-reads.set(0);
-counting((OperatorStore) database.store).manage(desk -> desk.resends().orElseThrow().applyRetention(KeepPolicy.of(WEEK, WEEK, Set.of()), Instant.EPOCH, 500));
-return reads.get();
-}
+    private long readsOfRetention() {
+        reads.set(0);
+        counting((OperatorStore) database.store)
+                .manage(desk -> desk.resends()
+                        .orElseThrow()
+                        .applyRetention(KeepPolicy.of(WEEK, WEEK, Set.of()), Instant.EPOCH, 500));
+        return reads.get();
+    }
 
-private BulkResult countedRetry(EmailFilter filter, Reason reason) {
+    private BulkResult countedRetry(EmailFilter filter, Reason reason) {
         reads.set(0);
         return builderFor(counting((OperatorStore) database.store)).build().requeueAll(filter, reason, false);
     }
@@ -242,7 +253,7 @@ private BulkResult countedRetry(EmailFilter filter, Reason reason) {
             return database.reads(outbox) - before;
         }));
         byPage.put("the retention of kept contents", readsOfRetention());
-return byPage;
+        return byPage;
     }
 
     @SuppressWarnings("unchecked") // The argument of manage.

@@ -33,8 +33,12 @@ class LargeResendTest {
     /** Presses Resend all. Takes the database's URL and the form. */
     static final class Press {
         public static void main(String[] arguments) {
-            try (HikariDataSource pool = Jdbc.pool(arguments[0], 2); JdbcMailOutbox outbox = MailOutbox.builder(pool).build()) {
-                assertThat(new ConsoleClient(() -> OutboxConsole.builder(outbox)).post("/resend", arguments[1]).status()).isEqualTo(200);
+            try (HikariDataSource pool = Jdbc.pool(arguments[0], 2);
+                    JdbcMailOutbox outbox = MailOutbox.builder(pool).build()) {
+                assertThat(new ConsoleClient(() -> OutboxConsole.builder(outbox))
+                                .post("/resend", arguments[1])
+                                .status())
+                        .isEqualTo(200);
             }
         }
     }
@@ -42,20 +46,32 @@ class LargeResendTest {
     @ParameterizedTest
     @ValueSource(strings = {"POSTGRESQL", "MARIADB", "MYSQL"})
     void each_email_gets_exactly_one_copy(String product, @TempDir Path folder) throws Exception {
-        String url = product.equals("POSTGRESQL") ? TestDatabase.createEmpty("large_resend") : MysqlServer.shared(MysqlServer.Product.valueOf(product)).createDatabase();
+        String url = product.equals("POSTGRESQL")
+                ? TestDatabase.createEmpty("large_resend")
+                : MysqlServer.shared(MysqlServer.Product.valueOf(product)).createDatabase();
         try (StoreUnderTest database = new StoreUnderTest(url);
-                JdbcMailOutbox outbox = MailOutbox.builder(database.pool).gateway(mail -> new SendOutcome.Delivered(new Reply(250, "250 ok"), false)).from("hello@shop.example").batch(100).keepContents(Duration.ofDays(1)).build()) {
+                JdbcMailOutbox outbox = MailOutbox.builder(database.pool)
+                        .gateway(mail -> new SendOutcome.Delivered(new Reply(250, "250 ok"), false))
+                        .from("hello@shop.example")
+                        .batch(100)
+                        .keepContents(Duration.ofDays(1))
+                        .build()) {
             sendAndBounce(database, outbox);
             ConsoleClient console = new ConsoleClient(() -> OutboxConsole.builder(outbox));
             String question = console.page("/resend");
             assertThat(question).contains("Resend 10,000+ emails?");
 
             pressTwiceAndKillOne(database, ConsoleClient.hiddenFieldsOf(question), folder.resolve("log"));
-            assertThat(console.post("/resend", ConsoleClient.hiddenFieldsOf(question)).status()).isEqualTo(200);
+            assertThat(console.post("/resend", ConsoleClient.hiddenFieldsOf(question))
+                            .status())
+                    .isEqualTo(200);
 
             String emails = product.equals("POSTGRESQL") ? "bookpost.email" : "bookpost_email";
             assertThat(outbox.stats().pending()).isEqualTo(EMAILS);
-            assertThat(Jdbc.query(database.pool, "select count(distinct reference) from " + emails + " where state = 'PENDING'")).containsExactly(String.valueOf(EMAILS));
+            assertThat(Jdbc.query(
+                            database.pool,
+                            "select count(distinct reference) from " + emails + " where state = 'PENDING'"))
+                    .containsExactly(String.valueOf(EMAILS));
             assertThat(console.page("/mails?state=UNDELIVERED")).contains("No matching emails");
         }
     }
@@ -65,7 +81,8 @@ class LargeResendTest {
         try (Connection connection = Jdbc.begin(database.pool)) {
             for (int number = 0; number < EMAILS; number++) {
                 int customer = number % (EMAILS / 2);
-                OutgoingEmail email = StoreFixture.welcome("c" + customer + "@mail.example").text("Thank you. ".repeat(1_000));
+                OutgoingEmail email =
+                        StoreFixture.welcome("c" + customer + "@mail.example").text("Thank you. ".repeat(1_000));
                 outbox.enqueue(connection, customer % 5 == 0 ? email.group("order-" + customer) : email);
             }
             connection.commit();
@@ -76,8 +93,18 @@ class LargeResendTest {
     }
 
     private static void pressTwiceAndKillOne(StoreUnderTest database, String form, Path log) throws Exception {
-        ProcessBuilder press = new ProcessBuilder(System.getProperty("java.home") + "/bin/java", "-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
-                "-cp", System.getProperty("java.class.path"), Press.class.getName(), database.url, form).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+        ProcessBuilder press = new ProcessBuilder(
+                        System.getProperty("java.home") + "/bin/java",
+                        "-Xmx256m",
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Press.class.getName(),
+                        database.url,
+                        form)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         List<Process> both = List.of(press.start(), press.start());
         try {
             Eventually.within(LONGEST, () -> {

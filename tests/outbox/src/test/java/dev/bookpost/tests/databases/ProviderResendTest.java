@@ -32,7 +32,10 @@ class ProviderResendTest extends StoreFixture {
     }
 
     private MailOutboxBuilder sendingThrough(String url) {
-        return MailOutbox.builderFor(database.store).url(url).from("hello@shop.example").keepContents(Duration.ofDays(1));
+        return MailOutbox.builderFor(database.store)
+                .url(url)
+                .from("hello@shop.example")
+                .keepContents(Duration.ofDays(1));
     }
 
     /** Sends an email to Ann and Bob, and then a copy each to Ann and Cat. */
@@ -61,12 +64,18 @@ class ProviderResendTest extends StoreFixture {
     @Test
     void a_copy_of_a_combined_email_has_its_own_message_id() throws Exception {
         try (MockProvider server = new MockProvider()) {
-            outbox = sendingThrough("smtp://127.0.0.1:" + server.port() + "?security=none").combineRecipients(true).build();
+            outbox = sendingThrough("smtp://127.0.0.1:" + server.port() + "?security=none")
+                    .combineRecipients(true)
+                    .build();
 
             sendAndCopy();
 
             assertThat(server.recipients()).containsExactlyInAnyOrder(ANN, BOB, ANN, CAT);
-            assertThat(server.accepted.stream().flatMap(email -> email.source().lines()).filter(line -> line.startsWith("Message-ID:")).distinct()).hasSize(3);
+            assertThat(server.accepted.stream()
+                            .flatMap(email -> email.source().lines())
+                            .filter(line -> line.startsWith("Message-ID:"))
+                            .distinct())
+                    .hasSize(3);
         }
     }
 
@@ -78,7 +87,8 @@ class ProviderResendTest extends StoreFixture {
             provider.always(StandIn.Behaviour.LOSE_REPLY);
             UUID id = commit(welcome(ANN));
             assertThat(outbox.sendDue()).isZero();
-            Webhook bounce = provider.event(StandIn.Event.SOFT_BOUNCE, provider.accepted().getFirst());
+            Webhook bounce = provider.event(
+                    StandIn.Event.SOFT_BOUNCE, provider.accepted().getFirst());
 
             outbox.receiveWebhook(name, bounce::header, new ByteArrayInputStream(bounce.bytes()));
 

@@ -347,22 +347,28 @@ final class StoreUnderTest implements AutoCloseable {
     }
 
     /** Records a bounce for every sent email. */
-void bounceAllSent() {
-String columns = " (email_id, type, status, received_at) select id, 'SOFT', '5.7.26', ";
-Jdbc.query(pool, "insert into " + (isPostgres ? "bookpost.email_bounce" + columns + "finished_at" : "bookpost_bounce" + columns + "next_attempt_at") + " from " + historyTable() + " where state = 'SENT'");
-}
+    void bounceAllSent() {
+        String columns = " (email_id, type, status, received_at) select id, 'SOFT', '5.7.26', ";
+        Jdbc.query(
+                pool,
+                "insert into "
+                        + (isPostgres
+                                ? "bookpost.email_bounce" + columns + "finished_at"
+                                : "bookpost_bounce" + columns + "next_attempt_at")
+                        + " from " + historyTable() + " where state = 'SENT'");
+    }
 
-/** Gives every sent email that has none the kept contents of this one. */
-void keepAllLike(UUID kept) {
-String columns = "k.version, k.bulk, k.kept_at, k.period_millis, k.keep_until, k.payload" + (isPostgres ? ", k.from_application" : "");
-Jdbc.query(pool, """
+    /** Gives every sent email that has none the kept contents of this one. */
+    void keepAllLike(UUID kept) {
+        String columns = "k.version, k.bulk, k.kept_at, k.period_millis, k.keep_until, k.payload"
+                + (isPostgres ? ", k.from_application" : "");
+        Jdbc.query(pool, """
         insert into %1$s (email_id, %3$s) select e.id, %4$s from %2$s e, %1$s k
-        where k.email_id = '%5$s' and e.state = 'SENT' and not exists (select 1 from %1$s other where other.email_id = e.id)"""
- .formatted(resendTable("kept"), historyTable(), columns.replace("k.", ""), columns, kept));
-Jdbc.query(pool, (isPostgres ? "vacuum analyze " : "analyze table ") + resendTable("kept"));
-}
+        where k.email_id = '%5$s' and e.state = 'SENT' and not exists (select 1 from %1$s other where other.email_id = e.id)""".formatted(resendTable("kept"), historyTable(), columns.replace("k.", ""), columns, kept));
+        Jdbc.query(pool, (isPostgres ? "vacuum analyze " : "analyze table ") + resendTable("kept"));
+    }
 
-String historyTable() {
+    String historyTable() {
         return isPostgres ? "bookpost.email_history" : "bookpost_email";
     }
 

@@ -177,24 +177,36 @@ class SpringOperationsTest extends SpringHost {
     }
 
     @Test
-void the_endpoint_resends_a_kept_email_and_takes_no_address() throws MessagingException {
-JavaMailSender sender = start("bookpost.outbox.dispatch=false", "bookpost.outbox.keep-contents=7d", "management.endpoints.web.exposure.include=mailoutbox");
-String id = commit(welcome(ANN)).toString();
-MimeMessage code = sender.createMimeMessage();
-message(ANN).copyTo(new MimeMailMessage(code));
-code.setHeader("X-Bookpost-Sensitive", "true");
-code.setHeader("X-Bookpost-Reference", "code");
-sender.send(code);
-context.getBean(MailOutbox.class).sendDue();
+    void the_endpoint_resends_a_kept_email_and_takes_no_address() throws MessagingException {
+        JavaMailSender sender = start(
+                "bookpost.outbox.dispatch=false",
+                "bookpost.outbox.keep-contents=7d",
+                "management.endpoints.web.exposure.include=mailoutbox");
+        String id = commit(welcome(ANN)).toString();
+        MimeMessage code = sender.createMimeMessage();
+        message(ANN).copyTo(new MimeMailMessage(code));
+        code.setHeader("X-Bookpost-Sensitive", "true");
+        code.setHeader("X-Bookpost-Reference", "code");
+        sender.send(code);
+        context.getBean(MailOutbox.class).sendDue();
 
-assertThatThrownBy(() -> call("act", Map.of("action", "resend", "id", id, "address", "eve@mail.example"))).hasMessageContaining("It takes id");
-assertThat(call("act", Map.of("action", "resend", "id", outbox.findByReference("code").getFirst().id().toString()))).isEqualTo("{done=false, reason=SENSITIVE}");
-assertThat(call("act", Map.of("action", "resend", "id", id))).startsWith("{done=true, id=");
-assertThat(outbox.sendDue()).isOne();
-assertThat(provider.accepted).noneMatch(sent -> sent.source().contains("Sensitive"));
-}
+        assertThatThrownBy(() -> call("act", Map.of("action", "resend", "id", id, "address", "eve@mail.example")))
+                .hasMessageContaining("It takes id");
+        assertThat(call(
+                        "act",
+                        Map.of(
+                                "action",
+                                "resend",
+                                "id",
+                                outbox.findByReference("code").getFirst().id().toString())))
+                .isEqualTo("{done=false, reason=SENSITIVE}");
+        assertThat(call("act", Map.of("action", "resend", "id", id))).startsWith("{done=true, id=");
+        assertThat(outbox.sendDue()).isOne();
+        assertThat(provider.accepted).noneMatch(sent -> sent.source().contains("Sensitive"));
+    }
 
-@Test void every_action_applies_or_refuses_every_condition() {
+    @Test
+    void every_action_applies_or_refuses_every_condition() {
         start("bookpost.outbox.dispatch=false", "management.endpoints.web.exposure.include=mailoutbox");
         provider.answer("RCPT", "550 5.2.1 Disabled");
         UUID dead = commit(welcome(ANN));

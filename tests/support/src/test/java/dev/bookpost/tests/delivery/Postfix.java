@@ -80,20 +80,23 @@ public final class Postfix implements AutoCloseable {
     }
 
     /** Restarts with further lines for main.cf. */
-public void restartWith(String... settings) throws IOException {
-run("/usr/sbin/postfix -c \"$PWD\" stop");
-Files.write(folder.resolve("main.cf"), List.of(settings), StandardOpenOption.APPEND);
-run("/usr/sbin/postfix -c \"$PWD\" start");
-}
+    public void restartWith(String... settings) throws IOException {
+        run("/usr/sbin/postfix -c \"$PWD\" stop");
+        Files.write(folder.resolve("main.cf"), List.of(settings), StandardOpenOption.APPEND);
+        run("/usr/sbin/postfix -c \"$PWD\" start");
+    }
 
-String log() {
+    String log() {
         return contentOf(folder.resolve("log").toFile());
     }
 
     /** Returns the files in the sender's mailbox. */
-    List<File> bounces() { return mailbox("studio"); }
+    List<File> bounces() {
+        return mailbox("studio");
+    }
 
-public List<File> mailbox(String name) { File[] files = folder.resolve("mail/" + name + "/new").toFile().listFiles();
+    public List<File> mailbox(String name) {
+        File[] files = folder.resolve("mail/" + name + "/new").toFile().listFiles();
         return files == null ? List.of() : List.of(files);
     }
 
