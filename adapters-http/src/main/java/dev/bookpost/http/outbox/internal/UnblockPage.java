@@ -1,6 +1,5 @@
 package dev.bookpost.http.outbox.internal;
 
-import dev.bookpost.application.outbox.internal.operations.BulkUnblock;
 import java.time.Instant;
 import org.jspecify.annotations.NullMarked;
 
@@ -9,7 +8,7 @@ import org.jspecify.annotations.NullMarked;
 public record UnblockPage(Visit visit, Instant since, Instant upTo, int addresses) {
     static ConsoleResponse ask(Visit visit, Instant since) {
         Instant now = visit.operations().now();
-        int addresses = new BulkUnblock(visit.operations(), since, now).count();
+        int addresses = visit.operations().bulkUnblock(since, now).count();
         return visit.page(
                 "unblock", visit.text("unblock.question", addresses), new UnblockPage(visit, since, now, addresses));
     }
@@ -19,6 +18,7 @@ public record UnblockPage(Visit visit, Instant since, Instant upTo, int addresse
         if (upTo == null) {
             throw ConsoleError.invalid("fault.unreadable", "upTo");
         }
-        return visit.redirect("/suppressions?unblocked=" + new BulkUnblock(visit.operations(), since, upTo).apply());
+        int unblocked = visit.operations().bulkUnblock(since, upTo).apply();
+        return visit.redirect("/suppressions?unblocked=" + unblocked);
     }
 }

@@ -285,6 +285,11 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
         });
     }
 
+    /** Selects the addresses that were suppressed in this period. */
+    public BulkUnblock bulkUnblock(Instant since, Instant upTo) {
+        return new BulkUnblock(this, since, upTo);
+    }
+
     /** The changes that a store does not log by itself. No entry names an address. */
     public enum OtherChange {
         LIFTED,
