@@ -95,7 +95,11 @@ public interface MailDesk {
     /** @return how many there were that no process had in hand */
     int discard(Collection<UUID> ids, UUID act, EmailAddress operator);
 
-    /** Returns up to {@link #MOST_COUNTED} emails that are still {@code SENDING} after their lease has ended. */
+    /**
+     * Returns up to {@link #MOST_COUNTED} emails that are still {@code SENDING} after their lease has ended.
+     *
+     * @hidden
+     */
     @Internal
     default List<UUID> withEndedLease() {
         return List.of();
@@ -258,7 +262,11 @@ public interface MailDesk {
 
     boolean liftSuppression(EmailAddress address);
 
-    /** Unblocks the recipients of these dead emails, unless a bounce or a provider suppressed them. Returns how many. */
+    /**
+     * Unblocks the recipients of these dead emails, unless a bounce or a provider suppressed them. Returns how many.
+     *
+     * @hidden
+     */
     @Internal
     default int liftRefusals(Collection<UUID> ids) {
         return 0;
@@ -267,13 +275,19 @@ public interface MailDesk {
     /**
      * Returns the addresses that a refusal or a stored bounce suppressed in this period, in alphabetical order. It leaves out
      * those that have complained, and those on a provider's list, because a complaint may have put them there.
+     *
+     * @hidden
      */
     @Internal
     default List<String> unblockableAddresses(Instant since, Instant upTo, String afterAddress, int limit) {
         return List.of();
     }
 
-    /** Unblocks these addresses. */
+    /**
+     * Unblocks these addresses.
+     *
+     * @hidden
+     */
     @Internal
     default void liftSuppressions(List<String> addresses) {
         addresses.forEach(address -> liftSuppression(new EmailAddress(address)));
