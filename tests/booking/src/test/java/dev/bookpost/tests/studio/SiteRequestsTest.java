@@ -84,11 +84,8 @@ class SiteRequestsTest {
                 STUDIO.resource("'capacity': 5, 'lengths': [60], 'everyMinutes': 60, 'hours': {'tue': '10:00-12:00'}");
         SITE.post("/api/resources/" + yoga + "/cancel", TestStudio.times(34, 35).replace("}", ", 'reason': 'Ill'}"))
                 .expect(200);
-        JsonNode usual = SITE.get("/api/timetable").json().path("items");
-        JsonNode all = STUDIO.visitor
-                .get("/api/timetable?includeCancelled=true")
-                .json()
-                .path("items");
+        List<JsonNode> usual = lessons(yoga, "");
+        List<JsonNode> all = lessons(yoga, "?includeCancelled=true");
         assertThat(all).hasSize(2);
         assertThat(all.get(0).toString()).contains("\"cancelled\":true", "\"bookable\":false");
         assertThat(usual).containsExactly(all.get(1)).noneMatch(lesson -> lesson.has("cancelled"));
@@ -157,6 +154,13 @@ class SiteRequestsTest {
         Answer export = SITE.get("/api/bookings/export?" + name + "=");
         assertThat(export.response().body()).contains(id);
         assertThat(export.header("Bookpost-Ignored-Parameters")).isEqualTo(name);
+    }
+
+    private static List<JsonNode> lessons(UUID resource, String query) {
+        JsonNode items = STUDIO.visitor.get("/api/timetable" + query).json().path("items");
+        return items.valueStream()
+                .filter(lesson -> lesson.path("resourceId").asText().equals(resource.toString()))
+                .toList();
     }
 
     private static Answer add(String email, String more) {
