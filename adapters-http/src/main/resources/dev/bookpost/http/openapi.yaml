@@ -1245,6 +1245,11 @@ components:
       writeOnly: true
       description: Staff act at the member's request. Her rules, limits and emails apply, but an unconfirmed address causes
         no hold. Staff must give `memberId` where the body has that field. It cannot be combined with `override`.
+    AllowOverlap:
+      type: boolean
+      writeOnly: true
+      description: If false, a booking or move that overlaps another of the member's bookings is refused with `already-booked`.
+        A repeat with the same `Idempotency-Key` still gets its booking. Defaults to true.
     Acceptance: { type: object, properties: { memberAsked: { $ref: '#/components/schemas/MemberAsked' } } }
     CalledOff:
       type: object
@@ -1387,6 +1392,7 @@ components:
         end: { $ref: '#/components/schemas/Time' }
         override: { $ref: '#/components/schemas/Override' }
         memberAsked: { $ref: '#/components/schemas/MemberAsked' }
+        allowOverlap: { $ref: '#/components/schemas/AllowOverlap' }
         free: { type: integer, readOnly: true, description: Remaining capacity }
     BookingStatus: { type: string, enum: [PENDING, CONFIRMED, FAILED, CANCELLED] }
     Booking:
@@ -1401,6 +1407,7 @@ components:
         memberId: { $ref: '#/components/schemas/Id', description: Operators and the front desk can book for others. }
         override: { $ref: '#/components/schemas/Override' }
         memberAsked: { $ref: '#/components/schemas/MemberAsked' }
+        allowOverlap: { $ref: '#/components/schemas/AllowOverlap' }
         note: { type: string, maxLength: 2000 }
         title: { type: string, deprecated: true, description: Alias of `note` }
         unit: { type: integer, readOnly: true, deprecated: true, description: Internal seat number; can change at any time }
