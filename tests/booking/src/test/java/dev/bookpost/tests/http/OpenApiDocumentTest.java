@@ -51,7 +51,16 @@ class OpenApiDocumentTest {
                         .propertyStream()
                         .filter(field -> !field.getValue().path("readOnly").asBoolean())
                         .map(field -> field.getKey()))
-                .containsExactly("resourceId", "memberId", "override", "memberAsked", "note", "title", "start", "end");
+                .containsExactly(
+                        "resourceId",
+                        "memberId",
+                        "override",
+                        "memberAsked",
+                        "allowOverlap",
+                        "note",
+                        "title",
+                        "start",
+                        "end");
     }
 
     @ParameterizedTest
