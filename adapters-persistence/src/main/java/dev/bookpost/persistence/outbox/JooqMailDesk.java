@@ -174,7 +174,7 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
                 .where(EMAIL_SUPPRESSION.RECIPIENT.eq(EMAIL_OUTBOX.RECIPIENT)));
         var rows = db.select(
                         EMAIL_OUTBOX.ID, EMAIL_OUTBOX.SEQ, EMAIL_OUTBOX.EXPIRES_AT, currentInstant(),
-                        field(EMAIL_OUTBOX.GROUP_KEY.isNotNull().and(isSuperseded)), field(isSuppressed))
+                        field(EMAIL_OUTBOX.GROUP_KEY.isNotNull().and(isSuperseded)), field(isSuppressed), EMAIL_OUTBOX.GROUP_KEY)
                 .from(EMAIL_OUTBOX)
                 .where(IS_DEAD)
                 .and(matches(filter.mails(), EMAIL_OUTBOX))
@@ -187,8 +187,9 @@ public record JooqMailDesk(DSLContext db) implements MailDesk {
                 .fetch();
         Set<UUID> free = JooqOutboxStore.FLOODS.followedOnlyByStopped(
                 db, rows.stream().filter(row -> row.value5()).map(row -> row.value1()).toList(), EMAIL_OUTBOX, isCopy);
-        return rows.map(mapping((id, seq, expiresAt, now, superseded, suppressed) ->
-                new DeadMail(id, seq, RequeueRule.objection(expiresAt, now, superseded && !free.contains(id), suppressed))));
+        return rows.map(mapping((id, seq, expiresAt, now, superseded, suppressed, group) ->
+                new DeadMail(id, seq, RequeueRule.objection(
+                        expiresAt, now, (superseded && !free.contains(id)) || RequeueRule.hasLeftGroup(group), suppressed))));
     }
 
     @Override

@@ -44,7 +44,7 @@ public record ResendResult(Outcome outcome, @Nullable UUID id) {
 
     static ResendResult refused(ResendRefusal reason) {
         Outcome outcome = switch (reason) {
-            case CANCELLED -> Outcome.NOT_KEPT;
+            case WITHDRAWN_OR_DISCARDED -> Outcome.NOT_KEPT;
             case NEVER_KEPT, OUTDATED, UNVERIFIABLE, NOT_MEMBERS_ADDRESS -> Outcome.SERVICE_EMAIL;
             default -> Outcome.valueOf(reason.name());
         };

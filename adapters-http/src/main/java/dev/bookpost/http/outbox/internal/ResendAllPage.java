@@ -3,6 +3,9 @@ package dev.bookpost.http.outbox.internal;
 import dev.bookpost.application.outbox.internal.operations.Operations;
 import dev.bookpost.application.outbox.internal.resend.ResendEmailsUseCase;
 import dev.bookpost.application.outbox.internal.resend.ResendSelection;
+import dev.bookpost.domain.outbox.EmailQuery;
+import dev.bookpost.domain.outbox.MailDesk;
+import dev.bookpost.domain.outbox.ProblemRepository;
 import dev.bookpost.domain.outbox.TrackedMail;
 import dev.bookpost.domain.outbox.internal.resend.ResendRefusal;
 import java.util.ArrayList;
@@ -30,6 +33,7 @@ public record ResendAllPage(
         List<Row> rows) {
 
     private static final int MOST_SHOWN = 20;
+private static final EmailQuery ALL = EmailQuery.of(MailDesk.Filter.ANY);
 
     /** One of the newest emails, and why it will be skipped, if it will. */
     public record Row(
@@ -45,29 +49,38 @@ public record ResendAllPage(
         Map<ResendRefusal, Integer> skipped = new EnumMap<>(ResendRefusal.class);
         plan.skipped().values().forEach(why -> skipped.merge(why, 1, Integer::sum));
         int sendable = plan.checked().size() - plan.skipped().size();
-        boolean isSample = plan.matched() > plan.checked().size();
-        boolean maySend = isSample || sendable > 0;
-        List<String> lines = new ArrayList<>();
-        if (isSample) {
-            lines.add(visit.text("resend.sample", plan.checked().size()));
-        }
-        if (sendable > 0) {
+        boolean mayHaveOlder = mayHaveOlder(visit, undelivered);
+boolean isSample = plan.matched() > plan.checked().size();
+boolean maySend = mayHaveOlder || isSample || sendable > 0;
+List<String> lines = new ArrayList<>();
+if (mayHaveOlder) { lines.add(visit.text("resend.older", Math.min(plan.matched(), MailDesk.MOST_COUNTED - 1))); }
+if (isSample) { lines.add(visit.text("resend.sample", plan.checked().size())); }
+if (sendable > 0) {
             lines.add(visit.text("resend.will", sendable));
         }
         skipped.forEach((why, emails) -> lines.add(visit.text("resend.willSkip", emails, visit.text(why.textKey()))));
-        String title = visit.text(
-                "resend.question", maySend ? plan.matched() : 0, visit.words().number(plan.matched()));
+        String title = mayHaveOlder ? visit.text("resend.question.all") : visit.text("resend.question", maySend ? plan.matched() : 0);
         return new ResendAllPage(
                         visit,
                         title,
                         lines,
-                        maySend ? plan.checked().getFirst().seq() : null,
+                        maySend ? newestSeq(visit, plan, mayHaveOlder) : null,
                         skipped.containsKey(ResendRefusal.SUPPRESSED),
                         rows(visit, plan))
                 .render();
     }
 
-    private static List<Row> rows(Visit visit, ResendEmailsUseCase.Plan plan) {
+    /** The list of undelivered emails has limits, but Resend all has none. */
+private static boolean mayHaveOlder(Visit visit, List<UUID> undelivered) {
+return undelivered.size() >= MailDesk.MOST_COUNTED || visit.operations().count(ALL, ProblemRepository.MOST_SEARCHED) == ProblemRepository.MOST_SEARCHED;
+}
+
+/** The list is cut by the time of the loss, so an email that it leaves out can have any sequence number. */
+private static long newestSeq(Visit visit, ResendEmailsUseCase.Plan plan, boolean mayHaveOlder) {
+return mayHaveOlder ? visit.operations().upToNow(ALL).upToSeq() : plan.checked().getFirst().seq();
+}
+
+private static List<Row> rows(Visit visit, ResendEmailsUseCase.Plan plan) {
         List<TrackedMail> shown = plan.checked().stream().limit(MOST_SHOWN).toList();
         Map<String, String> names = visit.host().names(shown);
         Map<UUID, String> subjects = visit.subjectsOf(shown);

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -59,7 +60,7 @@ public record StudioResends(Transactions transactions, MailPreview preview) impl
     /** Queues a copy of any email, and returns the copy. */
     public TrackedMail resend(Member operator, UUID emailId) {
         Access.toChange(operator);
-        UUID copyId = sendCopy(operator, emailId);
+        UUID copyId = explainingRefusal(() -> asStaff(operator).sendCopy(emailId, null));
         return transactions.call(tx -> tx.mailDesk().find(copyId)).orElseThrow(Refusal::notFound);
     }
 
@@ -72,10 +73,10 @@ public record StudioResends(Transactions transactions, MailPreview preview) impl
                         .filter(email -> KEPT_KINDS.contains(email.kind())
                                 && email.referenceText() == null
                                 && email.state() != MailState.WITHDRAWN)
-                        .filter(email -> email.reference().equals(bookingId) || mayList(actor, email, booking))
+                        .filter(email -> email.reference().equals(bookingId) || mightMentionDate(actor, email, booking))
                         .findFirst()
                         .orElseThrow(() -> Refusal.because(Refusal.Code.WRONG_STATE, "booking.resend.none"));
-        sendCopy(actor, latest.id());
+        explainingRefusal(() -> asStaff(actor).sendFirstCopy(latest.id()));
     }
 
     /** An email about several dates of a series refers only to the first of them. */
@@ -95,7 +96,7 @@ public record StudioResends(Transactions transactions, MailPreview preview) impl
     }
 
     /** Whether an email about a series lists this date. One that cannot be read counts, so that staff are told why it cannot be resent. */
-    private boolean mayList(Member actor, TrackedMail email, Booking booking) {
+    private boolean mightMentionDate(Member actor, TrackedMail email, Booking booking) {
         return BookingEmailRules.OF_SERIES.get(email.kind()) == booking.state().status()
                 && asStaff(actor)
                         .contents(email.id())
@@ -115,7 +116,7 @@ public record StudioResends(Transactions transactions, MailPreview preview) impl
         List<Refusal> refusals = new ArrayList<>();
         for (UUID emailId : failed) {
             try {
-                sendCopy(actor, emailId);
+                explainingRefusal(() -> asStaff(actor).sendFirstCopy(emailId));
             } catch (Refusal refusal) {
                 refusals.add(refusal);
             }
@@ -125,9 +126,7 @@ public record StudioResends(Transactions transactions, MailPreview preview) impl
         }
     }
 
-    private UUID sendCopy(Member actor, UUID emailId) {
-        try {
-            return asStaff(actor).sendCopy(emailId, null);
+    private static UUID explainingRefusal(Supplier<UUID> resend) { try { return resend.get();
         } catch (ResendRefusedException e) {
             Refusal.Code code = switch (e.reason()) {
                 case NOT_FOUND -> Refusal.Code.NOT_FOUND;

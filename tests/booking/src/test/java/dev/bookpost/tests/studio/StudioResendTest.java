@@ -17,6 +17,7 @@ import dev.bookpost.persistence.outbox.JooqOutboxStore;
 import dev.bookpost.testkit.FakeGateway;
 import dev.bookpost.tests.Browser;
 import dev.bookpost.tests.Client;
+import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.TestDatabase;
 import dev.bookpost.tests.booking.TestStudio;
 import dev.bookpost.tests.booking.TestStudio.Person;
@@ -154,7 +155,16 @@ class StudioResendTest {
     }
 
     @Test
-    void a_series_is_resent_from_any_date_until_one_of_them_changes() {
+void simultaneous_presses_at_the_desk_queue_one_copy() throws InterruptedException {
+String booking = book();
+deliver();
+
+Eventually.atOnce(6, press -> resendLatest(booking));
+
+assertThat(deliver()).hasSize(1);
+}
+
+@Test void a_series_is_resent_from_any_date_until_one_of_them_changes() {
         OWNER.post("/api/series", request(room, member, 9, ", 'weeks': 3")).expect(201);
         List<String> dates = STUDIO.column("select id from booking where resource_id = ? order by starts_at", room);
         deliver();

@@ -14,12 +14,14 @@ import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.MessageContent;
 import dev.bookpost.domain.outbox.OperatorStore;
 import dev.bookpost.domain.outbox.Reason;
+import dev.bookpost.domain.outbox.Reply;
 import dev.bookpost.domain.outbox.internal.storage.Envelope;
 import dev.bookpost.outbox.OutboxConsole;
 import dev.bookpost.outbox.OutgoingEmail;
 import dev.bookpost.outbox.ResendResult.Outcome;
 import dev.bookpost.smtp.outbox.MessageComposer;
 import dev.bookpost.smtp.outbox.internal.Payloads;
+import dev.bookpost.testkit.OutboxContract;
 import dev.bookpost.tests.Eventually;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
@@ -220,5 +222,27 @@ abstract class CopyContract extends KeepingPrivilegesContract {
         erasure.getFirst().join();
 
         assertThat(database.dump()).doesNotContain(ANN, "Hello");
+    }
+
+    @Test
+    void a_dead_copy_that_left_its_group_is_not_requeued_behind_a_later_email() {
+    UUID id = bounced(inGroup("confirmed"));
+    UUID survey = commit(inGroup("survey").dueAt(Instant.now().plus(WEEK)));
+    UUID copy = end(outbox.resend(id).id(), OutboxContract.ended(MailState.DEAD, Reason.REFUSED), new Reply(550, "no"));
+    outbox.discard(survey);
+    UUID cancellation = send(inGroup("cancelled"));
+
+    assertThat(outbox.tryRequeue(copy)).isEqualTo(ActionResult.SUPERSEDED);
+    assertThat(console.page("/mails/" + copy)).contains("mails/" + cancellation, "Send a copy");
+    }
+
+    @Test
+    void erasure_also_deletes_the_contents_of_copies_to_other_addresses() {
+    UUID copy = outbox.resend(send(welcome(ANN)), BOB).id();
+    deliver();
+
+    outbox.erase(ANN);
+
+    assertRefused(copy, Outcome.NOT_KEPT);
     }
 }

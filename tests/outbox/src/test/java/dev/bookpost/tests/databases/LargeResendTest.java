@@ -59,7 +59,8 @@ class LargeResendTest {
             sendAndBounce(database, outbox);
             ConsoleClient console = new ConsoleClient(() -> OutboxConsole.builder(outbox));
             String question = console.page("/resend");
-            assertThat(question).contains("Resend 10,000+ emails?");
+            assertThat(question).contains("Resend all matching emails?", "at least 10,000");
+assertThat(console.page("/resend?q=c1@mail.example")).as("too old to be listed").contains("Resend all matching emails?", "upTo");
 
             pressTwiceAndKillOne(database, ConsoleClient.hiddenFieldsOf(question), folder.resolve("log"));
             assertThat(console.post("/resend", ConsoleClient.hiddenFieldsOf(question))

@@ -194,4 +194,13 @@ abstract class ResendAllContract extends CopyContract {
         assertThat(report.skipped()).isEqualTo(Map.of(ResendRefusal.SUPERSEDED, 1));
         assertThat(deliver()).containsExactly("cancelled");
     }
+
+    @Test
+    void a_bounced_copy_is_not_resent_once_a_newer_one_went_to_the_right_address() {
+    UUID id = bounced(welcome(ANN));
+    outbox.resend(id); deliver(); bounceWhatWasDelivered();
+    outbox.resend(id, BOB);
+
+    assertThat(console.page("/resend")).contains("Nothing to resend");
+    }
 }

@@ -55,7 +55,7 @@ record DeadEmails(DSLContext db) {
                         EMAIL.EXPIRES_AT,
                         Sql.NOW,
                         DSL.field(hasLaterEmail),
-                        DSL.field(isSuppressed))
+                        DSL.field(isSuppressed), EMAIL.GROUP_KEY)
                 .from(Sql.byKey(db, EMAIL))
                 .where(byKey)
                 .fetch();
@@ -69,8 +69,8 @@ record DeadEmails(DSLContext db) {
                                 .toList(),
                         dead,
                         isCopy(dead));
-        return rows.map(Records.mapping((id, seq, expiresAt, now, superseded, suppressed) -> new DeadMail(
-                id, seq, RequeueRule.objection(expiresAt, now, superseded && !free.contains(id), suppressed))));
+        return rows.map(Records.mapping((id, seq, expiresAt, now, superseded, suppressed, group) -> new DeadMail(
+                id, seq, RequeueRule.objection(expiresAt, now, (superseded && !free.contains(id)) || RequeueRule.hasLeftGroup(group), suppressed))));
     }
 
     /**

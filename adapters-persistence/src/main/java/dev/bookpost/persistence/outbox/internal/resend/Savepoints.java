@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.jooq.DSLContext;
+import org.jooq.SQLDialect;
 import org.jooq.exception.DataAccessException;
 import org.jspecify.annotations.NullMarked;
 
@@ -28,6 +29,8 @@ final class Savepoints {
         db.execute("savepoint bookpost_kept");
         try {
             work.run();
+if (db.family() == SQLDialect.POSTGRES) { // or each row that is locked before and changed afterwards needs a multixact
+db.execute("release savepoint bookpost_kept"); }
             return Optional.empty();
         } catch (DataAccessException failure) {
             try {

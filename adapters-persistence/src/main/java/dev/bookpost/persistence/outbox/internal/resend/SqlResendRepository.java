@@ -98,10 +98,11 @@ public abstract class SqlResendRepository implements ResendRepository {
         return rows;
     }
 
-    /** Deletes the contents of erased emails. A user who may not do that keeps none. */
+    /** Deletes the contents of erased emails, and of their copies to other addresses. A user who may not do that keeps none. */
     public void erase(Collection<UUID> ids) {
         if (!ids.isEmpty()) {
             Savepoints.ifPermitted(db, () -> new KeptCleanup(db, tables).delete(ids) > 0);
+Savepoints.ifPermitted(db, () -> new KeptCleanup(db, tables).delete(linksFrom(ids).stream().map(Link::copyId).toList()) > 0);
         }
     }
 

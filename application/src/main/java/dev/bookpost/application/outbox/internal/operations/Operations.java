@@ -170,7 +170,7 @@ public record Operations(DeskTransactions transactions, Operator operator, Consu
     }
 
     private boolean isHidden(Mail mail) {
-        return !operator.maySee(mail);
+        return !operator.mayReadContentsOf(mail);
     }
 
     /** Returns the newest dead emails. The result is the same for every operator, so callers may share it. */

@@ -31,7 +31,7 @@ public record Operator(String name, boolean mayChange, boolean mayReadContents, 
     }
 
     /** Whether they may see these contents. The secrets in an application's email can have any form, so they cannot be masked. */
-    public boolean maySee(Mail email) {
+    public boolean mayReadContentsOf(Mail email) {
         return mayReadContents || (isStaff && !MessageContent.isPayloadOf(email));
     }
 }

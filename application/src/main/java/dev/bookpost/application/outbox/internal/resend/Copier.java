@@ -14,6 +14,7 @@ import dev.bookpost.domain.outbox.internal.resend.ResendRefusedException;
 import dev.bookpost.domain.outbox.internal.resend.ResendRepository;
 import dev.bookpost.domain.outbox.internal.resend.ResendRepository.Link;
 import dev.bookpost.domain.outbox.internal.resend.StoredContents;
+import dev.bookpost.domain.outbox.internal.rules.RequeueRule;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -59,7 +60,7 @@ record Copier(MailDesk desk, ResendRepository store, ServiceEmails service, Mail
         if (email.state() != MailState.DEAD) {
             ResendRefusal.STILL_QUEUED.throwIf(email.finishedAt() == null);
             ResendRefusal.EXPIRED.throwIf(email.state() == MailState.EXPIRED);
-            ResendRefusal.CANCELLED.throwIf(!KeepPolicy.isSentOrSkipped(email.state(), email.reason()));
+            ResendRefusal.WITHDRAWN_OR_DISCARDED.throwIf(!KeepPolicy.isSentOrSkipped(email.state(), email.reason()));
         }
         return store.contentsOf(email).asMail(email);
     }
@@ -107,6 +108,6 @@ record Copier(MailDesk desk, ResendRepository store, ServiceEmails service, Mail
 
     /** Behind next week's survey, a copy would wait a week. The new name leaves out the old one, which can hold an address. */
     private String groupOfCopies(String group) {
-        return store.scheduledIn(group).map(scheduled -> "copies:" + scheduled).orElse(group);
+        return store.scheduledIn(group).map(scheduled -> RequeueRule.RESENT_GROUP + scheduled).orElse(group);
     }
 }

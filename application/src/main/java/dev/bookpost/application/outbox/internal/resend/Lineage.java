@@ -52,7 +52,10 @@ record Lineage(
                 .findAny();
     }
 
-    /** Returns the first email and all its copies. */
+    /** Whether no copy of the first email is newer than this one, whatever its recipient. */
+boolean isNewestOfFamily() { return links.isEmpty() || links.getLast().copyId().equals(id()); }
+
+/** Returns the first email and all its copies. */
     Set<UUID> familyIds() {
         return Stream.concat(Stream.of(firstId), links.stream().map(Link::copyId))
                 .collect(Collectors.toSet());

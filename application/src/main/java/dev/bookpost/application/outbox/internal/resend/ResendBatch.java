@@ -120,12 +120,11 @@ final class ResendBatch {
         Set<UUID> families = new HashSet<>();
         boolean isBlocked = false;
         for (Lineage each : conversation) {
-            boolean isNewestOfFamily = families.add(each.firstId());
-            boolean isSuperseded = isBlocked || !isNewestOfFamily || each.firstSeq() < fromSeq;
+            boolean standsForFamily = families.add(each.firstId());
+            boolean isSuperseded = isBlocked || !each.isNewestOfFamily() || each.firstSeq() < fromSeq;
             Optional<Copier.Approved> copy = judge(each, isSuperseded, complaints.contains(each.id()));
             copy.ifPresent(chosen::add);
-            isBlocked |=
-                    isNewestOfFamily && copy.isEmpty() && !each.email().dueAt().isAfter(now);
+            isBlocked |= standsForFamily && copy.isEmpty() && !each.email().dueAt().isAfter(now);
         }
         return chosen;
     }

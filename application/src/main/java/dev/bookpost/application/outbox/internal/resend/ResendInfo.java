@@ -64,7 +64,7 @@ public record ResendInfo(
         boolean takesAddress = operator.mayReadContents()
                 && MessageContent.isPayloadOf(email)
                 && (refusal == null || refusal == ResendRefusal.SUPPRESSED);
-        return new ResendInfo(null, !operator.maySee(email), refusal, takesAddress, related);
+        return new ResendInfo(null, !operator.mayReadContentsOf(email), refusal, takesAddress, related);
     }
 
     private static @Nullable ResendRefusal refusalOf(Copier copier, Lineage lineage) {
@@ -95,7 +95,7 @@ public record ResendInfo(
 
     /** Requeueing is blocked by any later email of the group, even by a copy or by one to someone else. */
     private static Optional<TrackedMail> later(Copier copier, Lineage lineage, boolean blocksRequeue) {
-        String group = blocksRequeue ? lineage.email().group() : lineage.group();
+        String group = lineage.group();
         if (group == null) {
             return Optional.empty();
         }

@@ -10,8 +10,7 @@ public enum ResendRefusal {
     STILL_QUEUED,
     /** Its recipient has been erased. */
     ERASED,
-    /** It was withdrawn or discarded. */
-    CANCELLED,
+    WITHDRAWN_OR_DISCARDED,
     /** Keeping was off, or its period has ended. */
     NOT_KEPT,
     SENSITIVE,

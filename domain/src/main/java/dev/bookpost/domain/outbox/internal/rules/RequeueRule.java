@@ -14,7 +14,13 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class RequeueRule {
 
-    private RequeueRule() {}
+    /** Starts the name of a group that resent emails were given, because their own had a later email that was not due. */
+public static final String RESENT_GROUP = "bookpost-resent:";
+
+private RequeueRule() {}
+
+/** Whether an email has left its group in that way. It counts as having a later email, although its new group shows none. */
+public static boolean hasLeftGroup(@Nullable String group) { return group != null && group.startsWith(RESENT_GROUP); }
 
     /**
      * Returns why it cannot, or nothing if it can.
