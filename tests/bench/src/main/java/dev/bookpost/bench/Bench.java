@@ -18,7 +18,14 @@ public final class Bench {
 
     private static Map<String, Scenario> scenarios() {
         Map<String, Scenario> scenarios = new LinkedHashMap<>();
-        scenarios.put("rush", BookingBench::rush);
+        scenarios.put("rush", run -> {
+            BookingBench.rush(run);
+            StudioBench.local(run);
+            StudioBench.distant(run);
+        });
+        scenarios.put("rush-rooms", BookingBench::rush);
+        scenarios.put("rush-local", StudioBench::local);
+        scenarios.put("rush-distant", StudioBench::distant);
         scenarios.put("overload", BookingBench::overload);
         scenarios.put("drain", DrainBench::drain);
         scenarios.put("snapshot", DrainBench::snapshot);
@@ -49,6 +56,7 @@ public final class Bench {
         }
         if (names.isEmpty()) {
             names.addAll(scenarios.keySet());
+            names.removeIf(name -> name.startsWith("rush-")); // They are the parts of rush.
             names.removeAll(List.of("mariadb", "mysql")); // They need a server that is not bundled.
         }
         System.out.printf(

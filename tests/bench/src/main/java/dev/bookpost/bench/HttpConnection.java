@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /** A minimal keep-alive client. The load generator shares the cores with the service, so it must cost little. */
@@ -27,9 +28,12 @@ final class HttpConnection implements AutoCloseable {
 
     /** Sends a request as the member with this number, reads the whole response and returns its status. */
     int send(int member, String methodAndPath, String json) throws IOException {
-        String request = methodAndPath + " HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer " + member
-                + "\r\nCookie: session=" + member + "\r\nContent-Type: application/json\r\nContent-Length: "
-                + json.length() + "\r\n\r\n" + json;
+        return send(List.of("Authorization: Bearer " + member, "Cookie: session=" + member), methodAndPath, json);
+    }
+
+    int send(List<String> headers, String methodAndPath, String json) throws IOException {
+        String request = methodAndPath + " HTTP/1.1\r\nHost: localhost\r\n" + String.join("\r\n", headers)
+                + "\r\nContent-Type: application/json\r\nContent-Length: " + json.length() + "\r\n\r\n" + json;
         socket.getOutputStream().write(request.getBytes(UTF_8));
         int status = Integer.parseInt(readLine().substring(9, 12));
         int length = -1;

@@ -62,6 +62,11 @@ final class Installation implements AutoCloseable {
     /** Starts a process and returns its HTTP port once it is ready. {@code -Dbench.jvm} adds a JVM option, such as a
      * profiler, and {@code -Dbench.classpath} runs another build. */
     int serve(String... options) throws IOException {
+        return serveAt(pool.getJdbcUrl(), options);
+    }
+
+    /** Like {@link #serve}, but reaches the database at another address, such as a proxy's. */
+    int serveAt(String databaseUrl, String... options) throws IOException {
         int port;
         try (ServerSocket free = new ServerSocket(0)) {
             port = free.getLocalPort();
@@ -73,7 +78,7 @@ final class Installation implements AutoCloseable {
                 classPath,
                 Main.class.getName(),
                 "serve",
-                "--db-url=" + pool.getJdbcUrl(),
+                "--db-url=" + databaseUrl,
                 "--http-port=" + port,
                 "--public-url=http://localhost:" + port,
                 "--smtp-host=localhost",

@@ -12,7 +12,7 @@ import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
-/** Connections that repeat a request as fast as they can, for a fixed time. */
+/** Connections that repeat a request as fast as they can, for a fixed time or a fixed number of times. */
 @NullMarked
 final class Load {
 
@@ -29,14 +29,19 @@ final class Load {
 
     /** Starts at once. */
     Load(int port, int connections, long millis, Call call) {
+        this(List.of(port), connections, 1, millis, call);
+    }
+
+    /** Spreads the connections over the ports. Each stops once it has sent this many requests and the time is up. */
+    Load(List<Integer> ports, int connections, int requests, long millis, Call call) {
         for (int i = 0; i < connections; i++) {
             int connection = i;
             FutureTask<Integer> client = new FutureTask<>(() -> {
-                try (HttpConnection http = new HttpConnection(port)) {
-                    do {
+                try (HttpConnection http = new HttpConnection(ports.get(connection % ports.size()))) {
+                    for (int sent = 0; sent < requests || System.nanoTime() - begin < millis * 1_000_000; sent++) {
                         long start = System.nanoTime();
                         responses.add(new Response(call.send(http, connection), (System.nanoTime() - start) / 1e6));
-                    } while (System.nanoTime() - begin < millis * 1_000_000);
+                    }
                 }
                 return connection;
             });

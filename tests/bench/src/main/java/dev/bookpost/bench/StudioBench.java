@@ -1,0 +1,95 @@
+package dev.bookpost.bench;
+
+import dev.bookpost.bench.StudioRush.Mode;
+import dev.bookpost.bench.StudioRush.Result;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Compares a {@link StudioRush} with its control, with another release, and on two processes. */
+@NullMarked
+final class StudioBench {
+    private static final int MEMBERS = 320;
+    private static final int WARM_UP_MILLIS = 25_000;
+
+    /** One row of the report, with a result for each round. */
+    private record Row(String name, StudioRush studio, Mode mode, List<Result> results) {
+        Row(String name, StudioRush studio, Mode mode) {
+            this(name, studio, mode, new ArrayList<>());
+        }
+
+        List<Double> rates() {
+            return results.stream().map(Result::perSecond).toList();
+        }
+    }
+
+    private StudioBench() {}
+
+    static void local(BenchRun run) throws IOException, ExecutionException, InterruptedException {
+        System.out.println("  A studio with a local database");
+        try (StudioRush studio = new StudioRush(new Installation(run), Duration.ZERO, run.size(MEMBERS))) {
+            compare(run, studio, Duration.ZERO);
+        }
+    }
+
+    static void distant(BenchRun run) throws IOException, ExecutionException, InterruptedException {
+        System.out.println("  A studio with a database 2 ms away");
+        Duration distance = Duration.ofMillis(2);
+        try (StudioRush studio = new StudioRush(new Installation(run), distance, run.size(MEMBERS))) {
+            compare(run, studio, distance);
+            addProcess(run, studio);
+            measure(run, List.of(
+                    new Row("Sessions, two processes", studio, Mode.SESSIONS),
+                    new Row("Token, two processes", studio, Mode.TOKEN)));
+        }
+    }
+
+    private static void compare(BenchRun run, StudioRush studio, Duration distance) throws IOException, ExecutionException, InterruptedException {
+        addProcess(run, studio);
+        Row sessions = new Row("Sessions", studio, Mode.SESSIONS);
+        Row token = new Row("Token", studio, Mode.TOKEN);
+        Row control = new Row("Control", studio, Mode.CONTROL);
+        List<Row> ours = List.of(sessions, control, token);
+        String classPath = System.getProperty("bench.baseline.service");
+        if (classPath == null) {
+            measure(run, ours);
+        } else {
+            try (StudioRush baseline = new StudioRush(new Installation(run, classPath), distance, run.size(MEMBERS))) {
+                addProcess(run, baseline);
+                List<Row> pairs = ours.stream()
+                        .flatMap(row -> Stream.of(row, new Row(row.name() + ", baseline", baseline, row.mode())))
+                        .toList();
+                measure(run, pairs);
+                for (int i = 0; i < pairs.size(); i += 2) {
+                    run.reportRatio(pairs.get(i).name() + ": rate / the baseline's", pairs.get(i).rates(), pairs.get(i + 1).rates());
+                }
+            }
+        }
+        run.reportRatio("Sessions: rate / the control's", sessions.rates(), control.rates());
+        run.reportRatio("Token: rate / the control's", token.rates(), control.rates());
+    }
+
+    private static void addProcess(BenchRun run, StudioRush studio) throws IOException, ExecutionException, InterruptedException {
+        run.progress("starting and warming up a process");
+        studio.addProcess(run.size(Integer.getInteger("bench.warmup.millis", WARM_UP_MILLIS)));
+    }
+
+    /** The rows take turns, in an order that reverses in every round. */
+    private static void measure(BenchRun run, List<Row> rows) throws ExecutionException, InterruptedException {
+        for (int round = 1; round <= run.rounds(); round++) {
+            run.progress("round " + round);
+            for (Row row : round % 2 == 0 ? rows.reversed() : rows) {
+                row.results().add(row.studio().measure(row.mode()));
+            }
+        }
+        for (Row row : rows) {
+            run.report(row.name() + ": bookings per second", row.rates());
+            run.report(row.name() + ": time of a read / when idle", row.results().stream().map(Result::readSlowdown).toList());
+            run.report(row.name() + ": 503s in all rounds", List.of(row.results().stream().mapToDouble(Result::unavailable).sum()));
+        }
+    }
+}
