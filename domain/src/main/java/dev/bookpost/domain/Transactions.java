@@ -1,5 +1,6 @@
 package dev.bookpost.domain;
 
+import dev.bookpost.domain.outbox.internal.Internal;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -17,5 +18,11 @@ public interface Transactions {
             work.accept(tx);
             return null;
         });
+    }
+
+    /** Like {@link #call}, for booking work that arrives in bursts and may wait for locks. It must leave connections for readers. */
+    @Internal
+    default <R> R callAsWriter(Function<Transaction, R> work) {
+        return call(work);
     }
 }

@@ -1,0 +1,54 @@
+package dev.bookpost.bootstrap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bookpost.domain.Transaction;
+import dev.bookpost.domain.Transactions;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class LimitedTransactionsTest {
+    private static final Transactions DIRECT = new Transactions() {
+        @Override
+        public <R> R call(Function<Transaction, R> work) {
+            return work.apply(new Transaction(null, null, null, null, null));
+        }
+    };
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4})
+    void a_small_pool_serves_writers_and_readers(int poolSize) {
+        Transactions limited = new LimitedTransactions(DIRECT, poolSize);
+        assertThat(limited.<String>callAsWriter(tx -> "written")).isEqualTo("written");
+        assertThat(limited.<String>call(tx -> "read")).isEqualTo("read");
+    }
+
+    @Test
+    void a_full_queue_of_writers_refuses_writers_but_not_readers() {
+        Transactions limited = new LimitedTransactions(DIRECT, 10);
+        CompletableFuture<Boolean> released = new CompletableFuture<>();
+        try {
+            for (int i = 0; i < 206; i++) {
+                startWriter(limited, released);
+            }
+            assertThat(startWriter(limited, released)).isEqualTo(Thread.State.TERMINATED);
+            assertThat(limited.<String>call(tx -> "read")).isEqualTo("read");
+        } finally {
+            released.complete(true);
+        }
+    }
+
+    /** Returns the writer's state once it is waiting or has been refused. */
+    private static Thread.State startWriter(Transactions limited, CompletableFuture<Boolean> released) {
+        Thread thread = Thread.ofPlatform().start(new FutureTask<Boolean>(() -> limited.callAsWriter(tx -> released.join())));
+        while (Set.of(Thread.State.RUNNABLE, Thread.State.BLOCKED).contains(thread.getState())) {
+            Thread.yield();
+        }
+        return thread.getState();
+    }
+}
