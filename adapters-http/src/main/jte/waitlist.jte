@@ -3,6 +3,7 @@
 @param java.util.List<WaitingMember> waiting
 @param boolean byName = false
 @if(!waiting.isEmpty())
+  !{var obstacles = page.whySkipped(waiting);}
   <section class="stack">
     <h2>${page.text("waitlist")}</h2>
     <ul class="rows">
@@ -17,8 +18,8 @@
               <strong>${page.text(row.resource().name())}</strong>
             @endif
             <p class="soft small">${page.join(when, page.text("waitlist.position", entry.position()))}</p>
-            !{var skipped = page.whySkipped(row);}
-            @if(skipped.isPresent())<p class="state wait small">@template.icon(name = "alert")${skipped.get()}</p>@endif
+            !{var skipped = obstacles.get(entry.id());}
+            @if(skipped != null)<p class="state wait small">@template.icon(name = "alert")${page.text("waitlist.skipped." + skipped)}</p>@endif
             @if(byName && !row.member().hasEmail())<p class="soft small">${page.text("group.noEmail")}<br>@template.phone(number = row.member().phone())</p>@endif
           </div>
           @if(page.runsDesk() || !page.isForStaff())

@@ -1,5 +1,6 @@
 package dev.bookpost.persistence;
 
+import static dev.bookpost.persistence.generated.Tables.BOOKING;
 import static dev.bookpost.persistence.generated.Tables.OUTBOX_CONTROL;
 
 import dev.bookpost.domain.Refusal;
@@ -30,6 +31,7 @@ import javax.sql.DataSource;
 import org.jooq.DSLContext;
 import org.jooq.exception.DataAccessException;
 import org.jooq.exception.DataException;
+import org.jooq.exception.IntegrityConstraintViolationException;
 import org.jooq.impl.DSL;
 
 /**
@@ -110,6 +112,15 @@ public record Database(DataSource dataSource, String schema) {
     }
 
     private <R> R inTransaction(Function<DSLContext, R> work) {
-        return new JdbcTransactions(dataSource, schema).call(work);
+        JdbcTransactions transactions = new JdbcTransactions(dataSource, schema);
+        try {
+            return transactions.call(work);
+        } catch (IntegrityConstraintViolationException e) {
+            if (!e.getMessage().contains(BOOKING.getPrimaryKey().getName())) {
+                throw e;
+            }
+            // Release 0.8 does not lock an idempotency key, so it can insert the same id first. A second run finds that booking.
+            return transactions.call(work);
+        }
     }
 }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.demo.internal.Tour;
 import dev.bookpost.application.waitlist.Waitlists;
+import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.Studio;
@@ -24,7 +25,9 @@ import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -165,8 +168,8 @@ record Page(
     }
 
     /** Says why someone on a waitlist would not get a seat that became free now. */
-    Optional<String> whySkipped(Waitlists.WaitingMember waiting) {
-        return useCases.waitlists().obstacle(waiting).map(code -> text("waitlist.skipped." + code));
+    Map<UUID, Refusal.Code> whySkipped(List<Waitlists.WaitingMember> waiting) {
+        return useCases.waitlists().obstacles(waiting);
     }
 
     /** Only for pages that staff see. */

@@ -19,8 +19,7 @@ record PassRow(Page page, Pass pass, String resources) {
     }
 
     static PassRow of(Pages pages, Page page, Pass pass) {
-        String resources = pass.resourceIds().stream()
-                .map(id -> page.text(pages.useCases().resources().get(id).name()))
+        String resources = pages.useCases().resources().getAll(pass.resourceIds()).stream().map(resource -> page.text(resource.name()))
                 .collect(Collectors.joining(", "));
         return new PassRow(page, pass, resources);
     }

@@ -13,6 +13,8 @@ import java.time.Instant;
 import java.util.UUID;
 import org.jooq.Condition;
 import org.jooq.Field;
+import org.jooq.Record;
+import org.jooq.SelectConditionStep;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 
@@ -31,11 +33,9 @@ final class BookingQueries {
 
     private static final Condition OF_RESOURCE = BOOKING.RESOURCE_ID.eq(parameter(BOOKING.RESOURCE_ID));
 
-    static final SqlTemplate LOCK_RESOURCES = lockWithShared(RESOURCE.ID.eq(DSL.any(RESOURCE_IDS)));
-    static final SqlTemplate FIND_RESOURCE = new SqlTemplate(SQL.select(RESOURCE.fields())
-            .select(STUDIO.fields())
-            .from(RESOURCE, STUDIO)
-            .where(RESOURCE.ID.eq(parameter(RESOURCE.ID))));
+    static final SqlTemplate FIND_RESOURCE = new SqlTemplate(selectResources(RESOURCE.ID.eq(parameter(RESOURCE.ID))));
+    static final SqlTemplate ALL_RESOURCES = new SqlTemplate(selectResources(DSL.noCondition()).orderBy(RESOURCE.ARCHIVED, RESOURCE.POSITION));
+    static final SqlTemplate FIND_RESOURCES = new SqlTemplate(selectResources(RESOURCE.ID.eq(DSL.any(RESOURCE_IDS))));
 
     static final SqlTemplate INSERT = new SqlTemplate(SQL.insertInto(BOOKING).set(parameters(BOOKING.fields())));
     static final SqlTemplate FIND =
@@ -44,6 +44,10 @@ final class BookingQueries {
             .from(BOOKING)
             .where(BOOKING.MEMBER_ID.eq(parameter(BOOKING.MEMBER_ID)), IS_LIVE, BOOKING.ENDS_AT.gt(NOW))
             .orderBy(BOOKING.STARTS_AT, BOOKING.ID));
+    static final SqlTemplate OF_MEMBER_AT = new SqlTemplate(SQL.select(BOOKING.fields())
+            .from(BOOKING)
+            .where(BOOKING.MEMBER_ID.eq(parameter(BOOKING.MEMBER_ID)), BOOKING.STARTS_AT.eq(FROM))
+            .orderBy(BOOKING.ID));
     static final SqlTemplate OVERDUE = overdue(DSL.noCondition());
     static final SqlTemplate OVERDUE_OF_RESOURCE = overdue(OF_RESOURCE);
     static final SqlTemplate TAKEN = taken(BOOKING.RESOURCE_ID
@@ -56,15 +60,9 @@ final class BookingQueries {
 
     private BookingQueries() {}
 
-    private static SqlTemplate lockWithShared(Condition wanted) {
-        return new SqlTemplate(SQL.select(RESOURCE.fields())
-                .select(STUDIO.fields())
-                .from(RESOURCE, STUDIO)
-                .where(wanted.or(
-                        IS_SHARED.andExists(DSL.selectOne().from(RESOURCE).where(wanted, IS_SHARED))))
-                .orderBy(RESOURCE.ID)
-                .forNoKeyUpdate()
-                .of(RESOURCE));
+    /** Selects the columns that {@link ResourceRows} reads. */
+    static SelectConditionStep<Record> selectResources(Condition which) {
+        return SQL.select(RESOURCE.fields()).select(STUDIO.fields()).from(RESOURCE, STUDIO).where(which);
     }
 
     private static SqlTemplate overdue(Condition which) {
@@ -87,7 +85,7 @@ final class BookingQueries {
      * prefers {@code booking_resource}. The subqueries hide the period from the planner, which would otherwise plan each
      * call again, and that takes much longer than the query.
      */
-    private static Condition overlapsPeriod() {
+    static Condition overlapsPeriod() {
         Field<Object> period = DSL.field(DSL.select(range(FROM, TO)));
         return DSL.condition("{0} && {1}", range(BOOKING.STARTS_AT, BOOKING.FREE_AGAIN_AT), period)
                 .and(BOOKING.FREE_AGAIN_AT.gt(DSL.select(FROM)));

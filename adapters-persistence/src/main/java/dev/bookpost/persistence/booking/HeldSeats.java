@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jooq.DSLContext;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Reads the seats that a class's new sessions hold for the people who are still at its old times. */
 @NullMarked
-record HeldSeats(DSLContext db) {
+final class HeldSeats {
     /** Every booking of a class runs this, and it rarely finds anything. */
     private static final SqlTemplate SUCCESSORS = new SqlTemplate(SqlTemplate.SQL
             .select(SESSION_SUCCESSOR.RESOURCE_ID, SESSION_SUCCESSOR.OLD_START, SESSION_SUCCESSOR.NEW_START)
@@ -34,20 +35,33 @@ record HeldSeats(DSLContext db) {
 
     private record Hold(UUID resourceId, Instant oldStart, Instant newStart) {}
 
-    Map<UUID, List<Taken>> during(List<Resource> resources, Slot span) {
-        Map<UUID, Resource> classes = new HashMap<>();
+    private final DSLContext db;
+    private final Slot span;
+    private final Map<UUID, Resource> classes = new HashMap<>();
+    private final List<Hold> holds = new ArrayList<>();
+
+    HeldSeats(DSLContext db, List<Resource> resources, Slot span) {
+        this.db = db;
+        this.span = span;
         resources.stream().filter(Resource::isClass).forEach(resource -> classes.put(resource.id(), resource));
+    }
+
+    /** Returns the query that the caller must run before {@link #byResource}, unless there are no classes. */
+    Optional<SqlTemplate.Call> query() {
         if (classes.isEmpty()) {
-            return Map.of();
+            return Optional.empty();
         }
-        List<Hold> holds = SUCCESSORS
+        return Optional.of(SUCCESSORS
                 .on(db)
                 .bind(BookingQueries.RESOURCE_IDS, classes.keySet().toArray(UUID[]::new))
                 .bind(BookingQueries.TO, span.end())
-                .fetch(row -> new Hold(
+                .onRow(row -> holds.add(new Hold(
                         row.get(SESSION_SUCCESSOR.RESOURCE_ID),
                         row.get(SESSION_SUCCESSOR.OLD_START),
-                        row.get(SESSION_SUCCESSOR.NEW_START)));
+                        row.get(SESSION_SUCCESSOR.NEW_START)))));
+    }
+
+    Map<UUID, List<Taken>> byResource() {
         Map<UUID, List<Taken>> held = new HashMap<>();
         for (Hold hold : holds) {
             Resource resource = requireNonNull(classes.get(hold.resourceId()));

@@ -16,19 +16,17 @@ import dev.bookpost.domain.booking.BookingState.Actor;
 import dev.bookpost.domain.booking.BookingState.Failure;
 import dev.bookpost.domain.booking.BookingState.Status;
 import dev.bookpost.domain.booking.Occupancy;
-import dev.bookpost.domain.booking.Occupancy.Taken;
 import dev.bookpost.domain.booking.ReminderRefreshQueue;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.SharedSchedule;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.text.Typed;
-import dev.bookpost.domain.timetable.SubstitutionRepository;
 import dev.bookpost.persistence.generated.tables.records.BookingRecord;
 import dev.bookpost.persistence.jdbc.ResultRow;
 import dev.bookpost.persistence.jdbc.SqlTemplate;
 import dev.bookpost.persistence.member.JooqMemberRepository;
-import dev.bookpost.persistence.studio.FeatureRepositories;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +35,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
@@ -237,42 +234,46 @@ public record JooqBookingRepository(DSLContext db) implements BookingRepository 
 
     @Override
     public List<Occupancy> occupancies(List<Resource> resources, Slot span) {
-        UUID[] ids = resources.stream().map(Resource::id).toArray(UUID[]::new);
-        SqlTemplate.Call query = ids.length == 1
-                ? BookingQueries.TAKEN_OF_RESOURCE.on(db).bind(BOOKING.RESOURCE_ID, ids[0])
-                : BookingQueries.TAKEN.on(db).bind(BookingQueries.RESOURCE_IDS, ids);
-        Map<UUID, List<Taken>> taken = query
-                .bind(BookingQueries.FROM, span.start())
-                .bind(BookingQueries.TO, span.end())
-                .fetch(row -> Map.entry(row.get(BOOKING.RESOURCE_ID), readTaken(row)))
-                .stream()
-                .collect(Collectors.groupingBy(
-                        Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
-        boolean anyShared = resources.stream().anyMatch(resource -> resource.requirements().isShared());
-        SharedSchedule shared = anyShared ? sharedSchedule(span) : SharedSchedule.EMPTY;
-        Map<UUID, List<Taken>> held = new HeldSeats(db).during(resources, span);
-        return resources.stream()
-                .map(resource -> new Occupancy(resource, Stream.of(taken, held)
-                        .flatMap(seats -> seats.getOrDefault(resource.id(), List.of()).stream())
-                        .toList(), shared))
-                .toList();
+        return new OccupancyReader(db, span).occupancies(resources);
+    }
+
+    @Internal
+    @Override
+    public Occupancy occupancyToBook(Resource resource, Slot span) {
+        return new OccupancyReader(db, span).occupancyToBook(resource);
     }
 
     @Override
     public SharedSchedule sharedSchedule(Slot period) {
-        List<Resource> resources = new JooqResourceRepository(db).shared();
-        if (resources.isEmpty()) {
-            return SharedSchedule.EMPTY;
-        }
-        Map<UUID, List<Slot>> booked = db.selectDistinct(BOOKING.STARTS_AT, BOOKING.FREE_AGAIN_AT, BOOKING.RESOURCE_ID)
+        return new OccupancyReader(db, period).sharedSchedule();
+    }
+
+    @Internal
+    @Override
+    public boolean lockId(UUID id) {
+        new ScheduleLocks(db).lockBookingId(id);
+        return true;
+    }
+
+    @Internal
+    @Override
+    public List<Booking> findStartingAt(UUID memberId, Instant start) {
+        return BookingQueries.OF_MEMBER_AT.on(db)
+                .bind(BOOKING.MEMBER_ID, memberId)
+                .bind(BookingQueries.FROM, start)
+                .fetch(JooqBookingRepository::readBooking);
+    }
+
+    @Internal
+    @Override
+    public Map<UUID, Map<Slot, Integer>> countLiveByResource(Filter filter) {
+        return db.select(BOOKING.RESOURCE_ID, BOOKING.STARTS_AT, BOOKING.ENDS_AT, DSL.count())
                 .from(BOOKING)
-                .where(BOOKING.RESOURCE_ID.in(resources.stream().map(Resource::id).toList()))
-                .and(IS_LIVE)
-                .and(BOOKING.FREE_AGAIN_AT.gt(period.start()))
-                .and(BOOKING.STARTS_AT.lt(period.end()))
-                .fetchGroups(BOOKING.RESOURCE_ID, row -> new Slot(row.value1(), row.value2()));
-        return new SharedSchedule(
-                resources, booked, FeatureRepositories.open(SubstitutionRepository.class, db).during(period));
+                .where(IS_LIVE, matches(filter))
+                .groupBy(BOOKING.RESOURCE_ID, BOOKING.STARTS_AT, BOOKING.ENDS_AT)
+                .collect(Collectors.groupingBy(
+                        row -> row.value1(),
+                        Collectors.toMap(row -> new Slot(row.value2(), row.value3()), row -> row.value4())));
     }
 
     /** @param freeAgainAt null: stays as it is */
@@ -287,11 +288,6 @@ public record JooqBookingRepository(DSLContext db) implements BookingRepository 
                 booking.revision(), state.fixedAt(), booking.createdAt(),
                 details.seriesId(), details.passId(), details.offered(), Objects.toString(details.attendance(), null),
                 details.movedLate(), details.cancelledLate(), details.waived());
-    }
-
-    private static Taken readTaken(ResultRow row) {
-        Slot slot = new Slot(row.get(BOOKING.STARTS_AT), row.get(BOOKING.FREE_AGAIN_AT));
-        return new Taken(row.get(BOOKING.ID), row.get(BOOKING.UNIT), slot);
     }
 
     private static Booking readBooking(ResultRow row) {

@@ -15,15 +15,18 @@ import dev.bookpost.domain.booking.Requirements;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Resource.Approval;
 import dev.bookpost.domain.booking.ResourceRepository;
+import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.booking.Studio.Brand;
 import dev.bookpost.domain.booking.TimeRules;
+import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.text.Localized;
 import dev.bookpost.persistence.Json;
 import dev.bookpost.persistence.generated.tables.records.ResourceRecord;
 import dev.bookpost.persistence.generated.tables.records.StudioLogoRecord;
 import dev.bookpost.persistence.generated.tables.records.StudioRecord;
+import dev.bookpost.persistence.jdbc.SqlTemplate;
 import dev.bookpost.persistence.studio.FeatureRepositories;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -32,6 +35,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
@@ -90,10 +96,17 @@ public record JooqResourceRepository(DSLContext db) implements ResourceRepositor
     }
 
     @Override
+    public List<Resource> all() {
+        ResourceRows rows = new ResourceRows();
+        SqlTemplate.fetchTogether(List.of(BookingQueries.ALL_RESOURCES.on(db).onRow(rows::add)));
+        return rows.toList();
+    }
+
+    @Override
     public Resource get(UUID id) {
         return BookingQueries.FIND_RESOURCE.on(db)
                 .bind(RESOURCE.ID, id)
-                .fetchFirst(row -> toResource(row.into(new ResourceRecord()), row.into(new StudioRecord())))
+                .fetchFirst(row -> toResource(row.into(new ResourceRecord()), toStudio(row.into(new StudioRecord()))))
                 .orElseThrow(Refusal::notFound);
     }
 
@@ -106,13 +119,26 @@ public record JooqResourceRepository(DSLContext db) implements ResourceRepositor
     /** A substitute can connect any two resources, so all that name a teacher or room are locked together. */
     @Override
     public List<Resource> lockWithShared(Collection<UUID> ids) {
-        return BookingQueries.LOCK_RESOURCES.on(db)
-                .bind(BookingQueries.RESOURCE_IDS, ids.toArray(UUID[]::new))
-                .fetch(row -> toResource(row.into(new ResourceRecord()), row.into(new StudioRecord())));
+        return new ScheduleLocks(db).lockWithShared(ids);
     }
 
-    List<Resource> shared() {
-        return resources(BookingQueries.IS_SHARED).fetch(JooqResourceRepository::toResource);
+    @Internal
+    @Override
+    public List<Resource> lockDuring(UUID id, Slot slot) {
+        return new ScheduleLocks(db).lockDuring(id, slot);
+    }
+
+    @Internal
+    @Override
+    public Function<UUID, Resource> getAll(Stream<UUID> ids) {
+        UUID[] wanted = ids.distinct().toArray(UUID[]::new);
+        ResourceRows rows = new ResourceRows();
+        if (wanted.length > 0) {
+            SqlTemplate.fetchTogether(List.of(
+                    BookingQueries.FIND_RESOURCES.on(db).bind(BookingQueries.RESOURCE_IDS, wanted).onRow(rows::add)));
+        }
+        Map<UUID, Resource> found = rows.toList().stream().collect(Collectors.toMap(Resource::id, resource -> resource));
+        return id -> Optional.ofNullable(found.get(id)).orElseThrow(Refusal::notFound);
     }
 
     @Override
@@ -147,7 +173,7 @@ public record JooqResourceRepository(DSLContext db) implements ResourceRepositor
         db.insertInto(RESOURCE).set(row).onConflict(RESOURCE.ID).doUpdate().set(row).execute();
     }
 
-    private static Studio toStudio(StudioRecord row) {
+    static Studio toStudio(StudioRecord row) {
         return new Studio(
                 text(row.getNames()), text(row.getIntro()), text(row.getAddress()), row.getPhone(), row.getPrivacyUrl(),
                 ZoneId.of(row.getTimeZone()), Json.read(row.getClosures(), CLOSURES), new Brand(
@@ -156,16 +182,16 @@ public record JooqResourceRepository(DSLContext db) implements ResourceRepositor
     }
 
     private static Resource toResource(Record resourceAndStudio) {
-        return toResource(resourceAndStudio.into(RESOURCE), resourceAndStudio.into(STUDIO));
+        return toResource(resourceAndStudio.into(RESOURCE), toStudio(resourceAndStudio.into(STUDIO)));
     }
 
-    private static Resource toResource(ResourceRecord row, StudioRecord studio) {
+    static Resource toResource(ResourceRecord row, Studio studio) {
         TimeRules rules = new TimeRules(
                 ZoneId.of(row.getTimeZone()), new OpeningHours(Json.read(row.getHours(), TEXTS)),
                 Json.read(row.getClosures(), CLOSURES), List.of(row.getLengths()),
                 row.getEveryMinutes(), row.getBreakMinutes(), row.getNoticeHours(), row.getHorizonDays());
         return new Resource(
-                row.getId(), toStudio(studio), text(row.getNames()), text(row.getSection()),
+                row.getId(), studio, text(row.getNames()), text(row.getSection()),
                 text(row.getDescriptions()), text(row.getLocations()), row.getCapacity(), row.getFreeCancelHours(),
                 Approval.valueOf(row.getApproval()), Duration.ofSeconds(row.getHoldTime()),
                 Duration.ofSeconds(row.getReminderLead()), row.getArchived(), row.getMaxPerMember(), rules,

@@ -6,6 +6,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.UUID;
@@ -48,10 +49,16 @@ final class JdbcValues {
             OffsetDateTime time = result.getObject(index, OffsetDateTime.class);
             return time == null ? null : time.toInstant();
         }
+        if (type == LocalDate.class) {
+            return result.getObject(index, LocalDate.class);
+        }
         if (type == JSONB.class) {
             return JSONB.jsonbOrNull(result.getString(index));
         }
         Object value = result.getObject(index);
+        if (type == Integer.class && value instanceof Long count) { // jOOQ declares count(*) as an integer
+            return Math.toIntExact(count);
+        }
         return value instanceof Array array ? array.getArray() : value;
     }
 }

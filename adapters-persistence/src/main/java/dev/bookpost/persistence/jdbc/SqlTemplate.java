@@ -2,6 +2,7 @@ package dev.bookpost.persistence.jdbc;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.bookpost.domain.outbox.internal.Internal;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -12,9 +13,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Param;
@@ -100,14 +103,42 @@ public final class SqlTemplate {
         return new Call(db);
     }
 
+    /**
+     * Runs queries of one transaction in a single round trip, and passes their rows to {@link Call#onRow}. They run in order, and
+     * each sees what was committed while the one before it waited for a lock.
+     */
+    @Internal
+    public static void fetchTogether(List<Call> queries) {
+        String sql = queries.stream().map(query -> query.current.sql()).collect(Collectors.joining("; "));
+        run(sql, queries, statement -> {
+            statement.execute();
+            for (Call query : queries) {
+                query.read(statement.getResultSet(), query.rowHandler);
+                statement.getMoreResults();
+            }
+            return queries.size();
+        });
+    }
+
     /** One execution of the template. Every parameter must be bound. */
     public final class Call {
 
         private final DSLContext db;
         private final Map<String, @Nullable Object> values = new HashMap<>();
+        private final Rendered current;
+        private Consumer<ResultRow> rowHandler = row -> {};
 
         private Call(DSLContext db) {
             this.db = db;
+            // An application that brings its own context may have mapped our tables to other names.
+            current = db.settings().getRenderMapping() == null ? rendered : render(query, db);
+        }
+
+        /** Says what {@link SqlTemplate#fetchTogether} does with each row. The handler must not keep the row. */
+        @Internal
+        public Call onRow(Consumer<ResultRow> handler) {
+            rowHandler = handler;
+            return this;
         }
 
         /** Binds a parameter, or the parameter named after a column. */
@@ -126,20 +157,15 @@ public final class SqlTemplate {
 
         /** Returns the number of changed rows. */
         public int execute() {
-            return run(PreparedStatement::executeUpdate);
+            return run(current.sql(), List.of(this), PreparedStatement::executeUpdate);
         }
 
         /** Maps each row. The mapper must not keep the row. */
         public <T> List<T> fetch(Function<ResultRow, T> mapper) {
-            return run(statement -> {
-                try (ResultSet result = statement.executeQuery()) {
-                    ResultRow row = new ResultRow(result, columns);
-                    List<T> mapped = new ArrayList<>();
-                    while (result.next()) {
-                        mapped.add(mapper.apply(row));
-                    }
-                    return mapped;
-                }
+            return run(current.sql(), List.of(this), statement -> {
+                List<T> mapped = new ArrayList<>();
+                read(statement.executeQuery(), row -> mapped.add(mapper.apply(row)));
+                return mapped;
             });
         }
 
@@ -149,25 +175,34 @@ public final class SqlTemplate {
             return rows.isEmpty() ? Optional.empty() : Optional.of(rows.getFirst());
         }
 
-        private <T> T run(Execution<T> execution) {
-            // An application that brings its own context may have mapped our tables to other names.
-            Rendered current = db.settings().getRenderMapping() == null ? rendered : render(query, db);
-            Connection connection =
-                    requireNonNull(db.configuration().connectionProvider().acquire());
-            try (PreparedStatement statement = TransactionSettings.prepare(db, connection, current.sql())) {
-                int index = 1;
-                for (Param<?> parameter : current.parameters()) {
-                    if (!values.containsKey(parameter.getName())) {
+        private void read(ResultSet result, Consumer<ResultRow> handler) throws SQLException {
+            try (result) {
+                ResultRow row = new ResultRow(result, columns);
+                while (result.next()) {
+                    handler.accept(row);
+                }
+            }
+        }
+    }
+
+    private static <T> T run(String sql, List<Call> calls, Execution<T> execution) {
+        DSLContext db = calls.getFirst().db;
+        Connection connection = requireNonNull(db.configuration().connectionProvider().acquire());
+        try (PreparedStatement statement = TransactionSettings.prepare(db, connection, sql)) {
+            int index = 1;
+            for (Call call : calls) {
+                for (Param<?> parameter : call.current.parameters()) {
+                    if (!call.values.containsKey(parameter.getName())) {
                         throw new IllegalStateException("Parameter " + parameter.getName() + " is not bound");
                     }
-                    JdbcValues.set(statement, index++, parameter, values.get(parameter.getName()));
+                    JdbcValues.set(statement, index++, parameter, call.values.get(parameter.getName()));
                 }
-                return execution.run(statement);
-            } catch (SQLException e) {
-                throw translate("SQL [" + current.sql() + "]; " + e.getMessage(), e);
-            } finally {
-                db.configuration().connectionProvider().release(connection);
             }
+            return execution.run(statement);
+        } catch (SQLException e) {
+            throw translate("SQL [" + sql + "]; " + e.getMessage(), e);
+        } finally {
+            db.configuration().connectionProvider().release(connection);
         }
     }
 

@@ -8,6 +8,7 @@ import dev.bookpost.domain.pass.Pass;
 import dev.bookpost.domain.pass.PassRepository;
 import dev.bookpost.persistence.generated.tables.MemberPass;
 import dev.bookpost.persistence.generated.tables.records.MemberPassRecord;
+import dev.bookpost.persistence.jdbc.SqlTemplate;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
@@ -15,12 +16,15 @@ import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Record;
+import org.jooq.Select;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.NullMarked;
 
 @NullMarked
 record JooqPassRepository(DSLContext db) implements PassRepository {
     static final Field<Integer> USED = used(MEMBER_PASS).as("used");
+
+    private static final SqlTemplate OF_MEMBER = new SqlTemplate(select(SqlTemplate.SQL, MEMBER_PASS.MEMBER_ID.eq(SqlTemplate.parameter(MEMBER_PASS.MEMBER_ID))));
 
     /** Counts the visits that are charged to a pass. */
     static Field<Integer> used(MemberPass pass) {
@@ -50,21 +54,20 @@ record JooqPassRepository(DSLContext db) implements PassRepository {
 
     @Override
     public List<Pass> of(UUID memberId) {
-        return where(MEMBER_PASS.MEMBER_ID.eq(memberId));
+        return OF_MEMBER.on(db).bind(MEMBER_PASS.MEMBER_ID, memberId).fetch(row -> toPass(row.into(new MemberPassRecord()), row.get(USED)));
     }
 
     @Override
     public List<Pass> ofAll(Collection<UUID> memberIds) {
-        return where(MEMBER_PASS.MEMBER_ID.eq(DSL.any(memberIds.toArray(UUID[]::new))));
+        return select(db, MEMBER_PASS.MEMBER_ID.eq(DSL.any(memberIds.toArray(UUID[]::new)))).fetch(JooqPassRepository::toPass);
     }
 
-    private List<Pass> where(Condition condition) {
+    private static Select<Record> select(DSLContext db, Condition condition) {
         return db.select(MEMBER_PASS.fields())
                 .select(USED)
                 .from(MEMBER_PASS)
                 .where(condition)
-                .orderBy(MEMBER_PASS.VALID_UNTIL.nullsLast(), USED.desc(), MEMBER_PASS.ID)
-                .fetch(JooqPassRepository::toPass);
+                .orderBy(MEMBER_PASS.VALID_UNTIL.nullsLast(), USED.desc(), MEMBER_PASS.ID);
     }
 
     @Override
@@ -89,12 +92,15 @@ record JooqPassRepository(DSLContext db) implements PassRepository {
 
     /** Reads a row with the columns of the pass and {@link #USED}. */
     static Pass toPass(Record selected) {
-        MemberPassRecord row = selected.into(MEMBER_PASS);
+        return toPass(selected.into(MEMBER_PASS), selected.get(USED));
+    }
+
+    private static Pass toPass(MemberPassRecord row, int used) {
         return new Pass(
                 row.getId(),
                 row.getMemberId(),
                 row.getVisits(),
-                row.getVisits() - selected.get(USED),
+                row.getVisits() - used,
                 row.getValidFrom(),
                 row.getValidUntil(),
                 List.of(row.getResourceIds()),

@@ -1,16 +1,19 @@
 package dev.bookpost.persistence.studio;
 
+import static dev.bookpost.persistence.generated.tables.Resource.RESOURCE;
 import static dev.bookpost.persistence.generated.tables.WaitlistEntry.WAITLIST_ENTRY;
 
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
+import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.text.Typed;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
 import dev.bookpost.domain.waitlist.WaitlistRepository;
 import dev.bookpost.persistence.generated.tables.records.WaitlistEntryRecord;
 import dev.bookpost.persistence.jdbc.SqlTemplate;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -28,13 +31,11 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 record JooqWaitlistRepository(DSLContext db) implements WaitlistRepository {
 
-    private static final String POSITION = "position";
-    private static final Field<UUID[]> RESOURCE_IDS = DSL.param("resource_ids", UUID[].class);
-    private static final SqlTemplate ANY_ENTRY = new SqlTemplate(SqlTemplate.SQL
-            .select(WAITLIST_ENTRY.RESOURCE_ID)
-            .from(WAITLIST_ENTRY)
-            .where(WAITLIST_ENTRY.RESOURCE_ID.eq(DSL.any(RESOURCE_IDS)))
-            .limit(DSL.inline(1)));
+    private static final Field<Integer> POSITION = position();
+    private static final Field<Instant> FROM = DSL.param("from", Instant.class);
+    private static final Field<Instant> TO = DSL.param("to", Instant.class);
+    private static final SqlTemplate OVERLAPPING_OF_RESOURCE = overlapping(WAITLIST_ENTRY.RESOURCE_ID.eq(SqlTemplate.parameter(WAITLIST_ENTRY.RESOURCE_ID)));
+    private static final SqlTemplate OVERLAPPING_OF_SHARED = overlapping(RESOURCE.TEACHER.ne("").or(RESOURCE.ROOM.ne("")));
 
     @Override
     public WaitlistEntry add(UUID resourceId, UUID memberId, Slot slot, String note) {
@@ -56,12 +57,25 @@ record JooqWaitlistRepository(DSLContext db) implements WaitlistRepository {
     }
 
     @Override
-    public boolean isAnyoneWaiting(Collection<UUID> resourceIds) {
-        return ANY_ENTRY
-                .on(db)
-                .bind(RESOURCE_IDS, resourceIds.toArray(UUID[]::new))
-                .fetchFirst(row -> row.get(WAITLIST_ENTRY.RESOURCE_ID))
-                .isPresent();
+    public List<WaitlistEntry> competingWith(Resource resource, Slot period, Collection<UUID> lockedIds) {
+        SqlTemplate query = resource.requirements().isShared() ? OVERLAPPING_OF_SHARED : OVERLAPPING_OF_RESOURCE;
+        return query.on(db)
+                .bind(WAITLIST_ENTRY.RESOURCE_ID, resource.id())
+                .bind(FROM, period.start())
+                .bind(TO, period.end())
+                .fetch(row -> toEntry(row.into(new WaitlistEntryRecord()), row.get(POSITION)));
+    }
+
+    /** The subqueries hide the period from the planner, which would otherwise plan each call again. */
+    private static SqlTemplate overlapping(Condition resources) {
+        Field<Instant> freeAgainAt = DSL.field("{0} + {1} * interval '1 minute'", Instant.class, WAITLIST_ENTRY.ENDS_AT, RESOURCE.BREAK_MINUTES);
+        return new SqlTemplate(SqlTemplate.SQL.select(WAITLIST_ENTRY.fields())
+                .select(POSITION)
+                .from(WAITLIST_ENTRY)
+                .join(RESOURCE)
+                .on(RESOURCE.ID.eq(WAITLIST_ENTRY.RESOURCE_ID))
+                .where(resources, WAITLIST_ENTRY.STARTS_AT.lt(DSL.select(TO)), freeAgainAt.gt(DSL.select(FROM)))
+                .orderBy(WAITLIST_ENTRY.SEQ));
     }
 
     @Override
@@ -111,29 +125,35 @@ record JooqWaitlistRepository(DSLContext db) implements WaitlistRepository {
         return select(conditions).orderBy(WAITLIST_ENTRY.SEQ).fetch(JooqWaitlistRepository::toEntry);
     }
 
-    private SelectConditionStep<Record> select(Condition... conditions) {
+    private static Field<Integer> position() {
         var ahead = WAITLIST_ENTRY.as("ahead");
-        Field<Integer> position = DSL.selectCount()
+        return DSL.selectCount()
                 .from(ahead)
                 .where(
                         ahead.RESOURCE_ID.eq(WAITLIST_ENTRY.RESOURCE_ID),
                         ahead.STARTS_AT.eq(WAITLIST_ENTRY.STARTS_AT),
                         ahead.SEQ.le(WAITLIST_ENTRY.SEQ))
-                .asField(POSITION);
+                .asField("position");
+    }
+
+    private SelectConditionStep<Record> select(Condition... conditions) {
         return db.select(WAITLIST_ENTRY.fields())
-                .select(position)
+                .select(POSITION)
                 .from(WAITLIST_ENTRY)
                 .where(conditions);
     }
 
     private static WaitlistEntry toEntry(Record selected) {
-        WaitlistEntryRecord row = selected.into(WAITLIST_ENTRY);
+        return toEntry(selected.into(WAITLIST_ENTRY), selected.get(POSITION));
+    }
+
+    private static WaitlistEntry toEntry(WaitlistEntryRecord row, int position) {
         return new WaitlistEntry(
                 row.getId(),
                 row.getResourceId(),
                 row.getMemberId(),
                 new Slot(row.getStartsAt(), row.getEndsAt()),
                 row.getNote(),
-                selected.get(POSITION, Integer.class));
+                position);
     }
 }

@@ -5,6 +5,7 @@ import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.booking.internal.BookingView;
 import dev.bookpost.application.booking.internal.NoShows;
+import dev.bookpost.application.booking.internal.Projection;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
@@ -25,12 +26,16 @@ import org.jspecify.annotations.Nullable;
 public record AttendanceRegister(Transactions transactions, BookingLifecycle lifecycle, Clock clock) {
     /** Sets the attendance of a confirmed booking. Null clears it. */
     public Booking mark(Member actor, UUID id, @Nullable Attendance attendance) {
-        return markAndView(actor, id, attendance).booking();
+        return mark(actor, id, attendance, Projection.BOOKING);
     }
 
     @Internal
     public BookingView markAndView(Member actor, UUID id, @Nullable Attendance attendance) {
-        return change(actor, id, (locks, booking) -> {
+return mark(actor, id, attendance, Projection.VIEW);
+}
+
+private <R> R mark(Member actor, UUID id, @Nullable Attendance attendance, Projection<R> result) {
+        return change(actor, id, result, (locks, booking) -> {
             if (!booking.takesAttendance(clock.instant())) {
                 throw Refusal.because(Code.WRONG_STATE, "fault.attendance");
             }
@@ -42,12 +47,16 @@ public record AttendanceRegister(Transactions transactions, BookingLifecycle lif
     }
     /** Excuses a no-show or late cancellation. This is final, because the returned visit can be used right away. */
     public Booking waive(Member actor, UUID id) {
-        return waiveAndView(actor, id).booking();
+        return waive(actor, id, Projection.BOOKING);
     }
 
     @Internal
     public BookingView waiveAndView(Member actor, UUID id) {
-        return change(actor, id, (locks, booking) -> {
+return waive(actor, id, Projection.VIEW);
+}
+
+private <R> R waive(Member actor, UUID id, Projection<R> result) {
+        return change(actor, id, result, (locks, booking) -> {
             if (!booking.details().canBeWaived() && !booking.details().waived()) {
                 throw Refusal.because(Code.WRONG_STATE, "fault.waive");
             }
@@ -55,12 +64,12 @@ public record AttendanceRegister(Transactions transactions, BookingLifecycle lif
         });
     }
 
-    private BookingView change(Member actor, UUID id, BiFunction<BookingLocks, Booking, Booking> change) {
+    private <R> R change(Member actor, UUID id, Projection<R> result, BiFunction<BookingLocks, Booking, Booking> change) {
         Access.toRunDesk(actor);
         return transactions.call(tx -> {
             Booking found = Bookings.visible(tx, actor, id);
             BookingLocks locks = lifecycle.lockFor(tx, List.of(found));
-            return locks.view(change.apply(locks, locks.lock(found)));
+            return result.of(locks, change.apply(locks, locks.lock(found)));
         });
     }
 }

@@ -3,7 +3,6 @@ package dev.bookpost.application.attendance;
 import dev.bookpost.application.booking.BookingEvent;
 import dev.bookpost.application.booking.BookingListener;
 import dev.bookpost.application.booking.BookingLocks;
-import dev.bookpost.application.booking.internal.BookingFacts;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingDetails;
 import dev.bookpost.domain.booking.BookingState;
@@ -19,7 +18,7 @@ public record LateCancellations() implements BookingListener {
                 && (booking.state().cancelledBy() == BookingState.Actor.MEMBER
                         || (changed.before().details().offered()
                                 && booking.state().failure() == BookingState.Failure.HOLD_EXPIRED))
-                && new BookingFacts(locks.tx())
+                && locks.facts()
                         .policy(changed.before(), locks.resource(booking.resourceId()))
                         .isLate(booking.state().fixedAt());
         return late ? booking.details().asCancelledLate() : booking.details();

@@ -2,7 +2,6 @@ package dev.bookpost.application.booking;
 
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingState;
-import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.BookingTerms;
 import org.jspecify.annotations.NullMarked;
 
@@ -24,7 +23,7 @@ final class AddressVouching {
                     default -> false;
                 };
         if (isNewRequest && !locks.member(booking.memberId()).emailConfirmed()) {
-            StudioRepositories.of(locks.tx()).terms().mark(booking.id(), BookingTerms.Mark.ADDRESS_VOUCHED);
+            locks.facts().mark(booking.id(), BookingTerms.Mark.ADDRESS_VOUCHED);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.bookpost.application.booking;
 import dev.bookpost.application.booking.internal.BookingEmails;
 import dev.bookpost.application.booking.internal.BookingFacts;
 import dev.bookpost.application.booking.internal.BookingView;
+import dev.bookpost.application.booking.internal.Projection;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
@@ -119,9 +120,10 @@ public record Approvals(
                         .isPresent())
                 .forEach(booking -> {
                     Resource resource = tx.resources().get(booking.resourceId());
-                    new BookingEmails(tx).sendUpdate(
+                    BookingFacts facts = new BookingFacts(tx);
+                    new BookingEmails(facts).sendUpdate(
                             BookingMails.about(booking, null, resource, member, null),
-                            new BookingFacts(tx).policy(booking, resource), false);
+                            facts.policy(booking, resource), false);
                 });
     }
 
@@ -133,7 +135,7 @@ public record Approvals(
             tx.bookings().lockAhead(member, now).stream()
                     .filter(booking -> booking.state().status() == Status.PENDING && !booking.details().offered())
                     .filter(booking -> booking.details().seriesId() == null) // a series never waits for an address
-                    .filter(booking -> !new BookingFacts(tx).isVouchedFor(booking))
+                    .filter(booking -> !locks.facts().isVouchedFor(booking))
                     .forEach(booking -> {
                         Resource resource = locks.resource(booking.resourceId());
                         lifecycle.changeStatus(locks, booking, stateFor(resource, booking.slot(), now));
@@ -143,12 +145,12 @@ public record Approvals(
 
     /** @param seen the revision that the operator has looked at, for members can move a request; null: any */
     public Booking approve(Member operator, UUID id, Integer seen) {
-        return approveAndView(operator, id, seen).booking();
+        return decide(operator, id, seen, BookingState.confirmed(clock.instant()), Projection.BOOKING);
     }
 
     @Internal
     public BookingView approveAndView(Member operator, UUID id, Integer seen) {
-        return decide(operator, id, seen, BookingState.confirmed(clock.instant()));
+        return decide(operator, id, seen, BookingState.confirmed(clock.instant()), Projection.VIEW);
     }
 
     /**
@@ -156,23 +158,26 @@ public record Approvals(
      * @param reason null: the operator gives none
      */
     public Booking reject(Member operator, UUID id, Integer seen, String reason) {
-        return rejectAndView(operator, id, seen, reason).booking();
+        return decide(operator, id, seen, rejection(reason), Projection.BOOKING);
     }
 
     @Internal
     public BookingView rejectAndView(Member operator, UUID id, Integer seen, String reason) {
-        String cleanReason = Bookings.cleanReason(reason);
-        return decide(operator, id, seen, BookingState.failed(Failure.REJECTED, cleanReason, clock.instant()));
+        return decide(operator, id, seen, rejection(reason), Projection.VIEW);
     }
 
-    private BookingView decide(Member operator, UUID id, Integer seen, BookingState wanted) {
+    private BookingState rejection(String reason) {
+        return BookingState.failed(Failure.REJECTED, Bookings.cleanReason(reason), clock.instant());
+    }
+
+    private <R> R decide(Member operator, UUID id, Integer seen, BookingState wanted, Projection<R> result) {
         Access.toRunDesk(operator);
         return transactions.call(tx -> {
             Booking found = tx.bookings().find(id).orElseThrow(Refusal::notFound);
             BookingLocks locks = lifecycle.lockFor(tx, List.of(found));
             Booking booking = locks.lock(found);
             if (booking.state().status() == wanted.status()) {
-                return locks.view(booking);
+                return result.of(locks, booking);
             }
             boolean changed = seen != null && seen != booking.revision();
             if (changed || booking.state().status() != Status.PENDING
@@ -182,7 +187,7 @@ public record Approvals(
             if (wanted.isLive() && locks.resource(booking.resourceId()).isCalledOff(booking.slot())) {
                 throw new Refusal(Code.OUTSIDE_HOURS);
             }
-            return locks.view(lifecycle.decide(locks, booking, wanted));
+            return result.of(locks, lifecycle.decide(locks, booking, wanted));
         });
     }
 

@@ -1,9 +1,9 @@
 package dev.bookpost.application.booking;
 
 import dev.bookpost.application.booking.internal.BookingFacts;
-import dev.bookpost.application.booking.internal.BookingView;
 import dev.bookpost.application.booking.internal.Cancellation;
 import dev.bookpost.application.booking.internal.PassExtension;
+import dev.bookpost.application.booking.internal.Projection;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
@@ -18,7 +18,6 @@ import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.BookingTerms;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
-import dev.bookpost.domain.studio.internal.TermsRepository;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -33,30 +32,31 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 record BookingChanges(Transactions transactions, Approvals approvals, Clock clock) {
 
-    BookingView cancel(
+    <R> R cancel(
             Member actor,
             UUID id,
             @Nullable String reason,
             @Nullable Integer seen,
             boolean memberAsked,
-            boolean excuse) {
+            boolean excuse, Projection<R> result) {
         Access.toBook(actor, actor.id());
         String cleanReason = Bookings.cleanReason(reason);
-        return transactions.call(tx -> {
-            Booking found = Bookings.visible(tx, actor, id);
+        return transactions.callAsWriter(tx -> {
+Booking found = Bookings.visible(tx, actor, id);
             BookingLocks locks = lifecycle().lockFor(tx, List.of(found));
             Booking booking = lock(locks, found, seen);
             if (booking.state().status() == Status.CANCELLED) {
-                return locks.view(booking);
+                return result.of(locks, booking);
             }
             refuseUnlessAhead(actor, booking);
             Cancellation cancellation =
-                    Cancellation.by(tx, actor, booking, memberAsked, excuse, cleanReason, clock.instant());
+                    Cancellation.by(locks.facts(), actor, booking, memberAsked, excuse, cleanReason, clock.instant());
             Booking prepared = cancellation.prepare(booking, locks.resource(booking.resourceId()));
-            return locks.view(lifecycle().changeStatus(locks, prepared, cancellation.state()));
+            return result.of(locks, lifecycle().changeStatus(locks, prepared, cancellation.state()));
         });
     }
 
+    /** It does not queue with the writers, so staff can cancel a class during a rush. */
     int cancelAll(Member operator, @Nullable UUID resourceId, Slot span, @Nullable String reason) {
         Access.toRunDesk(operator);
         String cleanReason = Optional.ofNullable(Bookings.cleanReason(reason))
@@ -73,7 +73,7 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
         });
     }
 
-    BookingView reschedule(Member actor, UUID id, Slot slot, BookingWindow window, @Nullable Integer seen) {
+    <R> R reschedule(Member actor, UUID id, Slot slot, BookingWindow window, @Nullable Integer seen, Projection<R> result) {
         Access.toBook(actor, actor.id());
         TimeChecks.checkOverride(actor, window);
         return checks().takeTime(slot, tx -> {
@@ -83,7 +83,7 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
             Booking booking = lock(locks, found, seen);
             refuseUnlessAhead(actor, booking);
             if (booking.slot().equals(slot)) {
-                return locks.view(booking);
+                return result.of(locks, booking);
             }
             if (booking.details().offered()) {
                 throw Refusal.because(Code.WRONG_STATE, "fault.offer.move");
@@ -105,26 +105,26 @@ record BookingChanges(Transactions transactions, Approvals approvals, Clock cloc
             int unit = checks().unitFor(locks, actor, resource, slot, id);
             Booking moved = booking.movedTo(unit, slot, approvals.stateOfMoved(booking, resource, slot, member, actor));
             BookingEvent move = new BookingEvent.Moved(booking, recordMover(locks, actor, booking, moved));
-            return locks.view(lifecycle().apply(locks, move));
+            return result.of(locks, lifecycle().apply(locks, move));
         });
     }
 
     private Booking recordMover(BookingLocks locks, Member actor, Booking before, Booking moved) {
-        TermsRepository terms = StudioRepositories.of(locks.tx()).terms();
+        BookingFacts facts = locks.facts();
         if (!actor.id().equals(before.memberId())) {
-            terms.mark(before.id(), BookingTerms.Mark.MOVED_BY_STUDIO);
+            facts.mark(before.id(), BookingTerms.Mark.MOVED_BY_STUDIO);
             return moved;
         }
-        ChangePolicy policy = new BookingFacts(locks.tx()).policy(before, locks.resource(before.resourceId()));
+        ChangePolicy policy = facts.policy(before, locks.resource(before.resourceId()));
         boolean late = !actor.role().runsDesk() && policy.isLate(clock.instant());
         if (policy.isChangedByStudio()) {
             new PassExtension(locks.tx()).keepUsable(before, policy.resource());
         }
         if (before.state().status() == Status.CONFIRMED && moved.state().status() == Status.PENDING) {
-            terms.recordReleased(before.id(), before.slot().start());
+            StudioRepositories.of(locks.tx()).terms().recordReleased(before.id(), before.slot().start());
         }
-        terms.unmark(before.id(), BookingTerms.Mark.MOVED_BY_STUDIO);
-        terms.unmark(before.id(), BookingTerms.Mark.RETAKEN);
+        facts.unmark(before.id(), BookingTerms.Mark.MOVED_BY_STUDIO);
+        facts.unmark(before.id(), BookingTerms.Mark.RETAKEN);
         return moved.withDetails(
                 late ? moved.details().asMovedLate() : moved.details().withoutLateMove());
     }

@@ -1,6 +1,6 @@
 package dev.bookpost.application.booking;
 
-import dev.bookpost.application.booking.internal.BookingFacts;
+import dev.bookpost.application.booking.internal.Eligibility;
 import dev.bookpost.application.booking.internal.SeriesEmails;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Transaction;
@@ -15,9 +15,12 @@ import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.UnitAssignment;
 import dev.bookpost.domain.events.internal.StudioEvent;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.member.Role;
+import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.BookingTerms;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -41,24 +44,35 @@ public final class BookingLifecycle {
     /** Higher than any capacity. The exclusion constraint is checked row by row, so units are swapped in two steps. */
     private static final int TEMPORARY_UNIT_OFFSET = 1_000_000;
 
+    /** A longer booking takes the wide lock instead of one lock for each hour. */
+    private static final Duration LONGEST_WITH_HOUR_LOCKS = Duration.ofHours(12);
+
     private final List<BookingListener> listeners;
     private final Clock clock;
     private final boolean scheduledJobs;
+    private final boolean hourLocks;
     private final BookingQueue queue = new BookingQueue();
 
     public BookingLifecycle(List<BookingListener> listeners, Clock clock) {
-        this(listeners, clock, true);
+        this(listeners, clock, true, false);
     }
 
-    private BookingLifecycle(List<BookingListener> listeners, Clock clock, boolean scheduledJobs) {
+    private BookingLifecycle(List<BookingListener> listeners, Clock clock, boolean scheduledJobs, boolean hourLocks) {
         this.listeners = List.copyOf(listeners);
         this.clock = clock;
         this.scheduledJobs = scheduledJobs;
+        this.hourLocks = hourLocks;
     }
 
     /** Returns a lifecycle for a caller that runs no scheduled jobs, so that no work may be left to them. */
     BookingLifecycle withoutScheduledJobs() {
-        return new BookingLifecycle(listeners, clock, false);
+        return new BookingLifecycle(listeners, clock, false, hourLocks);
+    }
+
+    /** Lets new bookings lock only their own resource and hours. No listener may then expect other resources to be locked. */
+    @Internal
+    public BookingLifecycle withHourLocks() {
+        return new BookingLifecycle(listeners, clock, scheduledJobs, true);
     }
 
     boolean hasScheduledJobs() {
@@ -82,6 +96,22 @@ public final class BookingLifecycle {
     public BookingLocks lockToBook(Transaction tx, UUID resourceId, List<UUID> memberIds) {
         return lock(tx, resourceId, memberIds, false);
     }
+    /**
+     * Like {@link #lockToBook}, but lets other resources be booked in other hours meanwhile. An expired hold needs the wide lock, because
+     * its teacher or room can go to any waitlist. That is checked first, so a lock never has to be widened.
+     */
+    BookingLocks lockToBookAt(Transaction tx, UUID resourceId, Slot slot, List<UUID> memberIds) {
+        if (!hourLocks
+                || slot.length().compareTo(LONGEST_WITH_HOUR_LOCKS) > 0
+                || !tx.bookings().findOverdue(resourceId, clock.instant(), MAX_EXPIRED_AT_ONCE).isEmpty()) {
+            return lockToBook(tx, resourceId, memberIds);
+        }
+        BookingLocks locks = new BookingLocks(tx, this);
+        locks.lockResourceDuring(resourceId, slot);
+        locks.lockMembers(memberIds.stream());
+        return locks;
+    }
+
     /** Like {@link #lockToBook}, for a change that can also free a seat. */
     public BookingLocks lockToChange(Transaction tx, UUID resourceId, List<UUID> memberIds) {
         return lock(tx, resourceId, memberIds, true);
@@ -127,11 +157,11 @@ public final class BookingLifecycle {
     }
 
     /** Returns a unit that is free for the slot, reassigning other bookings if needed, or nothing if it is full. */
-    OptionalInt findUnit(BookingLocks locks, UUID resourceId, Slot slot, UUID bookingId) {
+    OptionalInt findUnit(BookingLocks locks, Occupancy current, Slot slot, UUID bookingId) {
         BookingRepository bookings = locks.tx().bookings();
-        Resource resource = locks.resource(resourceId);
+        Resource resource = current.resource();
         Slot needed = resource.rules().withBreak(slot);
-        Occupancy occupancy = bookings.occupancy(resource, needed).without(bookingId);
+        Occupancy occupancy = current.without(bookingId);
         if (occupancy.isBlocked(slot)) {
             return OptionalInt.empty();
         }
@@ -163,7 +193,10 @@ public final class BookingLifecycle {
         Booking booking = event.booking();
         BookingRepository bookings = locks.tx().bookings();
         switch (event) {
-            case BookingEvent.Created created -> bookings.add(created.booking(), locks.resource(booking.resourceId()));
+            case BookingEvent.Created created -> {
+                bookings.add(created.booking(), locks.resource(booking.resourceId()));
+                locks.facts().noteCreated(booking.id());
+            }
             case BookingEvent.Moved moved -> bookings.move(moved.booking(), locks.resource(booking.resourceId()));
             case BookingEvent.StatusChanged changed -> bookings.save(changed.booking());
             case BookingEvent.Erased erased -> bookings.save(erased.booking());
@@ -212,6 +245,15 @@ public final class BookingLifecycle {
                 .findFirst();
     }
 
+    /** Like {@link Seats#objectionToMember}, for several times that a member wants without the help of staff. */
+    @Internal
+    public Eligibility eligibilityOf(Transaction tx, UUID memberId) {
+        List<Booking> ahead = tx.bookings().findAhead(memberId, now());
+        List<Eligibility> rules = listeners.stream().map(listener -> listener.eligibilityOf(tx, memberId)).toList();
+        return (resource, slot) -> Seats.objectionFrom(ahead, Role.MEMBER, resource, slot)
+                .or(() -> rules.stream().flatMap(rule -> rule.objectionTo(resource, slot).stream()).findFirst());
+    }
+
     Instant now() {
         return clock.instant();
     }
@@ -229,7 +271,7 @@ public final class BookingLifecycle {
     Booking decide(BookingLocks locks, Booking booking, BookingState outcome) {
         Instant now = outcome.fixedAt();
         Resource resource = locks.resource(booking.resourceId());
-        List<Booking> dates = new BookingFacts(locks.tx())
+        List<Booking> dates = locks.facts()
                 .requestOf(booking, resource, now).stream()
                         .filter(date -> date.isOverdue(now) == booking.isOverdue(now))
                         .toList();
@@ -239,7 +281,7 @@ public final class BookingLifecycle {
         List<Booking> decided = dates.stream()
                 .map(date -> locks.seats().changeStatusQuietly(locks.lock(date), outcome))
                 .toList();
-        new SeriesEmails(locks.tx()).sendDecision(decided, resource, locks.member(booking.memberId()));
+        new SeriesEmails(locks.facts()).sendDecision(decided, resource, locks.member(booking.memberId()));
         return locks.lock(booking);
     }
 
@@ -290,7 +332,7 @@ public final class BookingLifecycle {
             Booking booking = locks.lock(candidate);
             if (booking.isOverdue(now)) {
                 if (booking.details().offered()) {
-                    StudioRepositories.of(locks.tx()).terms().mark(booking.id(), BookingTerms.Mark.OFFER_EXPIRED);
+                    locks.facts().mark(booking.id(), BookingTerms.Mark.OFFER_EXPIRED);
                 }
                 decide(locks, booking, BookingState.failed(BookingState.Failure.HOLD_EXPIRED, null, now));
             }

@@ -1,11 +1,13 @@
 package dev.bookpost.application.booking;
 
+import dev.bookpost.application.booking.internal.Eligibility;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingDetails;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.outbox.internal.Internal;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,6 +28,12 @@ public interface BookingListener {
     default Optional<Refusal.Code> objectionTo(Transaction tx, UUID memberId, Resource resource, Slot slot) {
         return Optional.empty();
     }
+    /** Like {@link #objectionTo}, for several times of one member. */
+    @Internal
+    default Eligibility eligibilityOf(Transaction tx, UUID memberId) {
+        return (resource, slot) -> objectionTo(tx, memberId, resource, slot);
+    }
+
     /** Returns the members who must also be locked before seats of these resources are freed. */
     default List<UUID> membersToLock(Transaction tx, Set<UUID> resourceIds) {
         return List.of();

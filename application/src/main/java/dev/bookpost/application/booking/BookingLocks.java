@@ -8,11 +8,11 @@ import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.events.internal.StudioEvent;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.studio.StudioRepositories;
-import dev.bookpost.domain.studio.internal.BookingTerms;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,12 +26,13 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * The resources and members that a transaction has locked in order to change bookings. Locks are taken in one order:
- * resources by id, members by id, bookings, outbox.
+ * an idempotency key, resources by id, hours, members by id, bookings, outbox.
  */
 @NullMarked
 public final class BookingLocks {
     private final Transaction tx;
     private final BookingLifecycle lifecycle;
+    private final BookingFacts facts;
     private final Map<UUID, Resource> resources = new HashMap<>();
     private final Map<UUID, Optional<Member>> members = new HashMap<>();
     private final Set<UUID> summarized = new HashSet<>();
@@ -42,6 +43,7 @@ public final class BookingLocks {
     BookingLocks(Transaction tx, BookingLifecycle lifecycle) {
         this.lifecycle = lifecycle;
         this.tx = tx;
+        this.facts = new BookingFacts(tx);
     }
 
     void lockResources(Stream<UUID> ids) {
@@ -50,6 +52,13 @@ public final class BookingLocks {
             tx.resources().lockWithShared(missing).forEach(resource -> resources.put(resource.id(), resource));
         }
         if (!resources.keySet().containsAll(missing)) {
+            throw Refusal.notFound();
+        }
+    }
+
+    void lockResourceDuring(UUID id, Slot slot) {
+        tx.resources().lockDuring(id, slot).forEach(resource -> resources.put(resource.id(), resource));
+        if (!resources.containsKey(id)) {
             throw Refusal.notFound();
         }
     }
@@ -149,15 +158,16 @@ public final class BookingLocks {
     /** Reads the view of a booking whose resource is locked. */
     @Internal
     public BookingView view(Booking booking) {
-        return BookingView.of(
-                tx, new BookingFacts(tx).policy(booking, resource(booking.resourceId())), lifecycle.now());
+        return BookingView.of(facts, booking, resource(booking.resourceId()), lifecycle.now());
     }
 
-    /** A new booking has its resource's terms, which saves it a query. */
+    /** Returns the facts that the steps under these locks share. */
+    @Internal
+    public BookingFacts facts() {
+        return facts;
+    }
+
     ChangePolicy policyAfter(BookingEvent event) {
-        Booking booking = event.booking();
-        return event instanceof BookingEvent.Created
-                ? new ChangePolicy(booking, resource(booking.resourceId()), BookingTerms.NONE)
-                : new BookingFacts(tx).policy(booking, resource(booking.resourceId()));
+        return facts.policy(event.booking(), resource(event.booking().resourceId()));
     }
 }

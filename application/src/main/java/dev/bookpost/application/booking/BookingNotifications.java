@@ -1,7 +1,6 @@
 package dev.bookpost.application.booking;
 
 import dev.bookpost.application.booking.internal.BookingEmails;
-import dev.bookpost.application.booking.internal.BookingFacts;
 import dev.bookpost.application.booking.internal.ConfirmationLinks;
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
@@ -153,7 +152,7 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
     }
 
     private static void send(NewMail email, BookingEvent event, BookingLocks locks) {
-        new BookingEmails(locks.tx()).sendUpdate(email, locks.policyAfter(event), event instanceof BookingEvent.Moved);
+        new BookingEmails(locks.facts()).sendUpdate(email, locks.policyAfter(event), event instanceof BookingEvent.Moved);
     }
 
     private void announce(BookingLocks locks, BookingEvent event, @Nullable Slot movedFrom) {
@@ -162,7 +161,7 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
         Resource resource = locks.resource(booking.resourceId());
         Member member = locks.member(booking.memberId());
         boolean needsAddress =
-                isPending(booking) && waitsForAddress(member) && !new BookingFacts(tx).isVouchedFor(booking);
+                isPending(booking) && waitsForAddress(member) && !locks.facts().isVouchedFor(booking);
         ConfirmationLinks links = new ConfirmationLinks(tx, clock.instant());
         Member recipient = needsAddress ? member.withUnconfirmed(links.addressOf(member)) : member;
         Token confirmation = needsAddress ? links.issue(member, recipient.email()) : null;
@@ -185,7 +184,7 @@ public record BookingNotifications(@Nullable EmailAddress operators, boolean con
                     .find(operators)
                     .map(account -> account.member().locale())
                     .orElseGet(() -> studioLanguage(tx, resource.studio()));
-            new BookingEmails(tx).requestApproval(dates, resource, member, operators, locale);
+            new BookingEmails(locks.facts()).requestApproval(dates, resource, member, operators, locale);
         }
     }
 

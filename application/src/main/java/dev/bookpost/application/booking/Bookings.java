@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.bookpost.application.booking.internal.BookingResult;
 import dev.bookpost.application.booking.internal.BookingView;
+import dev.bookpost.application.booking.internal.Projection;
 import dev.bookpost.application.booking.internal.RequestKeys;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Page;
@@ -23,11 +24,11 @@ import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.text.Typed;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 
 /** Reads bookings, and is the entry point for making, moving and cancelling them. */
 public record Bookings(Transactions transactions, Approvals approvals, Reminders reminders, Clock clock) {
@@ -89,23 +90,23 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
 
     /** @param seen the revision that the booking must still have, or null for any */
     public Booking cancel(Member actor, UUID id, String reason, Integer seen) {
-        return cancelAndView(actor, id, reason, seen, false).booking();
+        return changes().cancel(actor, id, reason, seen, false, false, Projection.BOOKING);
     }
 
     /** Cancels because the member asked for it, for example by phone, so the cancellation deadline applies. */
     public Booking cancelForMember(Member actor, UUID id, String reason, Integer seen) {
-        return cancelAndView(actor, id, reason, seen, true).booking();
+        return changes().cancel(actor, id, reason, seen, true, false, Projection.BOOKING);
     }
 
     @Internal
     public BookingView cancelAndView(Member actor, UUID id, String reason, Integer seen, boolean memberAsked) {
-        return changes().cancel(actor, id, reason, seen, memberAsked, false);
+        return changes().cancel(actor, id, reason, seen, memberAsked, false, Projection.VIEW);
     }
 
     /** Cancels because the member asked for it, and excuses the cancellation if it is late. */
     public Booking cancelForMemberExcused(Member actor, UUID id, String reason) {
         Access.toRunDesk(actor);
-        return changes().cancel(actor, id, reason, null, true, true).booking();
+        return changes().cancel(actor, id, reason, null, true, true, Projection.BOOKING);
     }
 
     /**
@@ -128,12 +129,12 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
      * @param seen the revision that the booking must still have, or null for any
      */
     public Booking reschedule(Member actor, UUID id, Slot slot, BookingWindow window, Integer seen) {
-        return rescheduleAndView(actor, id, slot, window, seen).booking();
+        return changes().reschedule(actor, id, slot, window, seen, Projection.BOOKING);
     }
 
     @Internal
     public BookingView rescheduleAndView(Member actor, UUID id, Slot slot, BookingWindow window, Integer seen) {
-        return changes().reschedule(actor, id, slot, window, seen);
+        return changes().reschedule(actor, id, slot, window, seen, Projection.VIEW);
     }
 
     private NewBookings newBookings() {
@@ -192,10 +193,9 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
     }
 
     private static List<Visit> toVisits(Transaction tx, List<Booking> bookings, Member member) {
-        Map<UUID, Resource> resources = new HashMap<>();
+        Function<UUID, Resource> resources = tx.resources().getAll(bookings.stream().map(Booking::resourceId));
         return bookings.stream()
-                .map(booking -> new Visit(
-                        booking, resources.computeIfAbsent(booking.resourceId(), tx.resources()::get), member))
+                .map(booking -> new Visit(booking, resources.apply(booking.resourceId()), member))
                 .toList();
     }
 
@@ -205,11 +205,12 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
             Access.toRead(reader);
         }
         return transactions.call(tx -> {
-            Map<UUID, Resource> resources = new HashMap<>();
-            return tx.bookings().withMembers(filter).entrySet().stream()
+            Map<Booking, Member> found = tx.bookings().withMembers(filter);
+            Function<UUID, Resource> resources = tx.resources().getAll(found.keySet().stream().map(Booking::resourceId));
+            return found.entrySet().stream()
                     .map(booked -> new Visit(
                             booked.getKey(),
-                            resources.computeIfAbsent(booked.getKey().resourceId(), tx.resources()::get),
+                            resources.apply(booked.getKey().resourceId()),
                             booked.getValue()))
                     .toList();
         });

@@ -11,9 +11,12 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /** Searches for free times, skipping long closures. It needs no lock. */
@@ -21,9 +24,35 @@ record FreeTimes(Transaction tx, Resource resource, Instant now) {
 
     private static final int MOST_ALTERNATIVES = 5;
 
-    /** The first free time of the shortest length within a month of open days. */
-    Optional<FreeSlot> first() {
-        return freeOn(resource.rules().daysToSearch(now, 31, now), resource.rules().shortestLength()).findFirst();
+    /** Finds each resource's first free time of the shortest length within a month of open days. */
+    static Map<UUID, FreeSlot> firstOfEach(Transaction tx, List<Resource> resources, Instant now) {
+        Map<UUID, FreeSlot> first = new HashMap<>();
+        // Most resources are free soon, which spares reading a month of their bookings.
+        Slot soon = Slot.of(now, Duration.ofDays(3));
+        for (Occupancy known : tx.bookings().occupancies(resources, soon)) {
+            known.firstFreeWithin(soon).ifPresent(free -> first.put(known.resource().id(), free));
+        }
+        List<Resource> rest = resources.stream().filter(resource -> !first.containsKey(resource.id())).toList();
+        Optional<Instant> end = rest.stream()
+                .flatMap(resource -> nextMonth(resource, now).reversed().stream()
+                        .limit(1)
+                        .map(last -> resource.rules().days(last, last.plusDays(1)).end()))
+                .max(Comparator.naturalOrder());
+        if (end.isEmpty()) {
+            return first;
+        }
+        for (Occupancy known : tx.bookings().occupancies(rest, new Slot(now, end.get()))) {
+            int minutes = known.resource().rules().shortestLength();
+            nextMonth(known.resource(), now).stream()
+                    .flatMap(day -> known.freeOn(day, day.plusDays(1), minutes, now).stream())
+                    .findFirst()
+                    .ifPresent(free -> first.put(known.resource().id(), free));
+        }
+        return first;
+    }
+
+    private static List<LocalDate> nextMonth(Resource resource, Instant now) {
+        return resource.rules().daysToSearch(now, 31, now);
     }
 
     /** From the day before to a week after. */

@@ -2,11 +2,11 @@ package dev.bookpost.application.booking;
 
 import dev.bookpost.application.booking.Bookings.Wish;
 import dev.bookpost.application.booking.internal.BookingResult;
-import dev.bookpost.application.booking.internal.BookingView;
 import dev.bookpost.application.booking.internal.RequestKeys;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
+import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingState;
@@ -15,7 +15,6 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.pass.Pass;
 import dev.bookpost.domain.studio.StudioRepositories;
-import dev.bookpost.domain.studio.internal.ChangePolicy;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -49,9 +48,7 @@ record NewBookings(Transactions transactions, Approvals approvals, Clock clock) 
     private BookingResult book(
             UUID callerId, Member actor, Wish wish, BookingWindow window, UUID id, String note, boolean singleVisit) {
         return checks().takeTime(wish.slot(), tx -> {
-            // Request keys belong to the caller, whose lock makes requests with the same key take turns.
-            UUID keyOwner = wish.requestKey() == null ? wish.memberId() : callerId;
-            BookingLocks locks = lifecycle().lockToBook(tx, wish.resourceId(), List.of(wish.memberId(), keyOwner));
+            BookingLocks locks = lock(tx, callerId, wish, id);
             Resource resource = TimeChecks.asOffered(locks.resource(wish.resourceId()), actor, window);
             int request = Objects.hash(
                     wish.resourceId(),
@@ -85,14 +82,16 @@ record NewBookings(Transactions transactions, Approvals approvals, Clock clock) 
                         .passes()
                         .add(new Pass(UUID.randomUUID(), member.id(), 1, 1, null, null, List.of(), false));
             }
-            return add(locks, booking, wish.confirm());
+            Booking added = lifecycle().apply(locks, new BookingEvent.Created(booking, wish.confirm()));
+return new BookingResult(locks.view(added), false);
         });
     }
 
-    private BookingResult add(BookingLocks locks, Booking wanted, boolean confirm) {
-        Booking booking = lifecycle().apply(locks, new BookingEvent.Created(wanted, confirm));
-        ChangePolicy policy = locks.policyAfter(new BookingEvent.Created(booking, confirm));
-        return new BookingResult(BookingView.of(locks.tx(), policy, clock.instant()), false);
+    /** Requests with the same key take turns. In a store that cannot lock the key, they lock the account that owns it. */
+    private BookingLocks lock(Transaction tx, UUID callerId, Wish wish, UUID id) {
+        boolean needsOwner = wish.requestKey() != null && !tx.bookings().lockId(id);
+        List<UUID> memberIds = needsOwner ? List.of(wish.memberId(), callerId) : List.of(wish.memberId());
+        return lifecycle().lockToBookAt(tx, wish.resourceId(), wish.slot(), memberIds);
     }
 
     private TimeChecks checks() {

@@ -14,7 +14,6 @@ import dev.bookpost.domain.member.Token;
 import dev.bookpost.domain.member.Token.Purpose;
 import dev.bookpost.domain.outbox.MailState;
 import dev.bookpost.domain.outbox.NewMail;
-import dev.bookpost.domain.studio.internal.ChangePolicy;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +34,7 @@ public record Reminders(Clock clock) implements BookingListener {
             Resource resource = locks.resource(booking.resourceId());
             Member member = locks.member(booking.memberId());
             if (isWanted(booking, resource, member) && isDueLater(booking, resource)) {
-                enqueue(locks.tx(), locks.policyAfter(event), member);
+                enqueue(locks.facts(), booking, resource, member);
             }
         }
     }
@@ -93,7 +92,7 @@ public record Reminders(Clock clock) implements BookingListener {
         }
         boolean wasWaiting = tx.outbox().withdrawWaiting(BookingMails.REMINDER, bookingId) > 0;
         if (wasWaiting || isDueLater(booking, resource) && !wasReminded(tx, bookingId)) {
-            enqueue(tx, new BookingFacts(tx).policy(booking, resource), lockedMember);
+            enqueue(new BookingFacts(tx), booking, resource, lockedMember);
         }
     }
 
@@ -113,10 +112,10 @@ public record Reminders(Clock clock) implements BookingListener {
         return booking.slot().start().minus(resource.reminderLead()).isAfter(clock.instant());
     }
 
-    private void enqueue(Transaction tx, ChangePolicy policy, Member member) {
-        Token unsubscribe = tx.members().issue(member, Purpose.UNSUBSCRIBE, null, clock.instant());
-        NewMail reminder = BookingMails.reminder(policy.booking(), policy.resource(), member, unsubscribe);
-        new BookingEmails(tx).sendReminder(reminder, policy);
+    private void enqueue(BookingFacts facts, Booking booking, Resource resource, Member member) {
+        Token unsubscribe = facts.tx().members().issue(member, Purpose.UNSUBSCRIBE, null, clock.instant());
+        NewMail reminder = BookingMails.reminder(booking, resource, member, unsubscribe);
+        new BookingEmails(facts).sendReminder(reminder, facts.policy(booking, resource));
     }
 
     Filter upcoming(UUID resourceId, UUID memberId) {

@@ -24,6 +24,7 @@ import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.booking.TimeRules;
 import dev.bookpost.domain.events.internal.StudioEvent;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.text.Typed;
 import java.nio.charset.StandardCharsets;
@@ -187,6 +188,14 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
         return transactions.call(tx -> tx.resources().get(id));
     }
 
+    /** Returns existing resources, in the order of their ids in the list. */
+    @Internal
+    public List<Resource> getAll(List<UUID> ids) {
+        return ids.isEmpty()
+                ? List.of()
+                : transactions.call(tx -> ids.stream().map(tx.resources().getAll(ids.stream())).toList());
+    }
+
     private static List<Object> told(Studio studio) {
         return List.of(studio.name(), studio.address(), studio.phone());
     }
@@ -290,13 +299,11 @@ public record Resources(Transactions transactions, Reminders reminders, Clock cl
 
     public List<Offer> offers() {
         Instant now = clock.instant();
-        Slot soon = Slot.of(now, Duration.ofDays(3));
         return transactions.call(tx -> {
-            // One query answers for most resources. Only those with nothing free soon need one of their own.
             List<Resource> resources = tx.resources().list(false, EVERYTHING).items();
-            return tx.bookings().occupancies(resources, soon).stream()
-                    .map(known -> new Offer(known.resource(),
-                            known.firstFreeWithin(soon).or(new FreeTimes(tx, known.resource(), now)::first)))
+            Map<UUID, FreeSlot> first = FreeTimes.firstOfEach(tx, resources, now);
+            return resources.stream()
+                    .map(resource -> new Offer(resource, Optional.ofNullable(first.get(resource.id()))))
                     .toList();
         });
     }

@@ -11,7 +11,8 @@ import dev.bookpost.domain.booking.Occupancy;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.studio.StudioRepositories;
+import dev.bookpost.domain.member.Role;
+import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.studio.internal.BookingTerms;
 import java.time.Instant;
 import java.util.Collections;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -38,35 +40,50 @@ public final class Seats {
     }
     /** Returns the first rule that the request breaks. {@code SLOT_TAKEN} means that it breaks no other. */
     public Optional<Code> objectionTo(SeatRequest request) {
-        Resource resource =
-                TimeChecks.asOffered(locks.resource(request.resourceId()), request.actor(), request.window());
+        return objectionTo(request, locks.resource(request.resourceId()), () -> isFree(request.resourceId(), request.slot()));
+    }
+
+    /** Like {@link #objectionTo(SeatRequest)}, with an {@link #occupancy} that the caller has read. It only reads, so it needs no lock. */
+    @Internal
+    public Optional<Code> objectionTo(SeatRequest request, Occupancy occupancy) {
+        return objectionTo(request, occupancy.resource(), () -> occupancy.isFree(request.slot()));
+    }
+
+    private Optional<Code> objectionTo(SeatRequest request, Resource stored, BooleanSupplier isFree) {
+        Resource resource = TimeChecks.asOffered(stored, request.actor(), request.window());
         if (resource.archived()) {
             return Optional.of(Code.WRONG_STATE);
         }
         return resource.rules()
                 .objectionTo(request.slot(), lifecycle.now(), request.window())
                 .or(() -> objectionToMember(locks.tx(), lifecycle, request, resource))
-                .or(() -> isFree(resource.id(), request.slot()) ? Optional.empty() : Optional.of(Code.SLOT_TAKEN));
+                .or(() -> isFree.getAsBoolean() ? Optional.empty() : Optional.of(Code.SLOT_TAKEN));
     }
 
     /** Returns why this member could not take a free seat. It only reads, so it needs no lock. */
     public static Optional<Code> objectionToMember(
             Transaction tx, BookingLifecycle lifecycle, SeatRequest request, Resource resource) {
         List<Booking> ahead = tx.bookings().findAhead(request.memberId(), lifecycle.now());
-        if (ahead.stream().anyMatch(booking -> booking.slot().overlaps(request.slot()))) {
+        return objectionFrom(ahead, request.actor().role(), resource, request.slot())
+                .or(() -> lifecycle.objectionTo(tx, request.memberId(), resource, request.slot()));
+    }
+
+    /** Returns why a member's upcoming bookings rule out another one. */
+    static Optional<Code> objectionFrom(List<Booking> ahead, Role actor, Resource resource, Slot slot) {
+        if (ahead.stream().anyMatch(booking -> booking.slot().overlaps(slot))) {
             return Optional.of(Code.ALREADY_BOOKED);
         }
-        if (!request.actor().role().runsDesk() && Approvals.isAtLimit(ahead, resource)) {
-            return Optional.of(Code.TOO_MANY_BOOKINGS);
-        }
-        return lifecycle.objectionTo(tx, request.memberId(), resource, request.slot());
+        return !actor.runsDesk() && Approvals.isAtLimit(ahead, resource) ? Optional.of(Code.TOO_MANY_BOOKINGS) : Optional.empty();
     }
     /** Whether there is a seat, and the teacher and room are available. */
     public boolean isFree(UUID resourceId, Slot slot) {
-        Resource resource = locks.resource(resourceId);
-        Occupancy occupancy =
-                locks.tx().bookings().occupancy(resource, resource.rules().withBreak(slot));
-        return occupancy.fits(slot) && !occupancy.isBlocked(slot);
+        return occupancy(resourceId, slot).isFree(slot);
+    }
+
+    /** Reads what is taken at a time, for checking and then taking one seat. Any change to a booking makes it out of date. */
+    @Internal
+    public Occupancy occupancy(UUID resourceId, Slot slot) {
+        return locks.facts().occupancy(locks.resource(resourceId), slot);
     }
     /** Returns the confirmed state, or a pending one if this actor needs the studio's approval. */
     public BookingState initialState(Member actor, UUID resourceId, Slot slot) {
@@ -76,20 +93,30 @@ public final class Seats {
     }
     /** Books a request that passed {@link #objectionTo}. The caller emails the member. */
     public Booking take(SeatRequest request, String note, BookingState state, BookingDetails details) {
-        return lifecycle.apply(locks, new BookingEvent.Created(newBooking(request, note, state, details), false));
+        return take(request, occupancy(request.resourceId(), request.slot()), note, state, details);
+    }
+
+    @Internal
+    public Booking take(SeatRequest request, Occupancy occupancy, String note, BookingState state, BookingDetails details) {
+        return lifecycle.apply(locks, new BookingEvent.Created(newBooking(request, occupancy, note, state, details), false));
     }
 
     /** Books a request that passed {@link #objectionTo}, and tells the member that it came from the waitlist. */
     public Booking takeFromWaitlist(SeatRequest request, String note) {
-        BookingState state = initialState(request.actor(), request.resourceId(), request.slot());
-        return lifecycle.apply(
-                locks, new BookingEvent.Created(newBooking(request, note, state, BookingDetails.NONE), true, true));
+        return takeFromWaitlist(request, occupancy(request.resourceId(), request.slot()), note);
     }
 
-    private Booking newBooking(SeatRequest request, String note, BookingState state, BookingDetails details) {
+    @Internal
+    public Booking takeFromWaitlist(SeatRequest request, Occupancy occupancy, String note) {
+        BookingState state = initialState(request.actor(), request.resourceId(), request.slot());
+        return lifecycle.apply(
+                locks, new BookingEvent.Created(newBooking(request, occupancy, note, state, BookingDetails.NONE), true, true));
+    }
+
+    private Booking newBooking(SeatRequest request, Occupancy occupancy, String note, BookingState state, BookingDetails details) {
         UUID id = UUID.randomUUID();
         int unit = lifecycle
-                .findUnit(locks, request.resourceId(), request.slot(), id)
+                .findUnit(locks, occupancy, request.slot(), id)
                 .orElseThrow();
         return new Booking(
                 id,
@@ -137,7 +164,7 @@ public final class Seats {
      */
     public Optional<Booking> moveQuietly(Booking booking, Slot slot) {
         Instant now = lifecycle.now();
-        OptionalInt unit = lifecycle.findUnit(locks, booking.resourceId(), slot, booking.id());
+        OptionalInt unit = lifecycle.findUnit(locks, occupancy(booking.resourceId(), slot), slot, booking.id());
         if (unit.isEmpty()) {
             return Optional.empty();
         }
@@ -145,7 +172,7 @@ public final class Seats {
         BookingState state = holdUntil == null
                 ? BookingState.confirmed(now)
                 : BookingState.pending(Collections.min(List.of(holdUntil, slot.start())), now);
-        StudioRepositories.of(locks.tx()).terms().mark(booking.id(), BookingTerms.Mark.MOVED_BY_STUDIO);
+        locks.facts().mark(booking.id(), BookingTerms.Mark.MOVED_BY_STUDIO);
         locks.summarizeMove(booking.id());
         return Optional.of(
                 lifecycle.apply(locks, new BookingEvent.Moved(booking, booking.movedTo(unit.getAsInt(), slot, state))));

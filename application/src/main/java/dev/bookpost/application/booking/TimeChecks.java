@@ -22,7 +22,7 @@ record TimeChecks(Transactions transactions, BookingLifecycle lifecycle, Clock c
 
     <T> T takeTime(Slot slot, Function<Transaction, T> work) {
         try {
-            return transactions.call(work);
+            return transactions.callAsWriter(work);
         } catch (TimeUnavailable unavailable) {
             throw unavailable.withAlternatives(transactions, slot, clock.instant());
         }
@@ -49,7 +49,7 @@ record TimeChecks(Transactions transactions, BookingLifecycle lifecycle, Clock c
 
     /** Staff can also give away the seat of a no-show. */
     int unitFor(BookingLocks locks, Member actor, Resource resource, Slot slot, UUID bookingId) {
-        OptionalInt unit = lifecycle.findUnit(locks, resource.id(), slot, bookingId);
+        OptionalInt unit = lifecycle.findUnit(locks, locks.facts().occupancy(resource, slot), slot, bookingId);
         if (unit.isEmpty() && actor.role().runsDesk()) {
             unit = new NoShows(locks.tx(), clock.instant()).findUnit(resource, slot, bookingId);
         }

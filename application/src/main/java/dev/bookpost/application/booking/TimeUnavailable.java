@@ -20,6 +20,6 @@ final class TimeUnavailable extends RuntimeException {
     }
 
     Refusal withAlternatives(Transactions transactions, Slot wanted, Instant now) {
-        return new Refusal(code, transactions.call(tx -> new FreeTimes(tx, resource, now).nearest(wanted)));
+        return new Refusal(code, transactions.callAsWriter(tx -> new FreeTimes(tx, resource, now).nearest(wanted)));
     }
 }

@@ -5,14 +5,12 @@ import dev.bookpost.application.booking.BookingListener;
 import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.BookingNotifications;
 import dev.bookpost.application.booking.internal.BookingEmails;
-import dev.bookpost.application.booking.internal.BookingFacts;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingState.Status;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.notice.Notice;
 import dev.bookpost.domain.notice.NotificationTopic;
-import dev.bookpost.domain.studio.StudioRepositories;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
@@ -27,7 +25,7 @@ public record StaffNotifications(BookingNotifications standard) implements Booki
             if (booking.details().movedLate() && !moved.before().details().movedLate()) {
                 send(NotificationTopic.LATE_CANCELLATIONS, Notice.STAFF_LATE_MOVE, moved.before(), locks);
             }
-        } else if (booking.state().status() == Status.CONFIRMED && !continuesSeries(booking, locks)) {
+        } else if (booking.state().status() == Status.CONFIRMED && !subscribers(NotificationTopic.BOOKINGS, locks).isEmpty() && !continuesSeries(booking, locks)) {
             send(NotificationTopic.BOOKINGS, Notice.STAFF_BOOKING, booking, locks);
         } else if (booking.details().cancelledLate() && !booking.details().waived()) {
             send(NotificationTopic.LATE_CANCELLATIONS, Notice.STAFF_LATE_CANCELLATION, booking, locks);
@@ -66,18 +64,18 @@ public record StaffNotifications(BookingNotifications standard) implements Booki
     private void requestApproval(List<Booking> dates, BookingLocks locks) {
         Booking booking = dates.getFirst();
         Member member = locks.member(booking.memberId());
-        if (standard.waitsForAddress(member) && !new BookingFacts(locks.tx()).isVouchedFor(booking)) {
+        if (standard.waitsForAddress(member) && !locks.facts().isVouchedFor(booking)) {
             return;
         }
         Resource resource = locks.resource(booking.resourceId());
         for (Member staff : subscribers(NotificationTopic.APPROVAL_REQUESTS, locks)) {
             if (!staff.email().equals(standard.operators())) {
-                new BookingEmails(locks.tx()).requestApproval(dates, resource, member, staff.email(), staff.locale());
+                new BookingEmails(locks.facts()).requestApproval(dates, resource, member, staff.email(), staff.locale());
             }
         }
     }
 
     private static List<Member> subscribers(NotificationTopic topic, BookingLocks locks) {
-        return StudioRepositories.of(locks.tx()).subscriptions().subscribers(topic);
+        return locks.facts().subscribers(topic);
     }
 }

@@ -4,6 +4,7 @@ import dev.bookpost.application.booking.BookingEvent;
 import dev.bookpost.application.booking.BookingListener;
 import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.internal.BookingFacts;
+import dev.bookpost.application.booking.internal.Eligibility;
 import dev.bookpost.application.booking.internal.PassExtension;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
@@ -13,9 +14,11 @@ import dev.bookpost.domain.booking.BookingDetails;
 import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.pass.Pass;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.BookingTerms;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -46,7 +49,7 @@ public record PassCharges() implements BookingListener {
     private static BookingDetails charge(Booking booking, Resource resource, boolean moved, BookingLocks locks) {
         BookingDetails details = booking.details();
         Optional<Booking> paid =
-                new BookingFacts(locks.tx()).lateCancellation(booking.memberId(), resource, booking.slot());
+                locks.facts().lateCancellation(booking.memberId(), resource, booking.slot());
         if (paid.isPresent()) {
             locks.seats().retake(locks.lock(paid.get()), booking.id());
             BookingDetails charged = details.withPass(paid.get().details().passId());
@@ -54,9 +57,7 @@ public record PassCharges() implements BookingListener {
         }
         if (moved
                 && details.passId() != null
-                && StudioRepositories.of(locks.tx())
-                        .terms()
-                        .find(booking.id())
+                && locks.facts().terms(booking.id())
                         .has(BookingTerms.Mark.MOVED_BY_STUDIO)) {
             return details; // it stays on its pass, even past the last day
         }
@@ -71,7 +72,7 @@ public record PassCharges() implements BookingListener {
     public void on(BookingEvent event, BookingLocks locks) {
         Booking booking = event.booking();
         if (locks.isRetaken(booking.id()) && booking.state().isLive()) {
-            StudioRepositories.of(locks.tx()).terms().mark(booking.id(), BookingTerms.Mark.RETAKEN);
+            locks.facts().mark(booking.id(), BookingTerms.Mark.RETAKEN);
         }
         if (event instanceof BookingEvent.StatusChanged changed
                 && !booking.state().isLive()
@@ -87,7 +88,7 @@ public record PassCharges() implements BookingListener {
         BookingState state = changed.booking().state();
         return state.cancelledBy() == BookingState.Actor.OPERATOR
                 || (state.failure() != null && !waitedForMember(changed, resource, locks))
-                || new BookingFacts(locks.tx())
+                || locks.facts()
                         .policy(changed.booking(), resource)
                         .isChangedByStudio();
     }
@@ -102,9 +103,17 @@ public record PassCharges() implements BookingListener {
 
     @Override
     public Optional<Code> objectionTo(Transaction tx, UUID memberId, Resource resource, Slot slot) {
-        boolean missing = resource.requirements().pass()
-                && new BookingFacts(tx).usablePass(memberId, resource, slot).isEmpty();
-        return missing ? Optional.of(Code.PASS_REQUIRED) : Optional.empty();
+        return resource.requirements().pass() ? eligibilityOf(tx, memberId).objectionTo(resource, slot) : Optional.empty();
+    }
+
+    @Internal
+    @Override
+    public Eligibility eligibilityOf(Transaction tx, UUID memberId) {
+        List<Pass> passes = StudioRepositories.of(tx).passes().of(memberId);
+        return (resource, slot) -> {
+            boolean missing = resource.requirements().pass() && new BookingFacts(tx).usablePass(passes, resource, slot).isEmpty();
+            return missing ? Optional.of(Code.PASS_REQUIRED) : Optional.empty();
+        };
     }
 
     private static Stream<Pass> covering(Transaction tx, UUID memberId, Resource resource, Slot slot) {

@@ -16,12 +16,14 @@ import dev.bookpost.application.waitlist.WaitlistPriority;
 import dev.bookpost.domain.Faults;
 import dev.bookpost.domain.Refusal;
 import dev.bookpost.domain.Refusal.Code;
+import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.Transactions;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingDetails;
 import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.booking.BookingState.Status;
 import dev.bookpost.domain.booking.BookingWindow;
+import dev.bookpost.domain.booking.Occupancy;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.TimeRules;
@@ -37,6 +39,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -60,19 +63,19 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
         new Faults()
                 .unless(weeks >= 1 && weeks <= MAX_WEEKS, "weeks", "fault.weeks|" + MAX_WEEKS)
                 .refuse();
-        return transactions.call(tx -> {
-            BookingLocks locks = approvals.lifecycle().lockToBook(tx, first.resourceId(), List.of(first.memberId()));
+        return transactions.callAsWriter(tx -> {
+BookingLocks locks = approvals.lifecycle().lockToBook(tx, first.resourceId(), List.of(first.memberId()));
             BookedSeries series = bookAvailable(locks, first, weeks);
             if (series.bookings().isEmpty()
                     || (!skipConflicts && !series.skipped().isEmpty())) {
                 throw new SeriesConflicts(series.skipped());
             }
-            new SeriesEmails(tx)
+            new SeriesEmails(locks.facts())
                     .send(series.bookings(), locks.resource(first.resourceId()), locks.member(first.memberId()), false);
             if (series.bookings().getFirst().state().status() == Status.PENDING) {
                 locks.seats().requestApproval(series.bookings());
             }
-            return new SeriesResult(series, BookingView.read(tx, series.bookings(), clock.instant()));
+            return new SeriesResult(series, series.bookings().stream().map(locks::view).toList());
         });
     }
 
@@ -100,13 +103,14 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
             Slot slot = rules.repeatAt(start.toInstant(), first.slot());
             SeatRequest request = new SeatRequest(first.actor(), member.id(), first.resourceId(), slot, first.window());
             boolean skippedByClockChange = !start.toLocalTime().equals(firstStart.toLocalTime());
-            Optional<Code> objection =
-                    skippedByClockChange ? Optional.of(Code.OFF_GRID) : WaitlistPriority.objectionTo(locks, request);
+            Occupancy occupancy = seats.occupancy(first.resourceId(), slot);
+Optional<Code> objection =
+                    skippedByClockChange ? Optional.of(Code.OFF_GRID) : WaitlistPriority.objectionTo(locks, request, occupancy);
             if (objection.isPresent()) {
                 conflicts.add(new Conflict(start.toLocalDate(), slot, objection.get()));
             } else {
                 BookingState state = seats.initialState(first.actor(), first.resourceId(), slot);
-                booked.add(seats.take(request, "", state, BookingDetails.ofSeries(id)));
+                booked.add(seats.take(request, occupancy, "", state, BookingDetails.ofSeries(id)));
             }
         }
         return new BookedSeries(id, booked, conflicts);
@@ -116,35 +120,31 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
      * cancels, or asked staff to.
      */
     public List<Booking> cancelFrom(Member actor, UUID bookingId, @Nullable String typedReason, boolean memberAsked) {
-        return bookingsOf(cancelFromAndView(actor, bookingId, typedReason, memberAsked));
+        return cancelFrom(actor, bookingId, typedReason, memberAsked, false, (tx, dates) -> List.copyOf(dates));
     }
 
     @Internal
     public List<BookingView> cancelFromAndView(
             Member actor, UUID bookingId, @Nullable String typedReason, boolean memberAsked) {
-        return cancelFrom(actor, bookingId, typedReason, memberAsked, false);
+        return cancelFrom(actor, bookingId, typedReason, memberAsked, false, (tx, dates) -> BookingView.read(tx, dates, clock.instant()));
     }
 
     /** Like {@link #cancelFrom} at the member's request, but excuses the dates that are late. */
     public List<Booking> cancelFromExcused(Member actor, UUID bookingId, @Nullable String typedReason) {
         Access.toRunDesk(actor);
-        return bookingsOf(cancelFrom(actor, bookingId, typedReason, true, true));
-    }
+        return cancelFrom(actor, bookingId, typedReason, true, true, (tx, dates) -> List.copyOf(dates));
+}
 
-    private static List<Booking> bookingsOf(List<BookingView> views) {
-        return views.stream().map(BookingView::booking).toList();
-    }
-
-    private List<BookingView> cancelFrom(
-            Member actor, UUID bookingId, @Nullable String typedReason, boolean memberAsked, boolean excused) {
+private <R> R cancelFrom(
+            Member actor, UUID bookingId, @Nullable String typedReason, boolean memberAsked, boolean excused, BiFunction<Transaction, List<Booking>, R> result) {
         Access.toBook(actor, actor.id());
         String reason = Bookings.cleanReason(typedReason);
-        return transactions.call(tx -> {
-            Booking found = Bookings.visible(tx, actor, bookingId);
+        return transactions.callAsWriter(tx -> {
+Booking found = Bookings.visible(tx, actor, bookingId);
             BookingLocks locks = approvals.lifecycle().lockFor(tx, List.of(found));
             Resource resource = locks.resource(found.resourceId());
             Cancellation cancellation =
-                    Cancellation.by(tx, actor, found, memberAsked, excused, reason, clock.instant());
+                    Cancellation.by(locks.facts(), actor, found, memberAsked, excused, reason, clock.instant());
             List<Booking> dates = datesFrom(locks, locks.lock(found));
             // Only a date's own email removes its own calendar invitation.
             Set<UUID> separate = StudioRepositories.of(tx)
@@ -159,9 +159,9 @@ public record WeeklySeries(Transactions transactions, Approvals approvals, Clock
                                 : locks.seats().changeStatusQuietly(prepared, cancellation.state()));
             }
             if (!cancelled.isEmpty()) {
-                new SeriesEmails(tx).send(cancelled, resource, locks.member(found.memberId()), cancellation.byDesk());
+                new SeriesEmails(locks.facts()).send(cancelled, resource, locks.member(found.memberId()), cancellation.byDesk());
             }
-            return BookingView.read(tx, cancelled, clock.instant());
+            return result.apply(tx, cancelled);
         });
     }
 

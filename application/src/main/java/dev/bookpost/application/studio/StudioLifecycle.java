@@ -28,7 +28,6 @@ public final class StudioLifecycle {
                         notifications,
                         reminders,
                         new StaffNotifications(notifications),
-                        new WaitlistPromotion(clock)),
-                clock);
+                        new WaitlistPromotion(clock)), clock).withHourLocks();
     }
 }

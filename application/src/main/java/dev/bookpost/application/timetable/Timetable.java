@@ -36,6 +36,7 @@ import java.time.LocalDate;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -163,13 +164,7 @@ public record Timetable(Transactions transactions, BookingLifecycle lifecycle, C
     public List<OffScheduleTime> offScheduleTimes(Member reader, Slot period) {
         Access.toRead(reader);
         Instant now = clock.instant();
-        return transactions.call(tx -> tx.resources().all().stream()
-                .flatMap(resource -> tx
-                        .bookings()
-                        .countLiveByTime(new Filter(null, resource.id(), null, period.start(), period.end()))
-                        .entrySet()
-                        .stream()
-                        .map(time -> new OffScheduleTime(resource, time.getKey(), time.getValue())))
+        return transactions.call(tx -> bookedTimes(tx, period)
                 .filter(time -> time.slot().start().isAfter(now))
                 .filter(time -> time.resource()
                                 .rules()
@@ -178,6 +173,13 @@ public record Timetable(Transactions transactions, BookingLifecycle lifecycle, C
                         || time.resource().isCalledOff(time.slot()))
                 .sorted(Comparator.comparing(time -> time.slot().start()))
                 .toList());
+    }
+
+    private static Stream<OffScheduleTime> bookedTimes(Transaction tx, Slot period) {
+        Map<UUID, Map<Slot, Integer>> booked = tx.bookings().countLiveByResource(new Filter(null, null, null, period.start(), period.end()));
+        return tx.resources().all().stream()
+                .flatMap(resource -> booked.getOrDefault(resource.id(), Map.of()).entrySet().stream()
+                        .map(time -> new OffScheduleTime(resource, time.getKey(), time.getValue())));
     }
 
     /** Sets the teacher of one date and emails the booked members. A blank name restores the regular teacher. */

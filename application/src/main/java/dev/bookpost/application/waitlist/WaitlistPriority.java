@@ -13,13 +13,16 @@ import dev.bookpost.domain.booking.Overlaps;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.outbox.internal.Internal;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.waitlist.WaitlistEntry;
 import dev.bookpost.domain.waitlist.WaitlistRepository;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -38,12 +41,11 @@ public record WaitlistPriority() implements BookingListener {
         if (takesSeat) {
             WantedSeat seat = new WantedSeat(
                     booking.id(), booking.memberId(), locks.resource(booking.resourceId()), booking.slot());
-            List<WaitlistEntry> entries = overlapping(locks, seat);
+            List<Waiting> entries = overlapping(locks, seat);
             if (isReserved(locks, seat, entries)) {
                 throw Refusal.because(Code.SLOT_TAKEN, "fault.waitlist.reserved");
             }
-            entries.stream()
-                    .filter(seat::fulfils)
+            entries.stream().map(Waiting::entry).filter(seat::fulfils)
                     .forEach(entry -> waitlist(locks).remove(entry.id()));
         }
         return booking.details();
@@ -57,13 +59,25 @@ public record WaitlistPriority() implements BookingListener {
 
     /** Like {@link Seats#objectionTo}, but a seat that is reserved for the waitlist counts as taken. */
     public static Optional<Code> objectionTo(BookingLocks locks, Seats.SeatRequest request) {
-        WantedSeat seat =
-                new WantedSeat(null, request.memberId(), locks.resource(request.resourceId()), request.slot());
-        return locks.seats()
-                .objectionTo(request)
-                .or(() -> isReserved(locks, seat, overlapping(locks, seat))
-                        ? Optional.of(Code.SLOT_TAKEN)
-                        : Optional.empty());
+        return locks.seats().objectionTo(request).or(() -> objectionIfReserved(locks, request));
+    }
+
+    /** Like {@link #objectionTo(BookingLocks, Seats.SeatRequest)}, with an occupancy that the caller has read. */
+    @Internal
+    public static Optional<Code> objectionTo(BookingLocks locks, Seats.SeatRequest request, Occupancy occupancy) {
+        return locks.seats().objectionTo(request, occupancy).or(() -> objectionIfReserved(locks, request));
+    }
+
+    private static Optional<Code> objectionIfReserved(BookingLocks locks, Seats.SeatRequest request) {
+        WantedSeat seat = new WantedSeat(null, request.memberId(), locks.resource(request.resourceId()), request.slot());
+        return isReserved(locks, seat, overlapping(locks, seat)) ? Optional.of(Code.SLOT_TAKEN) : Optional.empty();
+    }
+
+    /** An entry with its resource, which a new booking of another resource has not locked. */
+    private record Waiting(WaitlistEntry entry, Resource resource) {
+        Slot period() {
+            return resource.rules().withBreak(entry.slot());
+        }
     }
 
     /** The seat that a member is about to take. */
@@ -79,34 +93,35 @@ public record WaitlistPriority() implements BookingListener {
         }
     }
 
-    private static List<WaitlistEntry> overlapping(BookingLocks locks, WantedSeat seat) {
-        if (!waitlist(locks).isAnyoneWaiting(locks.resourceIds())) {
-            return List.of();
-        }
-        return waitlist(locks).ofResources(locks.resourceIds()).stream()
-                .filter(entry -> period(locks, entry).overlaps(seat.period()))
+    private static List<Waiting> overlapping(BookingLocks locks, WantedSeat seat) {
+        Set<UUID> locked = locks.resourceIds();
+        List<WaitlistEntry> entries = waitlist(locks).competingWith(seat.resource(), seat.period(), locked);
+        Function<UUID, Resource> unlocked = locks.tx().resources().getAll(entries.stream().map(WaitlistEntry::resourceId).filter(id -> !locked.contains(id)));
+        return entries.stream()
+                .map(entry -> new Waiting(entry, locked.contains(entry.resourceId()) ? locks.resource(entry.resourceId()) : unlocked.apply(entry.resourceId())))
+                .filter(waiting -> waiting.period().overlaps(seat.period()))
                 .toList();
     }
 
-    private static boolean isReserved(BookingLocks locks, WantedSeat seat, List<WaitlistEntry> entries) {
-        List<WaitlistEntry> ahead =
-                entries.stream().takeWhile(entry -> !seat.fulfils(entry)).toList();
+    private static boolean isReserved(BookingLocks locks, WantedSeat seat, List<Waiting> entries) {
+        List<Waiting> ahead =
+                entries.stream().takeWhile(waiting -> !seat.fulfils(waiting.entry())).toList();
         if (ahead.isEmpty()) {
             return false;
         }
         Occupancy occupancy =
-                locks.tx().bookings().occupancy(seat.resource(), seat.period()).without(seat.bookingId());
+                locks.facts().occupancy(seat.resource(), seat.slot()).without(seat.bookingId());
         List<Slot> taken = new ArrayList<>(
                 occupancy.taken().stream().map(Occupancy.Taken::during).toList());
-        for (WaitlistEntry entry : ahead) {
-            Resource awaited = locks.resource(entry.resourceId());
+        for (Waiting waiting : ahead) {
+            Resource awaited = waiting.resource();
             boolean sameResource = awaited.id().equals(seat.resource().id());
             boolean competes = sameResource
                     || occupancy
                             .shared()
-                            .compete(seat.resource(), awaited, seat.period().intersection(period(locks, entry)));
-            if (competes && canBePromoted(locks, entry)) {
-                taken.add(period(locks, entry));
+                            .compete(seat.resource(), awaited, seat.period().intersection(waiting.period()));
+            if (competes && canBePromoted(locks, waiting)) {
+                taken.add(waiting.period());
                 if (!sameResource || new Overlaps(taken).peak(seat.period()) >= awaited.capacity()) {
                     return true;
                 }
@@ -115,17 +130,17 @@ public record WaitlistPriority() implements BookingListener {
         return false;
     }
 
-    /** This only reads, so the waiting member does not have to be locked. */
-    private static boolean canBePromoted(BookingLocks locks, WaitlistEntry entry) {
+    /** This only reads, so the waiting member and resource do not have to be locked. */
+    private static boolean canBePromoted(BookingLocks locks, Waiting waiting) {
+WaitlistEntry entry = waiting.entry();
+Occupancy occupancy = locks.facts().occupancy(waiting.resource(), entry.slot());
         Member member = locks.tx().members().get(entry.memberId());
         return locks.seats()
-                .objectionTo(WaitlistPromotion.requestFor(entry, member))
+                .objectionTo(WaitlistPromotion.requestFor(entry, member), occupancy)
                 .isEmpty();
     }
 
-    private static Slot period(BookingLocks locks, WaitlistEntry entry) {
-        return locks.resource(entry.resourceId()).rules().withBreak(entry.slot());
-    }
+    
 
     private static WaitlistRepository waitlist(BookingLocks locks) {
         return StudioRepositories.of(locks.tx()).waitlists();

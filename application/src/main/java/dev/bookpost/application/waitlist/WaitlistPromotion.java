@@ -12,6 +12,7 @@ import dev.bookpost.domain.booking.BookingDetails;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.booking.BookingWindow;
+import dev.bookpost.domain.booking.Occupancy;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
@@ -100,10 +101,13 @@ public record WaitlistPromotion(Clock clock) implements BookingListener {
             } else if (WaitlistTimes.isCalledOff(
                     locks.tx(), locks.resource(entry.resourceId()), entry.slot(), clock.instant())) {
                 end(entry, locks);
-            } else if (!full.contains(seat) && locks.seats().isFree(entry.resourceId(), entry.slot())) {
-                promoteIfEligible(entry, locks);
-            } else {
-                full.add(seat);
+            } else if (!full.contains(seat)) {
+                Occupancy occupancy = locks.seats().occupancy(entry.resourceId(), entry.slot());
+                if (occupancy.isFree(entry.slot())) {
+                    promoteIfEligible(entry, occupancy, locks);
+                } else {
+                    full.add(seat);
+                }
             }
         }
     }
@@ -115,32 +119,32 @@ public record WaitlistPromotion(Clock clock) implements BookingListener {
     }
 
     /** {@link WaitlistPriority} removes the entry when the seat is taken. */
-    private void promoteIfEligible(WaitlistEntry entry, BookingLocks locks) {
+    private void promoteIfEligible(WaitlistEntry entry, Occupancy occupancy, BookingLocks locks) {
         Seats seats = locks.seats();
         Member member = locks.member(entry.memberId());
         Seats.SeatRequest request = requestFor(entry, member);
-        if (seats.objectionTo(request).isPresent()) {
+        if (seats.objectionTo(request, occupancy).isPresent()) {
             return;
         }
         Resource resource = locks.resource(entry.resourceId());
         Instant now = clock.instant();
         if (now.isBefore(resource.freeCancelUntil(entry.slot()))) {
-            seats.takeFromWaitlist(request, entry.note());
+            seats.takeFromWaitlist(request, occupancy, entry.note());
             return;
         }
         Instant until =
                 Collections.min(List.of(now.plus(OFFER_TIME), entry.slot().start()));
-        Booking offer = seats.take(request, entry.note(), BookingState.pending(until, now), BookingDetails.OFFER);
+        Booking offer = seats.take(request, occupancy, entry.note(), BookingState.pending(until, now), BookingDetails.OFFER);
         if (member.hasEmail()) {
-            locks.tx().outbox().add(offerEmail(offer, resource, member, until, locks.tx()));
+            locks.tx().outbox().add(offerEmail(offer, resource, member, until, locks.facts()));
         }
     }
 
     /** The text's one argument is the deadline, so the teacher is named beside the resource. */
-    private static NewMail offerEmail(Booking offer, Resource resource, Member member, Instant until, Transaction tx) {
+    private static NewMail offerEmail(Booking offer, Resource resource, Member member, Instant until, BookingFacts facts) {
         Locale locale = member.locale();
         ZoneId zone = resource.rules().zone();
-        String teacher = new BookingFacts(tx).teacher(resource, offer.slot());
+        String teacher = facts.teacher(resource, offer.slot());
         Notice notice = new Notice(
                 resource.studio().letterhead(locale),
                 resource.name().in(locale) + (teacher.isEmpty() ? "" : " · " + teacher),

@@ -8,6 +8,8 @@ import dev.bookpost.application.booking.BookingLocks;
 import dev.bookpost.application.booking.Bookings;
 import dev.bookpost.application.booking.Seats;
 import dev.bookpost.application.booking.internal.BookingView;
+import dev.bookpost.application.booking.internal.Eligibility;
+import dev.bookpost.application.booking.internal.Projection;
 import dev.bookpost.application.member.Access;
 import dev.bookpost.application.waitlist.internal.WaitlistTimes;
 import dev.bookpost.domain.Page;
@@ -19,6 +21,7 @@ import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.booking.BookingWindow;
+import dev.bookpost.domain.booking.Occupancy;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
@@ -38,6 +41,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
@@ -56,8 +60,8 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
             throw new Refusal(Code.EMAIL_UNCONFIRMED);
         }
         String note = cleanNote(typedNote);
-        return transactions.call(tx -> {
-            lockToJoin(tx, memberId, resourceId, slot);
+        return transactions.callAsWriter(tx -> {
+lockToJoin(tx, memberId, resourceId, slot);
             WaitlistRepository waitlist = StudioRepositories.of(tx).waitlists();
             WaitlistEntry entry = waitlist.add(resourceId, memberId, slot, note);
             if (entry.position() > MAX_PER_TIME
@@ -77,12 +81,13 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
     public void joinOnceConfirmed(Member member, UUID resourceId, Slot slot, String typedNote) {
         Access.toBook(member, member.id());
         WaitlistRequest request = new WaitlistRequest(resourceId, slot, cleanNote(typedNote));
-        transactions.run(tx -> {
-            lockToJoin(tx, member.id(), resourceId, slot);
+        transactions.callAsWriter(tx -> {
+lockToJoin(tx, member.id(), resourceId, slot);
             StudioRepositories.of(tx)
                     .waitlistRequests()
                     .orElseThrow(() -> new Refusal(Code.EMAIL_UNCONFIRMED))
                     .save(member.id(), request);
+return request;
         });
     }
 
@@ -94,12 +99,12 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
     private void lockToJoin(Transaction tx, UUID memberId, UUID resourceId, Slot slot) {
         BookingLocks locks = approvals.lifecycle().lockToBook(tx, resourceId, List.of(memberId));
         Member member = locks.member(memberId).withRole(Role.MEMBER);
-        Code objection = WaitlistPriority.objectionTo(
-                        locks, new Seats.SeatRequest(member, memberId, resourceId, slot, BookingWindow.ENFORCED))
+        Occupancy occupancy = locks.seats().occupancy(resourceId, slot);
+Code objection = WaitlistPriority.objectionTo(
+                        locks, new Seats.SeatRequest(member, memberId, resourceId, slot, BookingWindow.ENFORCED), occupancy)
                 .orElseThrow(() -> Refusal.because(Code.WRONG_STATE, "fault.waitlist.free"));
         // If only the teacher or room is taken, there is nothing to wait for.
-        boolean blocked =
-                hasSeats(tx, locks.resource(resourceId), slot) && !locks.seats().isFree(resourceId, slot);
+        boolean blocked = occupancy.fits(slot) && occupancy.isBlocked(slot);
         if (objection != Code.SLOT_TAKEN || blocked) {
             throw new Refusal(objection);
         }
@@ -108,8 +113,8 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
     /** Removes an entry. It is not found if the member got the seat in the meantime. */
     public WaitlistEntry leave(Member actor, UUID id) {
         Access.toBook(actor, actor.id());
-        return transactions.call(tx -> {
-            WaitlistRepository waitlist = StudioRepositories.of(tx).waitlists();
+        return transactions.callAsWriter(tx -> {
+WaitlistRepository waitlist = StudioRepositories.of(tx).waitlists();
             Refusal gone = Refusal.because(Code.NOT_FOUND, "fault.waitlist.gone");
             WaitlistEntry entry = waitlist.find(id)
                     .filter(found -> actor.role().runsDesk() || found.memberId().equals(actor.id()))
@@ -123,18 +128,22 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
     }
     /** Accepts an offer. Accepting again changes nothing. Cancelling the booking declines it. */
     public Booking accept(Member actor, UUID bookingId) {
-        return acceptAndView(actor, bookingId).booking();
+        return accept(actor, bookingId, Projection.BOOKING);
     }
 
     @Internal
     public BookingView acceptAndView(Member actor, UUID bookingId) {
+return accept(actor, bookingId, Projection.VIEW);
+}
+
+private <R> R accept(Member actor, UUID bookingId, Projection<R> result) {
         Access.toBook(actor, actor.id());
-        return transactions.call(tx -> {
-            Booking found = Bookings.visible(tx, actor, bookingId);
+        return transactions.callAsWriter(tx -> {
+Booking found = Bookings.visible(tx, actor, bookingId);
             BookingLocks locks = approvals.lifecycle().lockFor(tx, List.of(found));
             Booking booking = locks.lock(found);
             if (booking.state().isLive() && !booking.details().offered()) {
-                return locks.view(booking);
+                return result.of(locks, booking);
             }
             if (!booking.state().isLive() || booking.isOverdue(clock.instant())) {
                 throw new Refusal(Code.WRONG_STATE);
@@ -143,19 +152,19 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
                 throw new Refusal(Code.OUTSIDE_HOURS);
             }
             BookingState accepted = locks.seats().initialState(actor, booking.resourceId(), booking.slot());
-            return locks.view(locks.seats().changeStatus(booking, accepted));
+            return result.of(locks, locks.seats().changeStatus(booking, accepted));
         });
     }
     /** Lists entries by start time and position. Members can list only their own. */
     public List<WaitingMember> list(Member reader, Filter filter) {
         Access.toReadAbout(reader, filter.memberId());
         return transactions.call(tx -> {
-            Map<UUID, Resource> resources = new HashMap<>();
             List<WaitlistEntry> entries = StudioRepositories.of(tx).waitlists().list(filter);
             if (entries.isEmpty()) {
                 return List.of();
             }
-            Map<UUID, Member> members = StudioRepositories.of(tx)
+            Function<UUID, Resource> resources = tx.resources().getAll(entries.stream().map(WaitlistEntry::resourceId));
+Map<UUID, Member> members = StudioRepositories.of(tx)
                     .directory()
                     .byId(entries.stream().map(WaitlistEntry::memberId).collect(Collectors.toSet()));
             return entries.stream()
@@ -163,18 +172,29 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
                     .sorted(Comparator.comparing(entry -> entry.slot().start()))
                     .map(entry -> new WaitingMember(
                             entry,
-                            resources.computeIfAbsent(entry.resourceId(), tx.resources()::get),
+                            resources.apply(entry.resourceId()),
                             requireNonNull(members.get(entry.memberId()))))
                     .toList();
         });
     }
     /** Returns why someone from {@link #list} would be skipped if a seat became free now. */
     public Optional<Code> obstacle(WaitingMember waiting) {
-        return transactions.call(tx -> Seats.objectionToMember(
-                tx,
-                approvals.lifecycle(),
-                WaitlistPromotion.requestFor(waiting.entry(), waiting.member()),
-                waiting.resource()));
+        return Optional.ofNullable(obstacles(List.of(waiting)).get(waiting.entry().id()));
+    }
+
+    /** Returns the {@link #obstacle} of each entry that has one, by the entry's id. */
+    @Internal
+    public Map<UUID, Code> obstacles(List<WaitingMember> waiting) {
+        return transactions.call(tx -> {
+            Map<UUID, Eligibility> byMember = new HashMap<>();
+            Map<UUID, Code> obstacles = new HashMap<>();
+            for (WaitingMember row : waiting) {
+                byMember.computeIfAbsent(row.member().id(), id -> approvals.lifecycle().eligibilityOf(tx, id))
+                        .objectionTo(row.resource(), row.entry().slot())
+                        .ifPresent(code -> obstacles.put(row.entry().id(), code));
+            }
+            return obstacles;
+        });
     }
 
     /** Like {@link #list}, but returns one page, without resources and members. */
@@ -216,7 +236,7 @@ public record Waitlists(Transactions transactions, Approvals approvals, Clock cl
 
     private static boolean hasSeats(Transaction tx, Resource resource, Slot slot) {
         return tx.bookings()
-                .occupancy(resource, resource.rules().withBreak(slot))
+                .occupancyToBook(resource, resource.rules().withBreak(slot))
                 .fits(slot);
     }
 }

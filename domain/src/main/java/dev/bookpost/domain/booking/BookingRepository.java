@@ -3,6 +3,7 @@ package dev.bookpost.domain.booking;
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.booking.BookingState.Status;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.outbox.internal.Internal;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -117,4 +118,33 @@ public interface BookingRepository {
 
     /** Gives the upcoming live bookings of a locked resource a new revision. By default they keep theirs. */
     default void revise(UUID resourceId, Instant now) {}
+
+    /** Like {@link #occupancy}, but its schedule may leave out the resources that cannot block a booking of this one. */
+    @Internal
+    default Occupancy occupancyToBook(Resource resource, Slot span) {
+        return occupancy(resource, span);
+    }
+
+    /** Locks the id of a booking that may not exist yet, until the transaction ends. Returns false if this store cannot. */
+    @Internal
+    default boolean lockId(UUID id) {
+        return false;
+    }
+
+    /** Returns a member's bookings with exactly this start, whatever their status. */
+    @Internal
+    default List<Booking> findStartingAt(UUID memberId, Instant start) {
+        return withMembers(new Filter(null, null, memberId, start, start.plusSeconds(1))).keySet().stream()
+                .filter(booking -> booking.slot().start().equals(start))
+                .toList();
+    }
+
+    /** Like {@link #countLiveByTime}, for each resource that has matching live bookings. */
+    @Internal
+    default Map<UUID, Map<Slot, Integer>> countLiveByResource(Filter filter) {
+        return withMembers(filter).keySet().stream()
+                .filter(booking -> booking.state().isLive())
+                .collect(Collectors.groupingBy(
+                        Booking::resourceId, Collectors.toMap(Booking::slot, booking -> 1, Integer::sum)));
+    }
 }

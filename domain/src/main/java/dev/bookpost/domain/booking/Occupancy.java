@@ -1,5 +1,6 @@
 package dev.bookpost.domain.booking;
 
+import dev.bookpost.domain.outbox.internal.Internal;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Comparator;
@@ -91,5 +92,11 @@ public record Occupancy(Resource resource, List<Taken> taken, SharedSchedule sha
     /** Whether another resource is using the teacher or room. */
     public boolean isBlocked(Slot slot) {
         return shared.blocks(resource, slot);
+    }
+
+    /** Whether there is a seat, and the teacher and room are available. */
+    @Internal
+    public boolean isFree(Slot slot) {
+        return fits(slot) && !isBlocked(slot);
     }
 }

@@ -2,10 +2,13 @@ package dev.bookpost.domain.booking;
 
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.outbox.internal.Internal;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The studio, and what can be booked there. */
@@ -47,6 +50,18 @@ public interface ResourceRepository {
     /** Locks the resources in a fixed order, together with all that might share a teacher or room with them. */
     default List<Resource> lockWithShared(Collection<UUID> ids) {
         return ids.stream().sorted().map(this::lock).toList();
+    }
+
+    /** Locks a resource, and keeps others from taking a teacher or room during the slot and its break. Returns what it locked. */
+    @Internal
+    default List<Resource> lockDuring(UUID id, Slot slot) {
+        return lockWithShared(List.of(id));
+    }
+
+    /** Reads existing resources together, and returns a lookup for exactly these ids. */
+    @Internal
+    default Function<UUID, Resource> getAll(Stream<UUID> ids) {
+        return ids.distinct().collect(Collectors.toMap(id -> id, this::get))::get;
     }
 
     /** Returns every resource, with the archived ones last. */

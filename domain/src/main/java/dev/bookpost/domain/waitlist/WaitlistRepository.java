@@ -2,7 +2,9 @@ package dev.bookpost.domain.waitlist;
 
 import dev.bookpost.domain.Page;
 import dev.bookpost.domain.booking.BookingRepository.Filter;
+import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.outbox.internal.Internal;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -18,12 +20,23 @@ public interface WaitlistRepository {
 
     Optional<WaitlistEntry> find(UUID id);
 
-    /** Every booking asks this, so it must be cheap. */
+    /** Whether any of the resources has an entry. */
     default boolean isAnyoneWaiting(Collection<UUID> resourceIds) {
         return !ofResources(resourceIds).isEmpty();
     }
 
     List<WaitlistEntry> ofResources(Collection<UUID> resourceIds);
+    /**
+     * Returns at least the entries that could compete with a booking for its seat, teacher or room. Every booking asks this.
+     *
+     * @param period the booking's time, with its break
+     * @param lockedIds the locked resources, which include all competitors unless this store locks single hours
+     */
+    @Internal
+    default List<WaitlistEntry> competingWith(Resource resource, Slot period, Collection<UUID> lockedIds) {
+        return isAnyoneWaiting(lockedIds) ? ofResources(lockedIds) : List.of();
+    }
+
     /** Returns the entries that match the filter's resource, member and period. */
     List<WaitlistEntry> list(Filter filter);
     /** Like {@link #list}, but returns one page, in order of start and position. The default returns all at once. */

@@ -9,7 +9,6 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.outbox.EmailAddress;
 import dev.bookpost.domain.outbox.NewMail;
-import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.BookingTerms;
 import dev.bookpost.domain.studio.internal.BookingTerms.Mark;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
@@ -27,13 +26,21 @@ import org.jspecify.annotations.NullMarked;
  * text, so that the payload keeps the shape that earlier releases can send.
  */
 @NullMarked
-public record BookingEmails(Transaction tx) {
+public final class BookingEmails {
+    private final Transaction tx;
+    private final BookingFacts facts;
+
+    public BookingEmails(BookingFacts facts) {
+        this.tx = facts.tx();
+        this.facts = facts;
+    }
+
 
     /** Queues an email about the booking's new status or, if it was moved, its new time. */
     public void sendUpdate(NewMail email, ChangePolicy policy, boolean moved) {
         Booking booking = policy.booking();
         Texts texts = new Texts(email.locale());
-        Remarks remarks = new Remarks(new BookingFacts(tx), texts);
+        Remarks remarks = new Remarks(facts, texts);
         List<String> sentences = new ArrayList<>();
         if (moved) {
             sentences.add(texts.get(whoMoved(policy)));
@@ -47,7 +54,7 @@ public record BookingEmails(Transaction tx) {
                             ? List.of(texts.get(calledOff))
                             : remarks.teachers(policy.resource(), List.of(booking.slot())));
             if (booking.details().seriesId() != null) {
-                StudioRepositories.of(tx).terms().mark(booking.id(), Mark.EMAILED_SEPARATELY);
+                facts.mark(booking.id(), Mark.EMAILED_SEPARATELY);
             }
         }
         if (!moved) { // a move takes its visit along, and naming it again would read like a second charge
@@ -82,7 +89,7 @@ public record BookingEmails(Transaction tx) {
 
     /** A reminder has no balance, which would be out of date by the time it is sent. */
     public void sendReminder(NewMail email, ChangePolicy policy) {
-        Remarks remarks = new Remarks(new BookingFacts(tx), new Texts(email.locale()));
+        Remarks remarks = new Remarks(facts, new Texts(email.locale()));
         List<String> teacher =
                 remarks.teachers(policy.resource(), List.of(policy.booking().slot()));
         send(email, policy, ((Contents) email.contents()).words(), teacher);
@@ -134,7 +141,7 @@ public record BookingEmails(Transaction tx) {
     public String describeRequest(List<Booking> dates, Resource resource, Texts texts) {
         Times times = new Times(texts, resource.rules().zone());
         return dates.size() == 1
-                ? String.join(" ", new Remarks(new BookingFacts(tx), texts).releasedTime(dates.getFirst(), resource))
+                ? String.join(" ", new Remarks(facts, texts).releasedTime(dates.getFirst(), resource))
                 : texts.get(
                         "series.request",
                         dates.size(),

@@ -2,20 +2,25 @@ package dev.bookpost.application.booking.internal;
 
 import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
-import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.BookingState.Status;
 import dev.bookpost.domain.booking.CalendarEntry;
+import dev.bookpost.domain.booking.Occupancy;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.SharedSchedule;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.booking.Substitution;
+import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.notice.NotificationTopic;
 import dev.bookpost.domain.pass.Pass;
 import dev.bookpost.domain.studio.StudioRepositories;
+import dev.bookpost.domain.studio.internal.BookingTerms;
 import dev.bookpost.domain.studio.internal.BookingTerms.Mark;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,18 +31,68 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** Looks up what a booking's own row does not say. */
+/**
+ * Looks up what a booking's own row does not say. It reads terms, teachers and subscribers only once, so the steps of a change share
+ * {@code BookingLocks.facts()}, and write their marks through it. It never outlives its transaction.
+ */
 @NullMarked
-public record BookingFacts(Transaction tx) {
+public final class BookingFacts {
+    private record Session(UUID resourceId, Instant start) {}
+
+    private final Transaction tx;
+    private final Map<UUID, BookingTerms> terms = new HashMap<>();
+    private final Map<Session, String> teachers = new HashMap<>();
+    private final Map<NotificationTopic, List<Member>> subscribers = new EnumMap<>(NotificationTopic.class);
+
+    public BookingFacts(Transaction tx) {
+        this.tx = tx;
+    }
+
+    public Transaction tx() {
+        return tx;
+    }
+
+    public BookingTerms terms(UUID bookingId) {
+        return terms.computeIfAbsent(bookingId, StudioRepositories.of(tx).terms()::find);
+    }
+
+    /** Notes that a booking is new, so it has no terms to read. */
+    public void noteCreated(UUID bookingId) {
+        terms.put(bookingId, BookingTerms.NONE);
+    }
+
+    public void mark(UUID bookingId, Mark mark) {
+        StudioRepositories.of(tx).terms().mark(bookingId, mark);
+        terms.remove(bookingId);
+    }
+
+    public void unmark(UUID bookingId, Mark mark) {
+        if (terms(bookingId).has(mark)) {
+            StudioRepositories.of(tx).terms().unmark(bookingId, mark);
+            terms.remove(bookingId);
+        }
+    }
 
     public ChangePolicy policy(Booking booking, Resource resource) {
-        return new ChangePolicy(
-                booking, resource, StudioRepositories.of(tx).terms().find(booking.id()));
+        return new ChangePolicy(booking, resource, terms(booking.id()));
     }
 
     /** Whether staff asked for this pending booking, so that it does not wait for its member's address. */
     public boolean isVouchedFor(Booking booking) {
-        return StudioRepositories.of(tx).terms().find(booking.id()).has(Mark.ADDRESS_VOUCHED);
+        return terms(booking.id()).has(Mark.ADDRESS_VOUCHED);
+    }
+
+    public List<Member> subscribers(NotificationTopic topic) {
+        return subscribers.computeIfAbsent(topic, StudioRepositories.of(tx).subscriptions()::subscribers);
+    }
+
+    /** Reads what is taken during a slot and its break. That includes the substitutes, so it also updates {@link #teacher}. */
+    public Occupancy occupancy(Resource resource, Slot slot) {
+        Occupancy occupancy = tx.bookings().occupancyToBook(resource, resource.rules().withBreak(slot));
+        if (!occupancy.shared().equals(SharedSchedule.EMPTY)) { // another store may have no shared schedule
+            teachers.put(new Session(resource.id(), slot.start()), occupancy.shared().teacherAt(resource, slot.start()));
+        }
+        return occupancy;
     }
 
     /** Returns the substitute, or else the regular teacher, or else an empty string. */
@@ -45,9 +100,10 @@ public record BookingFacts(Transaction tx) {
         if (resource.requirements().teacher().isEmpty()) {
             return "";
         }
-        List<Substitution> substitutions =
-                StudioRepositories.of(tx).substitutions().during(slot);
-        return new SharedSchedule(List.of(), Map.of(), substitutions).teacherAt(resource, slot.start());
+        return teachers.computeIfAbsent(new Session(resource.id(), slot.start()), session -> {
+            List<Substitution> substitutions = StudioRepositories.of(tx).substitutions().during(slot);
+            return new SharedSchedule(List.of(), Map.of(), substitutions).teacherAt(resource, slot.start());
+        });
     }
 
     /** Returns the passes that the bookings of one member were charged to, with their current balances. */
@@ -64,7 +120,12 @@ public record BookingFacts(Transaction tx) {
 
     /** Returns the pass that a new booking would be charged to. */
     public Optional<Pass> usablePass(UUID memberId, Resource resource, Slot slot) {
-        List<Pass> covering = StudioRepositories.of(tx).passes().of(memberId).stream()
+        return usablePass(StudioRepositories.of(tx).passes().of(memberId), resource, slot);
+    }
+
+    /** Chooses among all passes of one member. */
+    public Optional<Pass> usablePass(List<Pass> passes, Resource resource, Slot slot) {
+        List<Pass> covering = passes.stream()
                 .filter(pass -> pass.covers(resource, slot))
                 .toList();
         return covering.stream()
@@ -72,7 +133,7 @@ public record BookingFacts(Transaction tx) {
                 .findFirst()
                 .or(() -> covering.isEmpty()
                         ? Optional.empty()
-                        : lateCancellation(memberId, resource, slot)
+                        : lateCancellation(covering.getFirst().memberId(), resource, slot)
                                 .map(paid -> passes(List.of(paid)).getFirst()));
     }
 
@@ -80,12 +141,11 @@ public record BookingFacts(Transaction tx) {
     public Optional<Booking> lateCancellation(UUID memberId, Resource resource, Slot slot) {
         return tx
                 .bookings()
-                .withMembers(new Filter(null, resource.id(), memberId, slot.start(), slot.end()))
-                .keySet()
+                .findStartingAt(memberId, slot.start())
                 .stream()
                 .filter(booking -> booking.details().cancelledLate()
                         && !booking.details().waived()
-                        && booking.slot().start().equals(slot.start()))
+                        && booking.resourceId().equals(resource.id()))
                 .filter(booking -> passes(List.of(booking)).stream().anyMatch(pass -> pass.covers(resource, slot)))
                 .findFirst();
     }

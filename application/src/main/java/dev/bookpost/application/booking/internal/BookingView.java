@@ -13,11 +13,11 @@ import dev.bookpost.domain.studio.internal.ChangePolicy;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -34,12 +34,9 @@ public record BookingView(ChangePolicy policy, String teacher, Optional<CalledOf
         return policy.booking();
     }
 
-    /** Completes the view of one booking whose resource and terms the caller already has. */
-    public static BookingView of(Transaction tx, ChangePolicy policy, Instant now) {
-        return new BookingView(
-                policy,
-                new BookingFacts(tx).teacher(policy.resource(), policy.booking().slot()),
-                CalledOff.of(policy.booking(), policy.resource(), now));
+    /** Completes the view of one booking whose resource the caller already has. */
+    public static BookingView of(BookingFacts facts, Booking booking, Resource resource, Instant now) {
+        return new BookingView(facts.policy(booking, resource), facts.teacher(resource, booking.slot()), CalledOff.of(booking, resource, now));
     }
 
     /** Reads the views, in the same order, with a number of queries that does not depend on the number of bookings. */
@@ -47,32 +44,17 @@ public record BookingView(ChangePolicy policy, String teacher, Optional<CalledOf
         if (bookings.isEmpty()) {
             return List.of();
         }
-        UUID first = bookings.getFirst().resourceId();
-        boolean isOneResource = bookings.stream().map(Booking::resourceId).allMatch(first::equals);
-        return read(
-                tx,
-                bookings,
-                isOneResource
-                        ? List.of(tx.resources().get(first))
-                        : tx.resources().all(),
-                now);
-    }
-
-    private static List<BookingView> read(
-            Transaction tx, List<Booking> bookings, List<Resource> resources, Instant now) {
-        Map<UUID, Resource> byId = new HashMap<>();
-        resources.forEach(resource -> byId.put(resource.id(), resource));
+        Function<UUID, Resource> resources = tx.resources().getAll(bookings.stream().map(Booking::resourceId));
         Map<UUID, BookingTerms> terms = StudioRepositories.of(tx)
                 .terms()
                 .findAll(bookings.stream().map(Booking::id).toList());
-        List<Substitution> substitutions = resources.stream().anyMatch(BookingView::hasTeacher)
+        List<Substitution> substitutions = bookings.stream().map(Booking::resourceId).map(resources).anyMatch(BookingView::hasTeacher)
                 ? StudioRepositories.of(tx).substitutions().during(span(bookings))
                 : List.of();
         SharedSchedule schedule = new SharedSchedule(List.of(), Map.of(), substitutions);
         List<BookingView> views = new ArrayList<>();
         for (Booking booking : bookings) {
-            // A list of all resources can miss one that is being taken out of the archive.
-            Resource resource = byId.computeIfAbsent(booking.resourceId(), tx.resources()::get);
+            Resource resource = resources.apply(booking.resourceId());
             views.add(new BookingView(
                     new ChangePolicy(booking, resource, terms.getOrDefault(booking.id(), BookingTerms.NONE)),
                     hasTeacher(resource)

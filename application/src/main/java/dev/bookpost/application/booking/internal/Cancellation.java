@@ -1,11 +1,9 @@
 package dev.bookpost.application.booking.internal;
 
-import dev.bookpost.domain.Transaction;
 import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.member.Member;
-import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.studio.internal.BookingTerms;
 import dev.bookpost.domain.studio.internal.ChangePolicy;
 import java.time.Instant;
@@ -19,11 +17,11 @@ import org.jspecify.annotations.Nullable;
  * @param excused the member is not charged even if it is late
  */
 @NullMarked
-public record Cancellation(Transaction tx, BookingState state, boolean byDesk, boolean excused) {
+public record Cancellation(BookingFacts facts, BookingState state, boolean byDesk, boolean excused) {
 
     /** Staff cancel as the studio unless the member asked them to, or the booking is their own. */
     public static Cancellation by(
-            Transaction tx,
+            BookingFacts facts,
             Member actor,
             Booking booking,
             boolean memberAsked,
@@ -32,7 +30,7 @@ public record Cancellation(Transaction tx, BookingState state, boolean byDesk, b
             Instant now) {
         boolean own = actor.id().equals(booking.memberId());
         BookingState.Actor by = own || memberAsked ? BookingState.Actor.MEMBER : BookingState.Actor.OPERATOR;
-        return new Cancellation(tx, BookingState.cancelled(by, reason, now), memberAsked && !own, excused);
+        return new Cancellation(facts, BookingState.cancelled(by, reason, now), memberAsked && !own, excused);
     }
 
     /** Checks that a locked booking may be cancelled, and returns it with the details to store. */
@@ -41,9 +39,9 @@ public record Cancellation(Transaction tx, BookingState state, boolean byDesk, b
             ChangePolicy.refuseIfAttended(booking);
         }
         if (byDesk) {
-            StudioRepositories.of(tx).terms().mark(booking.id(), BookingTerms.Mark.CANCELLED_BY_DESK);
+            facts.mark(booking.id(), BookingTerms.Mark.CANCELLED_BY_DESK);
         }
-        return excused && new BookingFacts(tx).policy(booking, resource).isLate(state.fixedAt())
+        return excused && facts.policy(booking, resource).isLate(state.fixedAt())
                 ? booking.withDetails(booking.details().asWaived())
                 : booking;
     }

@@ -20,7 +20,15 @@ import org.jspecify.annotations.NullMarked;
 
 /** Queues the one email that a member gets about several dates of a series. */
 @NullMarked
-public record SeriesEmails(Transaction tx) {
+public final class SeriesEmails {
+    private final Transaction tx;
+    private final BookingFacts facts;
+
+    public SeriesEmails(BookingFacts facts) {
+        this.tx = facts.tx();
+        this.facts = facts;
+    }
+
 
     /** The dates have the same status. If they were cancelled, {@code byDesk} says that staff did it for the member. */
     public void send(List<Booking> dates, Resource resource, Member member, boolean byDesk) {
@@ -51,7 +59,7 @@ public record SeriesEmails(Transaction tx) {
         Booking first = dates.getFirst();
         BookingState state = first.state();
         Texts texts = new Texts(member.locale());
-        Remarks remarks = new Remarks(new BookingFacts(tx), texts);
+        Remarks remarks = new Remarks(facts, texts);
         List<Slot> slots = dates.stream().map(Booking::slot).toList();
         List<String> sentences = new ArrayList<>(
                 state.isLive() ? remarks.teachersAndPlace(resource, slots) : List.of(cause(state, byDesk, texts)));

@@ -29,6 +29,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -88,7 +89,6 @@ public record Untold(Transaction tx, Instant now) {
         if (notices == null) {
             return List.of();
         }
-        Map<UUID, Resource> resources = new HashMap<>();
         Map<Booking, Member> bookings = new LinkedHashMap<>();
         if (filter.memberId() == null) {
             times(filter, Untold::mayHaveNews)
@@ -97,11 +97,12 @@ public record Untold(Transaction tx, Instant now) {
             bookings.putAll(tx.bookings().withMembers(filter));
         }
         Map<UUID, Known> records = bookings.isEmpty() ? Map.of() : notices.known(List.copyOf(bookings.keySet()));
-        List<News> found = new ArrayList<>();
+        Function<UUID, Resource> resources = tx.resources().getAll(bookings.keySet().stream().map(Booking::resourceId));
+List<News> found = new ArrayList<>();
         bookings.forEach((booking, member) -> {
             Known known = requireNonNull(records.get(booking.id()));
             if (booking.state().isLive() && isExpected(booking, known)) {
-                Resource resource = resources.computeIfAbsent(booking.resourceId(), tx.resources()::get);
+                Resource resource = resources.apply(booking.resourceId());
                 found.add(new News(booking, resource, member, known, topics(notices, booking, resource, known)));
             }
         });

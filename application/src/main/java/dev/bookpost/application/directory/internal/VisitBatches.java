@@ -8,9 +8,9 @@ import dev.bookpost.domain.booking.BookingRepository.Filter;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.studio.StudioRepositories;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /** Reads a long list of bookings in batches, with their members and resources. */
@@ -24,10 +24,10 @@ public final class VisitBatches {
         Map<UUID, Member> members = StudioRepositories.of(tx)
                 .directory()
                 .byId(page.items().stream().map(Booking::memberId).toList());
-        Map<UUID, Resource> resources = new HashMap<>();
+        Function<UUID, Resource> resources = tx.resources().getAll(page.items().stream().map(Booking::resourceId));
         return page.map(booking -> new Visit(
                 booking,
-                resources.computeIfAbsent(booking.resourceId(), tx.resources()::get),
+                resources.apply(booking.resourceId()),
                 members.get(booking.memberId())));
     }
 }

@@ -41,7 +41,7 @@ public record BookingSummaries(Transactions transactions, Clock clock) {
                 sentences.addAll(remarks.newLength(resource, List.of(booking.slot())));
             }
             sentences.addAll(remarks.cost(List.of(booking), resource, clock.instant()));
-            BookingView view = BookingView.of(tx, facts.policy(booking, resource), clock.instant());
+            BookingView view = BookingView.of(facts, booking, resource, clock.instant());
             return new Summary(
                     view.policy(),
                     view.teacher(),
@@ -59,7 +59,7 @@ public record BookingSummaries(Transactions transactions, Clock clock) {
         if (booking.details().seriesId() == null && booking.revision() == 0) {
             return "";
         }
-        return transactions.call(tx -> new BookingEmails(tx)
+        return transactions.call(tx -> new BookingEmails(new BookingFacts(tx))
                 .describeRequest(new BookingFacts(tx).requestOf(booking, resource, clock.instant()), resource, texts));
     }
 

@@ -108,7 +108,7 @@ final class ClassMoveEmail {
         if (changes.size() == 1 && bookings.size() == 1 && isConfirmed(bookings.getFirst())) {
             Booking only = bookings.getFirst();
             NewMail usual = BookingMails.about(only, oldTimes.getFirst(), resource, member, null);
-            new BookingEmails(tx).sendUpdate(usual, facts.policy(only, resource), true);
+            new BookingEmails(facts).sendUpdate(usual, facts.policy(only, resource), true);
             return;
         }
         Locale locale = member.locale();

@@ -20,6 +20,7 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -84,14 +85,15 @@ public record ClosedBookings(Transactions transactions, BookingLifecycle lifecyc
     }
 
     private List<UUID> find(Transaction tx, @Nullable UUID resourceId, @Nullable Slot period) {
-        List<UUID> found = new ArrayList<>();
+        Filter filter = period == null
+? new Filter(null, resourceId, null, clock.instant(), null)
+: new Filter(null, resourceId, null, period.start(), period.end());
+Map<UUID, Map<Slot, Integer>> booked = tx.bookings().countLiveByResource(filter);
+List<UUID> found = new ArrayList<>();
         for (Resource resource : resourceId == null
                 ? tx.resources().all()
                 : List.of(tx.resources().get(resourceId))) {
-            Filter filter = period == null
-                    ? new Filter(null, resource.id(), null, clock.instant(), null)
-                    : new Filter(null, resource.id(), null, period.start(), period.end());
-            tx.bookings().countLiveByTime(filter).keySet().stream()
+            booked.getOrDefault(resource.id(), Map.of()).keySet().stream()
                     .filter(slot -> slot.end().isAfter(clock.instant()) && resource.isCalledOff(slot, clock.instant()))
                     .sorted(Comparator.comparing(Slot::start))
                     .flatMap(slot -> tx.bookings().liveAt(resource.id(), slot).keySet().stream())

@@ -8,12 +8,13 @@ import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Studio;
 import dev.bookpost.domain.studio.StudioRepositories;
 import dev.bookpost.domain.text.Texts;
+import dev.bookpost.domain.waitlist.WaitlistEntry;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -46,14 +47,9 @@ public record EditWarnings(Transactions transactions, Clock clock) {
 
     public List<String> of(Studio after) {
         return transactions.call(tx -> {
-            Map<UUID, Resource> resources = new HashMap<>();
-            long waiting =
-                    StudioRepositories.of(tx)
-                            .waitlists()
-                            .list(new Filter(null, null, null, clock.instant(), null))
-                            .stream()
-                            .filter(entry -> resources
-                                    .computeIfAbsent(entry.resourceId(), tx.resources()::get)
+            List<WaitlistEntry> entries = StudioRepositories.of(tx).waitlists().list(new Filter(null, null, null, clock.instant(), null));
+Function<UUID, Resource> resources = tx.resources().getAll(entries.stream().map(WaitlistEntry::resourceId));
+long waiting = entries.stream().filter(entry -> resources.apply(entry.resourceId())
                                     .ownRules()
                                     .withOnlyClosures(after.closures())
                                     .isClosed(entry.slot()))

@@ -13,17 +13,18 @@ import dev.bookpost.domain.booking.Occupancy;
 import dev.bookpost.domain.booking.Resource;
 import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
+import dev.bookpost.domain.studio.StudioRepositories;
 import java.text.Collator;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -99,13 +100,13 @@ public record Rosters(Transactions transactions, Clock clock) {
     }
 
     private static List<Visit> toVisits(Transaction tx, List<Booking> bookings) {
-        Map<UUID, Resource> resources = new HashMap<>();
-        Map<UUID, Member> members = new HashMap<>();
+        Function<UUID, Resource> resources = tx.resources().getAll(bookings.stream().map(Booking::resourceId));
+        Map<UUID, Member> members = StudioRepositories.of(tx).directory().byId(bookings.stream().map(Booking::memberId).toList());
         return bookings.stream()
                 .map(booking -> new Visit(
                         booking,
-                        resources.computeIfAbsent(booking.resourceId(), tx.resources()::get),
-                        members.computeIfAbsent(booking.memberId(), tx.members()::get)))
+                        resources.apply(booking.resourceId()),
+                        members.get(booking.memberId())))
                 .sorted(Comparator.comparing(
                                 (Visit visit) -> visit.booking().slot().start())
                         .thenComparing(visit -> visit.member().name(), Collator.getInstance(Locale.ROOT)))

@@ -110,8 +110,13 @@ public final class TestStudio implements AutoCloseable {
     }
 
     public TestStudio(String name, Clock clock, int throttleFactor, boolean confirmedEmailOnly) {
+        this(TestDatabase.pool(TestDatabase.create(name)), clock, throttleFactor, confirmedEmailOnly);
+    }
+
+    /** Takes over a pool. Two studios on one database share nothing else, like two processes. */
+    public TestStudio(HikariDataSource pool, Clock clock, int throttleFactor, boolean confirmedEmailOnly) {
         this.throttleFactor = throttleFactor;
-        pool = TestDatabase.pool(TestDatabase.create(name));
+        this.pool = pool;
         db = DSL.using(pool, SQLDialect.POSTGRES);
         db.execute("update studio set time_zone = 'UTC'");
         transactions = new Database(pool).transactions(() -> {});

@@ -1,0 +1,130 @@
+package dev.bookpost.persistence.booking;
+
+import static dev.bookpost.persistence.booking.BookingQueries.FROM;
+import static dev.bookpost.persistence.booking.BookingQueries.IS_LIVE;
+import static dev.bookpost.persistence.booking.BookingQueries.IS_SHARED;
+import static dev.bookpost.persistence.booking.BookingQueries.RESOURCE_IDS;
+import static dev.bookpost.persistence.booking.BookingQueries.TO;
+import static dev.bookpost.persistence.booking.BookingQueries.overlapsPeriod;
+import static dev.bookpost.persistence.booking.BookingQueries.selectResources;
+import static dev.bookpost.persistence.generated.Tables.BOOKING;
+import static dev.bookpost.persistence.generated.tables.Resource.RESOURCE;
+import static dev.bookpost.persistence.generated.tables.TeacherSubstitution.TEACHER_SUBSTITUTION;
+import static dev.bookpost.persistence.jdbc.SqlTemplate.SQL;
+
+import dev.bookpost.domain.booking.Occupancy;
+import dev.bookpost.domain.booking.Occupancy.Taken;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.SharedSchedule;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.domain.booking.Substitution;
+import dev.bookpost.persistence.jdbc.ResultRow;
+import dev.bookpost.persistence.jdbc.SqlTemplate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.NullMarked;
+
+/** Reads the seats, teachers and rooms that are in use during a period, in one round trip. Each reader is used once. */
+@NullMarked
+final class OccupancyReader {
+    private static final Condition IS_BOOKED = DSL.exists(DSL.selectOne().from(BOOKING).where(BOOKING.RESOURCE_ID.eq(RESOURCE.ID), IS_LIVE, overlapsPeriod()));
+    private static final SqlTemplate SHARED_RESOURCES = new SqlTemplate(selectResources(IS_SHARED));
+    private static final SqlTemplate BOOKED_SHARED_RESOURCES = new SqlTemplate(selectResources(IS_SHARED.and(IS_BOOKED)));
+    private static final SqlTemplate SHARED_TIMES = new SqlTemplate(SQL.selectDistinct(BOOKING.RESOURCE_ID, BOOKING.STARTS_AT, BOOKING.FREE_AGAIN_AT)
+            .from(BOOKING)
+            .join(RESOURCE)
+            .on(RESOURCE.ID.eq(BOOKING.RESOURCE_ID))
+            .where(IS_SHARED, IS_LIVE, overlapsPeriod()));
+    private static final SqlTemplate SUBSTITUTIONS = new SqlTemplate(SQL.select(TEACHER_SUBSTITUTION.fields())
+            .from(TEACHER_SUBSTITUTION)
+            .where(TEACHER_SUBSTITUTION.STARTS_AT.lt(TO), TEACHER_SUBSTITUTION.ENDS_AT.gt(FROM)));
+
+    private final DSLContext db;
+    private final Slot period;
+    private final Map<UUID, List<Taken>> taken = new HashMap<>();
+    private final ResourceRows sharedResources = new ResourceRows();
+    private final Map<UUID, List<Slot>> sharedTimes = new HashMap<>();
+    private final List<Substitution> substitutions = new ArrayList<>();
+
+    OccupancyReader(DSLContext db, Slot period) {
+        this.db = db;
+        this.period = period;
+    }
+
+    List<Occupancy> occupancies(List<Resource> resources) {
+        return read(resources, SHARED_RESOURCES);
+    }
+
+    /** Only a booking can block a class, so a class does not need the other resources' timetables. */
+    Occupancy occupancyToBook(Resource resource) {
+        return read(List.of(resource), resource.isClass() ? BOOKED_SHARED_RESOURCES : SHARED_RESOURCES).getFirst();
+    }
+
+    SharedSchedule sharedSchedule() {
+        SqlTemplate.fetchTogether(scheduleQueries(SHARED_RESOURCES));
+        return sharedResources.toList().isEmpty() ? SharedSchedule.EMPTY : schedule();
+    }
+
+    private List<Occupancy> read(List<Resource> resources, SqlTemplate competitors) {
+        boolean anyShared = resources.stream().anyMatch(resource -> resource.requirements().isShared());
+        HeldSeats held = new HeldSeats(db, resources, period);
+        List<SqlTemplate.Call> queries = new ArrayList<>(List.of(seatsQuery(resources)));
+        held.query().ifPresent(queries::add);
+        if (anyShared) {
+            queries.addAll(scheduleQueries(competitors));
+        }
+        SqlTemplate.fetchTogether(queries);
+
+        held.byResource().forEach((id, seats) -> seatsOf(id).addAll(seats));
+        SharedSchedule shared = anyShared ? schedule() : SharedSchedule.EMPTY;
+        return resources.stream().map(resource -> new Occupancy(resource, List.copyOf(seatsOf(resource.id())), shared)).toList();
+    }
+
+    private SqlTemplate.Call seatsQuery(List<Resource> resources) {
+        UUID[] ids = resources.stream().map(Resource::id).toArray(UUID[]::new);
+        SqlTemplate.Call query = ids.length == 1
+                ? inPeriod(BookingQueries.TAKEN_OF_RESOURCE).bind(BOOKING.RESOURCE_ID, ids[0])
+                : inPeriod(BookingQueries.TAKEN).bind(RESOURCE_IDS, ids);
+        return query.onRow(row -> seatsOf(row.get(BOOKING.RESOURCE_ID)).add(new Taken(row.get(BOOKING.ID), row.get(BOOKING.UNIT), timeOf(row))));
+    }
+
+    private List<SqlTemplate.Call> scheduleQueries(SqlTemplate competitors) {
+        return List.of(
+                inPeriod(competitors).onRow(sharedResources::add),
+                inPeriod(SHARED_TIMES).onRow(this::addSharedTime),
+                inPeriod(SUBSTITUTIONS).onRow(this::addSubstitution));
+    }
+
+    private void addSharedTime(ResultRow row) {
+        sharedTimes.computeIfAbsent(row.get(BOOKING.RESOURCE_ID), id -> new ArrayList<>()).add(timeOf(row));
+    }
+
+    private void addSubstitution(ResultRow row) {
+        substitutions.add(new Substitution(
+                row.get(TEACHER_SUBSTITUTION.RESOURCE_ID),
+                new Slot(row.get(TEACHER_SUBSTITUTION.STARTS_AT), row.get(TEACHER_SUBSTITUTION.ENDS_AT)),
+                row.get(TEACHER_SUBSTITUTION.TEACHER)));
+    }
+
+    private SharedSchedule schedule() {
+        return new SharedSchedule(sharedResources.toList(), sharedTimes, substitutions);
+    }
+
+    private List<Taken> seatsOf(UUID resourceId) {
+        return taken.computeIfAbsent(resourceId, id -> new ArrayList<>());
+    }
+
+    private SqlTemplate.Call inPeriod(SqlTemplate query) {
+        return query.on(db).bind(FROM, period.start()).bind(TO, period.end());
+    }
+
+    private static Slot timeOf(ResultRow row) {
+        return new Slot(row.get(BOOKING.STARTS_AT), row.get(BOOKING.FREE_AGAIN_AT));
+    }
+}

@@ -1,0 +1,98 @@
+package dev.bookpost.persistence.booking;
+
+import static dev.bookpost.persistence.booking.BookingQueries.IS_SHARED;
+import static dev.bookpost.persistence.booking.BookingQueries.RESOURCE_IDS;
+import static dev.bookpost.persistence.booking.BookingQueries.selectResources;
+import static dev.bookpost.persistence.generated.tables.Resource.RESOURCE;
+import static dev.bookpost.persistence.jdbc.SqlTemplate.SQL;
+import static dev.bookpost.persistence.jdbc.SqlTemplate.parameter;
+
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
+import dev.bookpost.persistence.jdbc.SqlTemplate;
+import java.util.Collection;
+import java.util.List;
+import java.util.UUID;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.Table;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The locks that keep a teacher or room from being booked twice. A resource that names either is called shared.
+ *
+ * <p>A new booking from 18:30 to 19:20 locks its resource's row, the schedule in shared mode, and the hours 18 and 19 (UTC). Any other
+ * change locks the rows of all shared resources, and the schedule exclusively. The rows exclude processes of release 0.8, which take no
+ * advisory locks. The schedule excludes bookings of a resource that became shared after those rows were chosen.
+ */
+@NullMarked
+record ScheduleLocks(DSLContext db) {
+    // The first halves of the advisory locks' keys. They start with "bp" in ASCII.
+    private static final int SCHEDULE = 0x6270_0001;
+    private static final int HOUR = 0x6270_0002;
+    private static final int BOOKING_ID = 0x6270_0003;
+
+    private static final Field<Long> FIRST_SECOND = DSL.param("first_second", Long.class);
+    private static final Field<Long> LAST_SECOND = DSL.param("last_second", Long.class);
+    private static final Field<Integer> HASH = DSL.param("hash", Integer.class);
+    private static final Condition IS_THIS = RESOURCE.ID.eq(parameter(RESOURCE.ID));
+    private static final Condition IS_WANTED = RESOURCE.ID.eq(DSL.any(RESOURCE_IDS));
+    private static final Condition ANY_IS_SHARED = DSL.exists(DSL.selectOne().from(RESOURCE).where(IS_WANTED, IS_SHARED));
+
+    private static final SqlTemplate LOCK_ROW = lockRows(IS_THIS);
+    private static final SqlTemplate SHARE_SCHEDULE = new SqlTemplate(
+            SQL.select(DSL.function("pg_advisory_xact_lock_shared", Object.class, DSL.inline(SCHEDULE), DSL.inline(0)))
+                    .from(RESOURCE)
+                    .where(IS_THIS, IS_SHARED));
+    private static final SqlTemplate LOCK_HOURS = lockHours();
+    private static final SqlTemplate LOCK_SHARED_ROWS = lockRows(IS_WANTED.or(IS_SHARED.and(ANY_IS_SHARED)));
+    private static final SqlTemplate LOCK_SCHEDULE = new SqlTemplate(SQL.select(lock(SCHEDULE, DSL.inline(0))).where(ANY_IS_SHARED));
+    private static final SqlTemplate LOCK_BOOKING_ID = new SqlTemplate(SQL.select(lock(BOOKING_ID, HASH)));
+
+    List<Resource> lockDuring(UUID resourceId, Slot slot) {
+        ResourceRows locked = new ResourceRows();
+        SqlTemplate.fetchTogether(List.of(
+                LOCK_ROW.on(db).bind(RESOURCE.ID, resourceId).onRow(locked::add),
+                SHARE_SCHEDULE.on(db).bind(RESOURCE.ID, resourceId),
+                LOCK_HOURS.on(db)
+                        .bind(RESOURCE.ID, resourceId)
+                        .bind(FIRST_SECOND, slot.start().getEpochSecond())
+                        .bind(LAST_SECOND, slot.end().getEpochSecond() - 1)));
+        return locked.toList();
+    }
+
+    List<Resource> lockWithShared(Collection<UUID> resourceIds) {
+        UUID[] ids = resourceIds.toArray(UUID[]::new);
+        ResourceRows locked = new ResourceRows();
+        SqlTemplate.fetchTogether(List.of(
+                LOCK_SHARED_ROWS.on(db).bind(RESOURCE_IDS, ids).onRow(locked::add),
+                LOCK_SCHEDULE.on(db).bind(RESOURCE_IDS, ids)));
+        return locked.toList();
+    }
+
+    /** Two ids with the same hash only wait for each other. */
+    void lockBookingId(UUID id) {
+        SqlTemplate.fetchTogether(List.of(LOCK_BOOKING_ID.on(db).bind(HASH, id.hashCode())));
+    }
+
+    private static SqlTemplate lockRows(Condition which) {
+        return new SqlTemplate(selectResources(which).orderBy(RESOURCE.ID).forNoKeyUpdate().of(RESOURCE));
+    }
+
+    /** Reads the break from the locked row. The time has not been validated yet, so its hour may not fit an integer. */
+    private static SqlTemplate lockHours() {
+        Field<Long> hour = DSL.field("epoch_hour", Long.class);
+        Table<?> hours = DSL.table(
+                "generate_series({0} / 3600, ({1} + {2} * 60) / 3600) as epoch_hour", FIRST_SECOND, LAST_SECOND, RESOURCE.BREAK_MINUTES);
+        return new SqlTemplate(SQL.select(lock(HOUR, hour.mod(Integer.MAX_VALUE).cast(Integer.class)))
+                .from(RESOURCE, hours)
+                .where(IS_THIS, IS_SHARED)
+                .orderBy(hour));
+    }
+
+    private static Field<Object> lock(int kind, Field<Integer> key) {
+        return DSL.function("pg_advisory_xact_lock", Object.class, DSL.inline(kind), key);
+    }
+}

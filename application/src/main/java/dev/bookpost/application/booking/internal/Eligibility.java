@@ -1,0 +1,14 @@
+package dev.bookpost.application.booking.internal;
+
+import dev.bookpost.domain.Refusal;
+import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/** Judges any number of times for one member, from facts about that member that were read once. */
+@NullMarked
+public interface Eligibility {
+    /** Returns why the member could not take a free seat. */
+    Optional<Refusal.Code> objectionTo(Resource resource, Slot slot);
+}
