@@ -8,6 +8,7 @@ import dev.bookpost.persistence.Database;
 import dev.bookpost.persistence.jdbc.JdbcTransactions;
 import dev.bookpost.tests.Eventually;
 import dev.bookpost.tests.TestDatabase;
+import dev.bookpost.tests.studio.RushRace;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -24,6 +25,14 @@ class RealServersTest {
 
     @TempDir
     Path directory;
+
+    @Test
+    void bookings_race_safely_through_pgbouncer() throws Exception {
+        try (SystemServers servers = new SystemServers(directory)) {
+            int postgres = servers.startPrimary();
+            RushRace.run(SystemServers.url(servers.startPgBouncer(postgres)), SystemServers.url(postgres));
+        }
+    }
 
     @Test
     void everything_works_behind_pgbouncer_in_transaction_mode() throws Exception {
