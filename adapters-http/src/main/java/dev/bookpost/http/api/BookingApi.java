@@ -41,7 +41,7 @@ public record BookingApi(UseCases useCases, Limits limits) {
     @JsonIgnoreProperties("free")
     record NewBooking(
             UUID resourceId, UUID memberId, Instant start, Instant end, @JsonAlias("title") String note,
-            boolean override, boolean memberAsked) {}
+            boolean override, boolean memberAsked, Boolean allowOverlap) {}
 
     /** @param memberAsked staff cancel at the member's request, so the deadline applies */
     record Explanation(String reason, boolean memberAsked) {}
@@ -61,7 +61,7 @@ public record BookingApi(UseCases useCases, Limits limits) {
 
     /** A slot can be sent as it was listed. */
     @JsonIgnoreProperties("free")
-    record NewTime(Instant start, Instant end, boolean override, boolean memberAsked) {}
+    record NewTime(Instant start, Instant end, boolean override, boolean memberAsked, Boolean allowOverlap) {}
 
     record BookingJson(
             @JsonUnwrapped @JsonIgnoreProperties({"slot", "state", "request", "details"}) Booking booking,
@@ -115,7 +115,8 @@ public record BookingApi(UseCases useCases, Limits limits) {
         BookingCall call = caller.asMemberIf(body.memberAsked(), body.memberId(), window);
         call.answerCreated(call.withinLimits(
                 limits, () -> call.request().isRepeat(wish.requestKey()),
-                () -> useCases.bookings().bookAndView(call.request().callerId(), call.actor(), wish, window)));
+                () -> useCases.bookings().bookAndView(
+                        call.request().callerId(), call.actor(), wish, window, requireNonNullElse(body.allowOverlap(), true))));
     }
 
     private void list(Context ctx) {
@@ -158,7 +159,8 @@ public record BookingApi(UseCases useCases, Limits limits) {
         BookingCall call = caller.asBookingMemberIf(body.memberAsked(), window);
         call.answerWith(call.withinLimits(
                 limits, () -> call.request().find(id).booking().slot().equals(slot),
-                () -> useCases.bookings().rescheduleAndView(call.actor(), id, slot, window, seen(ctx))));
+                () -> useCases.bookings().rescheduleAndView(
+                        call.actor(), id, slot, window, seen(ctx), requireNonNullElse(body.allowOverlap(), true))));
     }
 
     static BookingWindow window(boolean override) {

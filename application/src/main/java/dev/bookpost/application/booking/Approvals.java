@@ -49,12 +49,11 @@ public record Approvals(
                 List.of(new BookingNotifications(operators, confirmedEmailOnly, clock), reminders), clock));
     }
 
-    BookingState stateOfNew(Transaction tx, Resource resource, Slot slot, Member member, Member actor) {
+    BookingState stateOfNew(List<Booking> ahead, Resource resource, Slot slot, Member member, Member actor) {
         Instant now = clock.instant();
         if (actor.role().runsDesk()) {
             return BookingState.confirmed(now);
         }
-        List<Booking> ahead = tx.bookings().findAhead(member.id(), now);
         if (isAtLimit(ahead, resource)) {
             throw new Refusal(Code.TOO_MANY_BOOKINGS);
         }

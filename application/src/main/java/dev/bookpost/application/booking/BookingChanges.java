@@ -73,7 +73,7 @@ Booking found = Bookings.visible(tx, actor, id);
         });
     }
 
-    <R> R reschedule(Member actor, UUID id, Slot slot, BookingWindow window, @Nullable Integer seen, Projection<R> result) {
+    <R> R reschedule(Member actor, UUID id, Slot slot, BookingWindow window, @Nullable Integer seen, boolean allowOverlap, Projection<R> result) {
         Access.toBook(actor, actor.id());
         TimeChecks.checkOverride(actor, window);
         return checks().takeTime(slot, tx -> {
@@ -102,7 +102,10 @@ Booking found = Bookings.visible(tx, actor, id);
                 checks().checkTime(resource, slot, window);
             }
             Member member = locks.member(booking.memberId());
-            int unit = checks().unitFor(locks, actor, resource, slot, id);
+            if (!allowOverlap) {
+TimeChecks.refuseOverlap(tx.bookings().findAhead(member.id(), clock.instant()), slot, id);
+}
+int unit = checks().unitFor(locks, actor, resource, slot, id);
             Booking moved = booking.movedTo(unit, slot, approvals.stateOfMoved(booking, resource, slot, member, actor));
             BookingEvent move = new BookingEvent.Moved(booking, recordMover(locks, actor, booking, moved));
             return result.of(locks, lifecycle().apply(locks, move));

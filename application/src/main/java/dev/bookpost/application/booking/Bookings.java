@@ -48,18 +48,22 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
 
     /** Books a time. Operators can override the notice period and horizon. */
     public Booking book(Member actor, Wish wish, BookingWindow window) {
-        return bookAndView(actor.id(), actor, wish, window).view().booking();
+        return bookAndView(actor.id(), actor, wish, window, true).view().booking();
     }
 
-    /** @param callerId the account that sent the request and owns its key; staff can act as another member */
+    /**
+     * @param callerId the account that sent the request and owns its key; staff can act as another member
+     * @param allowOverlap whether the member may have another booking at that time
+     */
     @Internal
-    public BookingResult bookAndView(UUID callerId, Member actor, Wish wish, BookingWindow window) {
-        return newBookings().book(callerId, actor, wish, window, false);
+    public BookingResult bookAndView(UUID callerId, Member actor, Wish wish, BookingWindow window, boolean allowOverlap) {
+        return newBookings().book(callerId, actor, wish, new NewBookings.Options(window, false, allowOverlap));
     }
 
     /** Books at the front desk. If the member lacks a pass for it, a single visit is issued with the booking. */
     public Booking bookWithSingleVisit(Member actor, Wish wish) {
-        return newBookings().book(actor.id(), actor, wish, BookingWindow.OVERRIDDEN, true).view().booking();
+        NewBookings.Options options = new NewBookings.Options(BookingWindow.OVERRIDDEN, true, true);
+        return newBookings().book(actor.id(), actor, wish, options).view().booking();
     }
 
     /** Finds an overlapping booking of the same member, on any resource, that this request did not make itself. */
@@ -129,12 +133,13 @@ public record Bookings(Transactions transactions, Approvals approvals, Reminders
      * @param seen the revision that the booking must still have, or null for any
      */
     public Booking reschedule(Member actor, UUID id, Slot slot, BookingWindow window, Integer seen) {
-        return changes().reschedule(actor, id, slot, window, seen, Projection.BOOKING);
+        return changes().reschedule(actor, id, slot, window, seen, true, Projection.BOOKING);
     }
 
     @Internal
-    public BookingView rescheduleAndView(Member actor, UUID id, Slot slot, BookingWindow window, Integer seen) {
-        return changes().reschedule(actor, id, slot, window, seen, Projection.VIEW);
+    public BookingView rescheduleAndView(
+            Member actor, UUID id, Slot slot, BookingWindow window, Integer seen, boolean allowOverlap) {
+        return changes().reschedule(actor, id, slot, window, seen, allowOverlap, Projection.VIEW);
     }
 
     private NewBookings newBookings() {

@@ -12,6 +12,7 @@ import dev.bookpost.domain.booking.Booking;
 import dev.bookpost.domain.booking.BookingState;
 import dev.bookpost.domain.booking.BookingWindow;
 import dev.bookpost.domain.booking.Resource;
+import dev.bookpost.domain.booking.Slot;
 import dev.bookpost.domain.member.Member;
 import dev.bookpost.domain.pass.Pass;
 import dev.bookpost.domain.studio.StudioRepositories;
@@ -29,16 +30,19 @@ record NewBookings(Transactions transactions, Approvals approvals, Clock clock) 
 
     private static final int LONGEST_NOTE = 2_000;
 
-    BookingResult book(UUID callerId, Member actor, Wish wish, BookingWindow window, boolean singleVisit) {
-        TimeChecks.checkOverride(actor, window);
+    /** What a request chooses besides its wish. With {@code singleVisit}, a member who lacks a pass gets one for this booking. */
+    record Options(BookingWindow window, boolean singleVisit, boolean allowOverlap) {}
+
+    BookingResult book(UUID callerId, Member actor, Wish wish, Options options) {
+        TimeChecks.checkOverride(actor, options.window());
         Access.toBook(actor, wish.memberId());
         String note = Bookings.clean(wish.note(), LONGEST_NOTE, "note");
         UUID id = RequestKeys.bookingId(callerId, wish.requestKey());
         return lifecycle()
                 .queue()
                 .book(
-                        new BookingQueue.Request(wish.resourceId(), wish.slot(), actor.role(), window),
-                        () -> book(callerId, actor, wish, window, id, note, singleVisit),
+                        new BookingQueue.Request(wish.resourceId(), wish.slot(), actor.role(), options.window()),
+                        () -> book(callerId, actor, wish, options, id, note),
                         () -> wish.requestKey() != null
                                 && transactions
                                         .call(tx -> tx.bookings().find(id))
@@ -46,10 +50,10 @@ record NewBookings(Transactions transactions, Approvals approvals, Clock clock) 
     }
 
     private BookingResult book(
-            UUID callerId, Member actor, Wish wish, BookingWindow window, UUID id, String note, boolean singleVisit) {
+            UUID callerId, Member actor, Wish wish, Options options, UUID id, String note) {
         return checks().takeTime(wish.slot(), tx -> {
             BookingLocks locks = lock(tx, callerId, wish, id);
-            Resource resource = TimeChecks.asOffered(locks.resource(wish.resourceId()), actor, window);
+            Resource resource = TimeChecks.asOffered(locks.resource(wish.resourceId()), actor, options.window());
             int request = Objects.hash(
                     wish.resourceId(),
                     wish.memberId(),
@@ -65,23 +69,22 @@ record NewBookings(Transactions transactions, Approvals approvals, Clock clock) 
             }
             Member member = locks.member(wish.memberId());
             Instant now = clock.instant();
-            checks().checkTime(resource, wish.slot(), window);
-            int unit = checks().unitFor(locks, actor, resource, wish.slot(), id);
-            BookingState state = approvals.stateOfNew(tx, resource, wish.slot(), member, actor);
+            checks().checkTime(resource, wish.slot(), options.window());
+            // Staff have no limits, so they need the member's other bookings only to rule out an overlap.
+List<Booking> ahead = actor.role().runsDesk() && options.allowOverlap() ? List.of() : tx.bookings().findAhead(member.id(), now);
+if (!options.allowOverlap()) {
+TimeChecks.refuseOverlap(ahead, wish.slot(), id);
+}
+int unit = checks().unitFor(locks, actor, resource, wish.slot(), id);
+            BookingState state = approvals.stateOfNew(ahead, resource, wish.slot(), member, actor);
             Booking booking =
                     new Booking(id, resource.id(), unit, member.id(), note, wish.slot(), state, request, 0, now);
             if (approvals.holdsForAddress(member, actor)) {
                 locks.holdForAddress(id);
             }
-            if (singleVisit
-                    && lifecycle()
-                            .objectionTo(tx, member.id(), resource, wish.slot())
-                            .equals(Optional.of(Code.PASS_REQUIRED))) {
-                // Unrestricted, so that it is still usable if the booking is moved or the studio cancels it.
-                StudioRepositories.of(tx)
-                        .passes()
-                        .add(new Pass(UUID.randomUUID(), member.id(), 1, 1, null, null, List.of(), false));
-            }
+            if (options.singleVisit()) {
+issueVisitIfNeeded(tx, member, resource, wish.slot());
+}
             Booking added = lifecycle().apply(locks, new BookingEvent.Created(booking, wish.confirm()));
 return new BookingResult(locks.view(added), false);
         });
@@ -94,7 +97,14 @@ return new BookingResult(locks.view(added), false);
         return lifecycle().lockToBookAt(tx, wish.resourceId(), wish.slot(), memberIds);
     }
 
-    private TimeChecks checks() {
+    private void issueVisitIfNeeded(Transaction tx, Member member, Resource resource, Slot slot) {
+if (lifecycle().objectionTo(tx, member.id(), resource, slot).equals(Optional.of(Code.PASS_REQUIRED))) {
+// Unrestricted, so that it is still usable if the booking is moved or the studio cancels it.
+StudioRepositories.of(tx).passes().add(new Pass(UUID.randomUUID(), member.id(), 1, 1, null, null, List.of(), false));
+}
+}
+
+private TimeChecks checks() {
         return new TimeChecks(transactions, lifecycle(), clock);
     }
 

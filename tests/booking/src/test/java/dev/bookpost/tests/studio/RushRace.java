@@ -92,7 +92,7 @@ public final class RushRace {
         }
     }
 
-    private void race(boolean bothLockKeys) throws InterruptedException {
+    private void race(boolean isOneRelease) throws InterruptedException {
         FeedCopy copy = new FeedCopy(processes.getFirst().as(owner));
         for (int round = 0; round < 6; round++) {
             openNextNight();
@@ -103,8 +103,11 @@ public final class RushRace {
             for (int step = 0; step < 10; step++) {
                 wave(i -> anyRequest());
             }
-            raceForOneKey(bothLockKeys);
-            raceAgainstWaitlist(round % 2 == 0);
+            raceForOneKey(isOneRelease);
+            if (isOneRelease) { // 0.8 does not know allowOverlap
+raceInEightTabs();
+}
+raceAgainstWaitlist(round % 2 == 0);
             // No job may change a booking while the copy is compared. The lock waits for a promotion that has begun.
 db.execute("select 1 from resource order by id for no key update; delete from waitlist_entry");
 Eventually.until(() -> column("select id from booking where status = 'PENDING'").isEmpty());
@@ -166,17 +169,36 @@ copy.assertExact(now(), "after round " + round);
     }
 
     /** Four bodies that share nothing but their key are each sent to both processes. */
-    private void raceForOneKey(boolean bothLockKeys) throws InterruptedException {
+    private void raceForOneKey(boolean isOneRelease) throws InterruptedException {
         List<String> bodies = IntStream.range(0, WAVE / 2)
                 .mapToObj(i -> "{%s, 'memberId': '%s', 'note': 'keyed'}".formatted(wish(addCourse(0, "'room': 'B'"), i), addMember()))
                 .toList();
-        List<Answer> answers = Eventually.atOnce(WAVE, i -> Client.send(processes.get(i % 2).as(owner).request("/api/bookings")
-                .header("Idempotency-Key", clockChange.toString())
-                .POST(BodyPublishers.ofString(bodies.get(i / 2).replace('\'', '"')))));
+        List<Answer> answers = Eventually.atOnce(WAVE, i -> bookWithKey(i % 2, clockChange.toString(), bodies.get(i / 2)));
         assertThat(answers).filteredOn(answer -> answer.status() != 201).extracting(Answer::problem).hasSize(WAVE - 2).containsOnly("idempotency-conflict");
-        if (bothLockKeys) {
+        if (isOneRelease) {
             assertThat(column("select last_value from keyed_inserts")).as("inserts of keyed bookings").isEqualTo(column("select count(*) from booking where note = 'keyed'"));
         }
+    }
+
+    /** The two classes share no teacher or room, so only the member's own lock orders her requests. */
+    private void raceInEightTabs() throws InterruptedException {
+        String member = addMember();
+        List<String> bodies = Stream.of(0, 30)
+                .map(minute -> "{%s, 'memberId': '%s', 'allowOverlap': false}".formatted(wish(addCourse(minute, "'capacity': 9"), 2), member))
+                .toList();
+        IntFunction<Answer> tab = i -> bookWithKey(i % 2, member + i, bodies.get(i / 2 % 2));
+        List<Answer> answers = Eventually.atOnce(WAVE, tab);
+        assertThat(answers).filteredOn(answer -> answer.status() != 201).extracting(Answer::problem).hasSize(WAVE - 1).containsOnly("already-booked");
+
+        int winner = answers.stream().map(Answer::status).toList().indexOf(201);
+        String id = answers.get(winner).text("id");
+        assertThat(tab.apply(winner).expect(201).text("id")).isEqualTo(id);
+        assertThat(column("select id from booking where member_id = ?::uuid", member)).containsExactly(id);
+        assertThat(processes.getFirst().as(member).get("/api/members/" + member + "/passes").json().findValuesAsText("remaining")).containsExactly("2");
+    }
+
+    private Answer bookWithKey(int process, String key, String body) {
+        return Client.send(processes.get(process).as(owner).request("/api/bookings").header("Idempotency-Key", key).POST(BodyPublishers.ofString(body.replace('\'', '"'))));
     }
 
     /** Others want the seat or its teacher, either as it is freed, or after the waiting member was skipped for lack of a pass. */
